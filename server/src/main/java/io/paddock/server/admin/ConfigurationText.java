@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,9 +25,9 @@ final class ConfigurationText {
                 config.storage().dataLogDir().resolve("version-2").toAbsolutePath());
         line(text, "dataLogSize", disk.logDirBytes());
         line(text, "tickTime", config.sessions().tickMs());
-        line(text, "maxClientCnxns", config.limits().connectionsPerAddressMax());
-        line(text, "minSessionTimeout", config.sessions().timeoutMsMin());
-        line(text, "maxSessionTimeout", config.sessions().timeoutMsMax());
+        line(text, "maxClientCnxns", server.tuning(config).int32(Tunable.CONNECTIONS_PER_ADDRESS));
+        line(text, "minSessionTimeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN));
+        line(text, "maxSessionTimeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX));
         line(text, "clientPortListenBacklog", config.listen().backlog());
         if (config.ensemble() == null) {
             line(text, "serverId", 0); // A server that is alone has no number.

@@ -1,6 +1,9 @@
 package io.paddock.server.admin;
 
 import io.paddock.server.config.EnsembleConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
+import io.paddock.server.config.Tuning;
 import io.paddock.server.ensemble.Ensemble;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -110,6 +113,16 @@ public interface ServerView {
 
     /** Does something to a session that has a connection here. Nothing happens if it has none any more. */
     default void order(long session, SessionOrder order) {
+        throw new UnsupportedOperationException("this server takes no orders");
+    }
+
+    /** The settings that are in force now, which need not be those of the start. Asked at any time. */
+    default Tuning tuning(ServerConfig begun) {
+        return new Tuning(begun);
+    }
+
+    /** Changes a setting until the server ends. Throws {@link IllegalArgumentException} for a value that it cannot have. */
+    default void tune(Tunable setting, Object value) {
         throw new UnsupportedOperationException("this server takes no orders");
     }
 

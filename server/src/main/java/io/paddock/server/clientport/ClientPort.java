@@ -65,9 +65,24 @@ public final class ClientPort {
         /** How often the stream was extended since the loop was told. Owned by the replica thread. */
         private int untold;
 
+        private Future<?> reports;
+        private long reportMs = Long.MAX_VALUE;
+
         private Loop(EventExecutor executor, LoopServices services) {
             this.executor = executor;
             this.services = services;
+        }
+
+        /** Never more seldom than before: sessions keep the timeouts that they were granted. Any thread. */
+        private synchronized void reportEvery(long ms) {
+            if (ms < reportMs) {
+                if (reports != null) {
+                    reports.cancel(false);
+                }
+                reportMs = ms;
+                reports = executor.scheduleAtFixedRate(
+                        () -> services.guarded(SessionShard::reportTouched), 0, ms, TimeUnit.MILLISECONDS);
+            }
         }
     }
 
@@ -113,11 +128,7 @@ public final class ClientPort {
             Loop loop = new Loop(executor, services);
             loops.put(executor, loop);
             loopList.add(loop);
-            executor.scheduleAtFixedRate(
-                    () -> loop.services.guarded(SessionShard::reportTouched),
-                    touchIntervalMs,
-                    touchIntervalMs,
-                    TimeUnit.MILLISECONDS);
+            loop.reportEvery(touchIntervalMs);
         }
     }
 
@@ -148,6 +159,17 @@ public final class ClientPort {
     public void serve(Function<ShardMeter, SessionShard> shards) {
         for (Loop loop : loopList) {
             execute(loop, () -> loop.services.use(shards.apply(loop.services.meter())));
+        }
+    }
+
+    /** Takes up what an operator has changed; each shard does on its loop, before it is given another connection. */
+    public void tune(int connectionsPerAddressMax, long touchIntervalMs, Consumer<SessionShard> ofShard) {
+        limits.limitPerAddress(connectionsPerAddressMax);
+        for (Loop loop : loopList) {
+            execute(loop, () -> {
+                loop.reportEvery(touchIntervalMs);
+                loop.services.guarded(ofShard);
+            });
         }
     }
 

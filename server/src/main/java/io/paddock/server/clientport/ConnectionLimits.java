@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Counts connections, in all and by address. Any thread. Limits of 0 or less are none. */
 final class ConnectionLimits {
 
-    private final int perAddressMax;
+    private volatile int perAddressMax;
     private final int totalMax;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
@@ -15,6 +15,11 @@ final class ConnectionLimits {
     ConnectionLimits(int perAddressMax, int totalMax) {
         this.perAddressMax = perAddressMax;
         this.totalMax = totalMax;
+    }
+
+    /** For connections to come: those that are there stay. */
+    void limitPerAddress(int max) {
+        perAddressMax = max;
     }
 
     /** Null if the connection may stay; it counts until {@link #leave}. Else why not. */
@@ -25,9 +30,10 @@ final class ConnectionLimits {
             return "Too many connections " + all + " - max is " + totalMax;
         }
         int here = byAddress.merge(address, 1, Integer::sum);
-        if (perAddressMax > 0 && here > perAddressMax) {
+        int hereMax = perAddressMax;
+        if (hereMax > 0 && here > hereMax) {
             leave(address);
-            return "Too many connections from /" + address.getHostAddress() + " - max is " + perAddressMax;
+            return "Too many connections from /" + address.getHostAddress() + " - max is " + hereMax;
         }
         return null;
     }

@@ -14,15 +14,15 @@ import java.util.function.LongSupplier;
  */
 public final class ConnectionThrottle implements Admission {
 
-    private final int tokensMax;
-    private final long fillMs;
-    private final long fillTokens;
-    private final int freezeMs;
-    private final double dropIncrease;
-    private final double dropDecrease;
-    private final long lowDeficit;
-    private final int openTokens;
-    private final int resumeTokens;
+    private int tokensMax;
+    private long fillMs;
+    private long fillTokens;
+    private int freezeMs;
+    private double dropIncrease;
+    private double dropDecrease;
+    private long lowDeficit;
+    private int openTokens;
+    private int resumeTokens;
     private final LongSupplier clockMs;
     private final DoubleSupplier luck;
 
@@ -36,6 +36,16 @@ public final class ConnectionThrottle implements Admission {
      * @param luck numbers from 0 (inclusive) to 1 (exclusive)
      */
     public ConnectionThrottle(ConnectionThrottleConfig config, LongSupplier clockMs, DoubleSupplier luck) {
+        this.clockMs = clockMs;
+        this.luck = luck;
+        filledMs = clockMs.getAsLong();
+        changedMs = filledMs;
+        use(config);
+    }
+
+    /** Goes by these numbers from now on. Tokens that were taken stay taken. */
+    public synchronized void use(ConnectionThrottleConfig config) {
+        long deficit = tokensMax - tokens;
         int weight = config.weighted() ? config.globalWeight() : 1;
         tokensMax = (int) Math.min(Integer.MAX_VALUE, (long) Math.max(0, config.tokens()) * weight);
         fillMs = Math.max(1, config.fillMs());
@@ -46,11 +56,10 @@ public final class ConnectionThrottle implements Admission {
         lowDeficit = Math.round(tokensMax * config.decreaseRatio());
         openTokens = weight;
         resumeTokens = config.weighted() ? config.renewWeight() : 1;
-        this.clockMs = clockMs;
-        this.luck = luck;
-        tokens = tokensMax;
-        filledMs = clockMs.getAsLong();
-        changedMs = filledMs;
+        tokens = Math.max(0, tokensMax - deficit);
+        if (tokensMax == 0 || freezeMs < 0) {
+            dropProbability = 0;
+        }
     }
 
     @Override

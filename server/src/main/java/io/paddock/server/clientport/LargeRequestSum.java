@@ -6,11 +6,16 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The bytes of large requests in work. Any thread. */
 public final class LargeRequestSum implements LargeRequests {
 
-    private final int largeAboveBytes;
-    private final long bytesMax;
+    private volatile int largeAboveBytes;
+    private volatile long bytesMax;
     private final AtomicLong bytesInWork = new AtomicLong();
 
     public LargeRequestSum(int largeAboveBytes, long bytesMax) {
+        limit(largeAboveBytes, bytesMax);
+    }
+
+    /** For requests to come: those in work stay in the sum. */
+    public void limit(int largeAboveBytes, long bytesMax) {
         this.largeAboveBytes = largeAboveBytes;
         this.bytesMax = bytesMax;
     }

@@ -19,8 +19,8 @@ public record SessionConfig(
         }
         int min = settings.int32(Keys.MIN_SESSION_TIMEOUT);
         int max = settings.int32(Keys.MAX_SESSION_TIMEOUT);
-        min = min == -1 ? ticks(tickMs, 2) : min;
-        max = max == -1 ? ticks(tickMs, 20) : max;
+        min = min == -1 ? defaultMsMin(tickMs) : min;
+        max = max == -1 ? defaultMsMax(tickMs) : max;
         if (min > max && tickMs > 0) {
             Setting at = settings.find(
                     settings.isSet(Keys.MIN_SESSION_TIMEOUT) ? Keys.MIN_SESSION_TIMEOUT : Keys.MAX_SESSION_TIMEOUT);
@@ -31,6 +31,14 @@ public record SessionConfig(
         }
         return new SessionConfig(
                 tickMs, min, max, settings.flag(Keys.LOCAL_SESSIONS), settings.flag(Keys.LOCAL_SESSIONS_UPGRADE));
+    }
+
+    static int defaultMsMin(int tickMs) {
+        return ticks(tickMs, 2);
+    }
+
+    static int defaultMsMax(int tickMs) {
+        return ticks(tickMs, 20);
     }
 
     private static int ticks(int tickMs, int count) {

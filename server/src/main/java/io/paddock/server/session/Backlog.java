@@ -16,7 +16,7 @@ final class Backlog {
 
     private final int outstandingMax;
     private final LargeRequests largeRequests;
-    private final int largeAboveBytes;
+
     private final LimitListener listener;
     private final List<Connection> stalled = new ArrayList<>();
     private int outstanding;
@@ -28,7 +28,6 @@ final class Backlog {
     Backlog(ShardOptions options) {
         this.outstandingMax = options.outstandingMax();
         this.largeRequests = options.limits().largeRequests();
-        this.largeAboveBytes = largeRequests.largeAboveBytes();
         this.listener = options.limits().listener();
     }
 
@@ -38,12 +37,13 @@ final class Backlog {
 
     /** False if a request of that length is one large request too many. To be asked before {@link #add}. */
     boolean hasRoomFor(Connection connection, int frameBytes) {
-        if (frameBytes <= largeAboveBytes) {
+        if (frameBytes <= largeRequests.largeAboveBytes()) {
             return true;
         }
         boolean entered = largeRequests.tryEnter(frameBytes);
         if (entered) {
             connection.largeBytes += frameBytes;
+            connection.nextIsLarge = true;
         } else {
             listener.largeRequestRefused();
         }
@@ -51,6 +51,8 @@ final class Backlog {
     }
 
     void add(Pending pending) {
+        pending.large = pending.connection.nextIsLarge;
+        pending.connection.nextIsLarge = false;
         outstanding++;
         if (pending.xid > 0) {
             counted++;
@@ -66,7 +68,7 @@ final class Backlog {
             counted--;
             connection.counted--;
         }
-        if (pending.frameBytes > largeAboveBytes) {
+        if (pending.large) {
             connection.largeBytes -= pending.frameBytes;
             largeRequests.leave(pending.frameBytes);
         }

@@ -70,6 +70,8 @@ public final class Connection implements ClientConnection {
     int counted;
     /** Sum of the large requests that are not answered. */
     long largeBytes;
+    /** The request that is being taken is in that sum already. */
+    boolean nextIsLarge;
     /** The client has disconnected, or was cut off. */
     boolean gone;
     /** A request was dropped: none behind it is carried out. */

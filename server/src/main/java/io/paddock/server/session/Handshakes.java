@@ -20,6 +20,7 @@ final class Handshakes {
 
     private final Tree tree;
     private final ShardOptions options;
+    private ShardOptions timeouts;
     private final Admission admission;
     private final LimitListener listener;
     private final Outbox outbox;
@@ -29,6 +30,7 @@ final class Handshakes {
     Handshakes(Tree tree, ShardOptions options, Outbox outbox, ShardClock clock, ShardMeter meter) {
         this.tree = tree;
         this.options = options;
+        this.timeouts = options;
         this.admission = options.limits().admission();
         this.listener = options.limits().listener();
         this.outbox = outbox;
@@ -67,7 +69,7 @@ final class Handshakes {
             turnAway(connection); // It wants to write.
             return null;
         }
-        int timeoutMs = options.negotiate(knock.timeoutMs());
+        int timeoutMs = timeouts.negotiate(knock.timeoutMs());
         if (knock.sessionId() == 0) {
             connection.phase = Connection.Phase.OPENING;
             return new Submission.OpenSession(connection, timeoutMs);
@@ -112,5 +114,10 @@ final class Handshakes {
         response.write(out);
         Replies.end(out, start);
         meter.sent();
+    }
+
+    /** For clients that connect from now on. */
+    void negotiateBy(ShardOptions bounds) {
+        timeouts = bounds;
     }
 }

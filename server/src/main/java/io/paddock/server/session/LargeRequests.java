@@ -22,7 +22,7 @@ public interface LargeRequests {
         public void leave(long bytes) {}
     };
 
-    /** A request of more bytes, without the length of its frame, is large. Never changes. */
+    /** A request of more bytes, without the length of its frame, is large. An operator may change it. */
     int largeAboveBytes();
 
     /** False if the sum would exceed its maximum; then nothing was added. */

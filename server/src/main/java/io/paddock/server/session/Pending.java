@@ -38,6 +38,8 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
 
     /** The connection ends behind the reply. */
     boolean last;
+    /** It is in the sum of large requests, whatever counts as large when it is answered. */
+    boolean large;
 
     /** What the replica is asked; null if this is no write. */
     WriteRequest write;

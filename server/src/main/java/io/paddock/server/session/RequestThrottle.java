@@ -18,7 +18,7 @@ final class RequestThrottle {
 
     private static final long NANOS_PER_MS = 1_000_000;
 
-    private final RequestThrottleOptions options;
+    private RequestThrottleOptions options;
     private final LimitListener listener;
     private final ArrayDeque<Pending> queue = new ArrayDeque<>();
     /** Admitted and not answered, without those that wait until their client has taken what it was sent. */
@@ -31,8 +31,22 @@ final class RequestThrottle {
         this.listener = listener;
     }
 
+    void use(RequestThrottleOptions newOptions) {
+        options = newOptions;
+    }
+
+    /** Also after it was turned off, as long as some wait: nobody overtakes them. */
     boolean isOn() {
-        return options.requestsMax() > 0;
+        return options.requestsMax() > 0 || !queue.isEmpty();
+    }
+
+    private boolean isFull() {
+        return options.requestsMax() > 0 && options.requestsMax() <= inside;
+    }
+
+    /** A request has gone by while it is off. It is counted, as the throttle may be on before the answer comes. */
+    void passed() {
+        inside++;
     }
 
     void add(Pending pending) {
@@ -45,7 +59,7 @@ final class RequestThrottle {
 
     /** True if {@link #next} would make progress. */
     boolean hasRoom() {
-        return !queue.isEmpty() && inside < options.requestsMax();
+        return !queue.isEmpty() && !isFull();
     }
 
     /**
@@ -59,7 +73,7 @@ final class RequestThrottle {
             long waitedMs = (nowNanos - head.receivedNanos) / NANOS_PER_MS;
             if (isDropped(head, waitedMs, toClose)) {
                 remove();
-            } else if (inside >= options.requestsMax()) {
+            } else if (isFull()) {
                 countWait();
                 return null;
             } else {
@@ -76,16 +90,12 @@ final class RequestThrottle {
 
     /** So many admitted requests have been answered, or never will be. */
     void left(int requests) {
-        if (isOn()) {
-            inside -= requests;
-        }
+        inside -= requests;
     }
 
     /** So many admitted requests that had left without an answer are in work again: there may be too many for a while. */
     void cameBack(int requests) {
-        if (isOn()) {
-            inside += requests;
-        }
+        inside += requests;
     }
 
     private boolean isDropped(Pending head, long waitedMs, Consumer<Connection> toClose) {

@@ -111,6 +111,13 @@ public final class SessionShard {
         this.eagerAcls = new EagerAclCheck(tree, acls);
     }
 
+    /** Takes up what an operator may change: the bounds of session timeouts, and the throttle. */
+    public void tune(ShardOptions options) {
+        handshakes.negotiateBy(options);
+        throttle.use(options.limits().throttle());
+        endOfBurst();
+    }
+
     /** A client has connected. */
     public Connection accept(ClientLink link, List<AuthId> identities) {
         Connection connection = new Connection(this, link, identities);
@@ -145,13 +152,11 @@ public final class SessionShard {
         gathering.left(connection);
         connection.dropped |= !connection.waiting.isEmpty();
         backlog.forget(connection);
-        if (throttle.isOn()) {
-            // What the replica has stays inside the throttle until its answer comes.
-            long answered = connection.inFlight.stream()
-                    .filter(pending -> pending.answer != null)
-                    .count();
-            throttle.left(connection.waiting.size() - connection.outsideThrottle + (int) answered);
-        }
+        // What the replica has stays inside the throttle until its answer comes.
+        long answered = connection.inFlight.stream()
+                .filter(pending -> pending.answer != null)
+                .count();
+        throttle.left(connection.waiting.size() - connection.outsideThrottle + (int) answered);
         connection.throttled = 0;
         connection.outsideThrottle = 0;
         connection.inFlight.clear();
@@ -194,6 +199,7 @@ public final class SessionShard {
             connection.throttled++;
             throttle.add(pending);
         } else {
+            throttle.passed();
             connection.waiting.add(pending);
         }
         if (pending.last) {

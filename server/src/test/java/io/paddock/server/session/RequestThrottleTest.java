@@ -83,6 +83,36 @@ class RequestThrottleTest {
     }
 
     @Test
+    void itIsTurnedOnAndOffWhileRequestsAreOnTheirWay() {
+        HandDrivenShard server = throttled(0, true, false, true, 0);
+        HandDrivenClient client = server.client();
+        client.send(1, create("/a"));
+        client.send(2, create("/b"));
+        server.shard.tune(withLimit(1));
+        for (int xid = 3; xid <= 5; xid++) {
+            client.send(xid, create("/n" + xid));
+        }
+        server.shard.endOfBurst();
+        assertThat(server.shard.throttled()).as("those of before count").isEqualTo(3);
+        server.sync();
+        assertThat(server.shard.throttled()).isEqualTo(2);
+
+        server.shard.tune(withLimit(0));
+        client.send(6, exists());
+        server.sync();
+        assertThat(client.takeXids()).containsExactly(1, 2, 3, 4, 5, 6);
+    }
+
+    private ShardOptions withLimit(int requestsMax) {
+        RequestThrottleOptions throttle = new RequestThrottleOptions(requestsMax, true, false, true, 0);
+        return new ShardOptions(
+                1,
+                60_000,
+                1_000,
+                new ShardLimits(Admission.OPEN, LargeRequests.UNLIMITED, throttle, false, 1 << 20, heard));
+    }
+
+    @Test
     void closeSessionIsNeverThrottled() {
         HandDrivenShard server = throttled(1, true, false, true, 50);
         HandDrivenClient client = server.client();

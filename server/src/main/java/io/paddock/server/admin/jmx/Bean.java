@@ -4,11 +4,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -17,6 +19,7 @@ import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
 import javax.management.DynamicMBean;
+import javax.management.InvalidAttributeValueException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanException;
 import javax.management.MBeanInfo;
@@ -40,6 +43,7 @@ final class Bean implements DynamicMBean {
 
     private final String className;
     private final Map<String, Value> attributes = new LinkedHashMap<>();
+    private final Map<String, Consumer<Object>> setters = new HashMap<>();
     private final Map<String, Operation> operations = new LinkedHashMap<>();
 
     /** @param className that programs are told, below {@code org.apache.zookeeper.server}: some look for it */
@@ -83,6 +87,16 @@ final class Bean implements DynamicMBean {
 
     private Bean attribute(String name, String type, boolean is, Supplier<?> value) {
         attributes.put(name, new Value(new MBeanAttributeInfo(name, type, name, true, false, is), value));
+        return this;
+    }
+
+    /** Lets tools set an attribute that was added before. The setter refuses a value by {@link IllegalArgumentException}. */
+    Bean writable(String name, Consumer<Object> setter) {
+        Value read = attributes.get(name);
+        MBeanAttributeInfo info = new MBeanAttributeInfo(
+                name, read.info().getType(), name, true, true, read.info().isIs());
+        attributes.put(name, new Value(info, read.value()));
+        setters.put(name, setter);
         return this;
     }
 
@@ -130,14 +144,34 @@ final class Bean implements DynamicMBean {
     }
 
     @Override
-    public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(attribute.getName()
-                + " cannot be set while the server runs: change it in the configuration and start the server again");
+    public void setAttribute(Attribute attribute) throws AttributeNotFoundException, InvalidAttributeValueException {
+        String name = attribute.getName();
+        Consumer<Object> setter = setters.get(name);
+        if (setter == null) {
+            throw new AttributeNotFoundException(
+                    attributes.containsKey(name)
+                            ? name + " cannot be set while the server runs: see JMX in docs/operations/monitoring.md"
+                            : "No such attribute: " + name);
+        }
+        try {
+            setter.accept(attribute.getValue());
+        } catch (IllegalArgumentException refused) {
+            throw new InvalidAttributeValueException(refused.getMessage());
+        }
     }
 
     @Override
     public AttributeList setAttributes(AttributeList wanted) {
-        return new AttributeList();
+        AttributeList set = new AttributeList();
+        for (Attribute attribute : wanted.asList()) {
+            try {
+                setAttribute(attribute);
+                set.add(new Attribute(attribute.getName(), getAttribute(attribute.getName())));
+            } catch (AttributeNotFoundException | InvalidAttributeValueException refused) {
+                // The interface tells that by leaving it out.
+            }
+        }
+        return set;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
@@ -47,8 +48,8 @@ final class MemberBeans {
                     throw new UnsupportedOperationException(
                             "Set zookeeper.digest.enabled=false in the configuration, and start the server again");
                 })
-                .isFlag("SslQuorum", () -> false)
-                .isFlag("PortUnification", () -> false)
+                .isFlag("SslQuorum", config.tls()::serversDial)
+                .isFlag("PortUnification", config.tls()::serverUnification)
                 .int64("ObserverElectionDelayMS", () -> 200); // Nobody waits for it here: an observer looks at once.
     }
 
@@ -96,14 +97,14 @@ final class MemberBeans {
                 .text(
                         "QuorumSystemInfo",
                         () -> ensemble.withMembers(server.members(ensemble)).members())
-                .isFlag("PartOfEnsemble", () -> true)
+                .isFlag("PartOfEnsemble", () -> server.members(ensemble).peer(peer.sid()) != null)
                 .int32("ElectionType", () -> 3)
                 .int32("Tick", () -> (int) (metrics.gaugeNow(Metric.UPTIME).longValue()
                         / config.sessions().tickMs()))
                 .int32("TickTime", () -> config.sessions().tickMs())
-                .int32("MinSessionTimeout", () -> config.sessions().timeoutMsMin())
-                .int32("MaxSessionTimeout", () -> config.sessions().timeoutMsMax())
-                .int32("MaxClientCnxnsPerHost", () -> config.limits().connectionsPerAddressMax())
+                .int32("MinSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN))
+                .int32("MaxSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX))
+                .int32("MaxClientCnxnsPerHost", () -> server.tuning(config).int32(Tunable.CONNECTIONS_PER_ADDRESS))
                 .int32("MaxCnxns", () -> config.limits().connectionsMax());
     }
 

@@ -4,10 +4,8 @@ import io.paddock.common.Zxid;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.Version;
-import io.paddock.server.config.ConnectionThrottleConfig;
-import io.paddock.server.config.LimitConfig;
-import io.paddock.server.config.RequestThrottleConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.util.function.LongSupplier;
@@ -77,8 +75,7 @@ final class ServerBeans {
     Bean server(String className) {
         Bean bean = new Bean(className);
         addConfiguration(bean);
-        addLimits(bean);
-        addThrottles(bean);
+        addTunables(bean);
         addStatistics(bean);
         addWithoutEffect(bean);
         return bean.action("resetStatistics", words::resetStatistics)
@@ -93,41 +90,32 @@ final class ServerBeans {
                 .time("StartTime", () -> startMs)
                 .text("ClientPort", () -> port(server.status().clientPort()))
                 .text("SecureClientPort", () -> port(server.status().secureClientPort()))
-                .text("SecureClientAddress", () -> port(server.status().secureClientPort()))
+                .text("SecureClientAddress", this::secureAddress)
                 .int32("TickTime", () -> config.sessions().tickMs())
-                .int32("MinSessionTimeout", () -> config.sessions().timeoutMsMin())
-                .int32("MaxSessionTimeout", () -> config.sessions().timeoutMsMax())
-                .int32("MaxBatchSize", () -> config.storage().batchTxnsMax());
+                .int32("MaxCnxns", config.limits()::connectionsMax)
+                .int32("JuteMaxBufferSize", config.limits()::recordBytesMax);
+    }
+
+    private String secureAddress() {
+        int port = server.status().secureClientPort();
+        return port < 0 ? "" : config.listen().secureAddress().getHostString() + ":" + port;
     }
 
     private static String port(int port) {
         return port < 0 ? "" : Integer.toString(port);
     }
 
-    private void addLimits(Bean bean) {
-        LimitConfig limits = config.limits();
-        bean.int32("MaxClientCnxnsPerHost", limits::connectionsPerAddressMax)
-                .int32("MaxCnxns", limits::connectionsMax)
-                .int32("JuteMaxBufferSize", limits::recordBytesMax)
-                .int32("LargeRequestMaxBytes", () -> (int) Math.min(Integer.MAX_VALUE, limits.largeRequestsBytesMax()))
-                .int32("LargeRequestThreshold", limits::largeRequestBytes);
-    }
-
-    private void addThrottles(Bean bean) {
-        ConnectionThrottleConfig connections = config.connectionThrottle();
-        RequestThrottleConfig requests = config.requestThrottle();
-        bean.int32("ConnectionMaxTokens", connections::tokens)
-                .int32("ConnectionTokenFillTime", connections::fillMs)
-                .int32("ConnectionTokenFillCount", connections::fillTokens)
-                .int32("ConnectionFreezeTime", connections::freezeMs)
-                .real("ConnectionDropIncrease", connections::dropIncrease)
-                .real("ConnectionDropDecrease", connections::dropDecrease)
-                .real("ConnectionDecreaseRatio", connections::decreaseRatio)
-                .int32("RequestThrottleLimit", requests::requestsMax)
-                .flag("RequestThrottleDropStale", requests::dropStale)
-                .flag("RequestStaleLatencyCheck", requests::staleWhenLate)
-                .flag("RequestStaleConnectionCheck", requests::staleWhenDisconnected)
-                .int32("ThrottledOpWaitTime", requests::throttledAfterMs);
+    private void addTunables(Bean bean) {
+        for (Tunable setting : Tunable.values()) {
+            String name = setting.attribute();
+            switch (setting.kind()) {
+                case WHOLE_NUMBER ->
+                    bean.int32(name, () -> server.tuning(config).int32(setting));
+                case SHARE -> bean.real(name, () -> server.tuning(config).share(setting));
+                case FLAG -> bean.flag(name, () -> server.tuning(config).flag(setting));
+            }
+            bean.writable(name, value -> server.tune(setting, value));
+        }
     }
 
     private void addStatistics(Bean bean) {

@@ -2,13 +2,12 @@ package io.paddock.server.runtime.clients;
 
 import io.paddock.server.clientport.ConnectionThrottle;
 import io.paddock.server.clientport.LargeRequestSum;
-import io.paddock.server.config.LimitConfig;
-import io.paddock.server.config.RequestThrottleConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
+import io.paddock.server.config.Tuning;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.session.LargeRequests;
 import io.paddock.server.session.RequestThrottleOptions;
 import io.paddock.server.session.ShardLimits;
 import io.paddock.server.session.ShardOptions;
@@ -29,7 +28,10 @@ final class ClientLimits {
     private final ServerConfig config;
     private final int loops;
     private final ConnectionThrottle connectionThrottle;
-    private final LargeRequests largeRequests;
+    private final LargeRequestSum largeRequests = new LargeRequestSum(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+    /** Written by one operator at a time, read by any thread. */
+    private volatile Tuning tuning;
 
     ClientLimits(ServerConfig config, int loops) {
         this.config = config;
@@ -38,10 +40,19 @@ final class ClientLimits {
                 config.connectionThrottle(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 new SplittableRandom()::nextDouble);
-        LimitConfig limits = config.limits();
-        this.largeRequests = limits.largeRequestBytes() < 0
-                ? LargeRequests.UNLIMITED
-                : new LargeRequestSum(limits.largeRequestBytes(), limits.largeRequestsBytesMax());
+        use(new Tuning(config));
+    }
+
+    Tuning tuning() {
+        return tuning;
+    }
+
+    /** In what the loops share, and in shards to come. */
+    void use(Tuning next) {
+        tuning = next;
+        connectionThrottle.use(next.connectionThrottle());
+        int threshold = next.int32(Tunable.LARGE_REQUEST_THRESHOLD);
+        largeRequests.limit(threshold < 0 ? Integer.MAX_VALUE : threshold, next.int64(Tunable.LARGE_REQUESTS_BYTES));
     }
 
     void register(Metrics metrics) {
@@ -50,17 +61,18 @@ final class ClientLimits {
 
     /** Of one event loop, which owns the counters. */
     ShardOptions ofShard(Counters counters) {
+        Tuning now = tuning;
         ShardLimits limits = new ShardLimits(
                 connectionThrottle,
                 largeRequests,
-                throttle(),
+                throttle(now),
                 config.access().eagerAclCheck(),
                 config.limits().recordBytesMax(),
                 (int) Math.min(MULTI_READ_BYTES_MAX, Runtime.getRuntime().maxMemory() / MULTI_READ_PART_OF_HEAP),
                 new LimitReports(counters, config.limits().recordBytesMax()));
         return new ShardOptions(
-                config.sessions().timeoutMsMin(),
-                config.sessions().timeoutMsMax(),
+                now.int32(Tunable.SESSION_TIMEOUT_MIN),
+                now.int32(Tunable.SESSION_TIMEOUT_MAX),
                 share(config.limits().outstandingRequestsMax()),
                 limits,
                 config.ensemble() != null,
@@ -68,14 +80,14 @@ final class ClientLimits {
                 false);
     }
 
-    private RequestThrottleOptions throttle() {
-        RequestThrottleConfig throttle = config.requestThrottle();
+    private RequestThrottleOptions throttle(Tuning now) {
+        int requestsMax = now.int32(Tunable.THROTTLE_REQUESTS);
         return new RequestThrottleOptions(
-                throttle.requestsMax() > 0 ? share(throttle.requestsMax()) : 0,
-                throttle.dropStale(),
-                throttle.staleWhenLate(),
-                throttle.staleWhenDisconnected(),
-                throttle.throttledAfterMs());
+                requestsMax > 0 ? share(requestsMax) : 0,
+                now.flag(Tunable.DROP_STALE),
+                now.flag(Tunable.STALE_WHEN_LATE),
+                now.flag(Tunable.STALE_WHEN_DISCONNECTED),
+                now.int32(Tunable.THROTTLED_AFTER));
     }
 
     private int share(int ofServer) {

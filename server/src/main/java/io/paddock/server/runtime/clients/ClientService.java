@@ -8,6 +8,8 @@ import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
+import io.paddock.server.config.Tuning;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.replica.Applied;
@@ -52,6 +54,7 @@ public final class ClientService {
     private final Consumer<Channel> wires;
     private final FailureHandler onFailure;
     private final ClientPortOptions options;
+    private final ClientLimits limits;
     private final Shards shards;
     private final ClientLogins logins;
     private ClientPort port;
@@ -86,7 +89,7 @@ public final class ClientService {
         this.onFailure = onFailure;
         this.options = CoreSettings.clientPort(config);
         this.wanted = config.listen().clientAddress();
-        ClientLimits limits = new ClientLimits(config, options.ioThreads());
+        this.limits = new ClientLimits(config, options.ioThreads());
         limits.register(metrics);
         this.shards = new Shards(access, limits, machine.clock());
         this.logins = access.logins();
@@ -230,6 +233,20 @@ public final class ClientService {
         return port;
     }
 
+    /** What is in force. Any thread. */
+    public Tuning tuning() {
+        return limits.tuning();
+    }
+
+    /** Puts it in force, for later terms too. One thread at a time. */
+    public void tune(Tuning next) {
+        limits.use(next);
+        port.tune(
+                next.int32(Tunable.CONNECTIONS_PER_ADDRESS),
+                ClientPort.touchIntervalMs(config.sessions().tickMs(), next.int32(Tunable.SESSION_TIMEOUT_MIN)),
+                shard -> shard.tune(limits.ofShard(((LoopMeter) shard.meter()).counters())));
+    }
+
     /** Who asked for what during the last minute. Any thread; nothing while there is no term. */
     public CompletableFuture<ActivityView> activity() {
         return port.ask(shard -> ((LoopMeter) shard.meter()).activity().view(System.nanoTime()))
@@ -257,7 +274,7 @@ public final class ClientService {
 
     /** Lets in what the request throttle holds back. */
     public void drain() throws InterruptedException {
-        if (port != null && config.requestThrottle().requestsMax() > 0) {
+        if (port != null && tuning().int32(Tunable.THROTTLE_REQUESTS) > 0) {
             port.drain(config.requestThrottle().shutdownMs());
         }
     }

@@ -40,7 +40,7 @@ public final class LogThread implements Runnable {
     private final SnapshotSchedule snapshots;
     private final LongConsumer onSynced;
     private final FailureHandler onFailure;
-    private final int batchMax;
+    private volatile int batchMax;
     private final Counters counters;
     private volatile boolean stopping;
 
@@ -166,5 +166,10 @@ public final class LogThread implements Runnable {
 
     private static long ms(long nanos) {
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+
+    /** So many transactions end a batch from now on. Any thread. */
+    public void limitBatches(int txnsMax) {
+        batchMax = txnsMax;
     }
 }

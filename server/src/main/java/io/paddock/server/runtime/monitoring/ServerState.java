@@ -9,6 +9,9 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.config.EnsembleConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.Tunable;
+import io.paddock.server.config.Tuning;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.member.RunMode;
@@ -37,10 +40,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What operators may see of a running server: each question is asked where its answer is owned. Any thread. */
 final class ServerState implements ServerView {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ServerState.class);
     private static final long ANSWER_MS_MAX = 4_000;
 
     /** What {@code cons} shows for a socket that waits for requests. */
@@ -62,6 +68,19 @@ final class ServerState implements ServerView {
     @Override
     public String whyNotServing() {
         return runMode.whyNotServing().isEmpty() ? null : runMode.whyNotServing();
+    }
+
+    @Override
+    public Tuning tuning(ServerConfig begun) {
+        return server.clients().tuning();
+    }
+
+    @Override
+    public synchronized void tune(Tunable setting, Object value) {
+        Tuning next = server.clients().tuning().with(setting, value);
+        server.clients().tune(next);
+        server.database().logThread().limitBatches(next.int32(Tunable.BATCH_SIZE));
+        LOG.info("An operator has set {} to {}, until this server ends", setting.attribute(), value);
     }
 
     @Override

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +97,26 @@ class StandaloneBeansTest {
         Map<String, String> shapes = new TreeMap<>();
         beans.forEach((name, bean) -> shapes.put(name, bean.shape()));
         return shapes;
+    }
+
+    @Test
+    void whatCanBeSetThereCanBeSetHereOrTheManualNamesIt() throws IOException, JMException {
+        List<String> here = writable(ours);
+        List<String> there = writable(apache);
+
+        assertThat(here).hasSize(18).isSubsetOf(there);
+        assertThat(Path.of(System.getProperty("paddock.root"), "docs/operations/monitoring.md"))
+                .content()
+                .contains(there);
+    }
+
+    private static List<String> writable(ServerProcess process) throws IOException, JMException {
+        ObjectName name = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + process.port());
+        return Stream.of(ShownBean.ask(process, server -> server.getMBeanInfo(name))
+                        .getAttributes())
+                .filter(MBeanAttributeInfo::isWritable)
+                .map(MBeanAttributeInfo::getName)
+                .toList();
     }
 
     @Test
