@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +32,11 @@ final class BenchedServer implements AutoCloseable {
 
     private static final long START_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
     private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final int ANSWER_MS_MAX = 1000;
+
+    /** Short: a starting server may leave a connection without an answer, and that wait would count as its start. */
+    private static final int ANSWER_MS_MAX = 100;
+
+    private static final Pattern PAUSE = Pattern.compile("Pause .* (\\d+[.,]\\d+)ms");
 
     /** INFO to the console, as both are shipped; without a file Apache's logging library would write every DEBUG. */
     private static final String LOGGING = """
@@ -113,10 +119,12 @@ final class BenchedServer implements AutoCloseable {
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
         jvm.addAll(options.jvm());
+        jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
         jvm.add("-Dlogback.configurationFile=" + logging);
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
             case PADDOCK -> paddock(jvm, file);
+            case ECHO, FORCING -> echo(jvm);
         };
         Runtime.getRuntime().addShutdownHook(reaper);
         launchedNanos = System.nanoTime();
@@ -135,6 +143,16 @@ final class BenchedServer implements AutoCloseable {
         command.add(Installation.apache().classPathArgument());
         command.add(Installation.SERVER_CLASS);
         command.add(config.toString());
+        return new ProcessBuilder(command);
+    }
+
+    private ProcessBuilder echo(List<String> jvm) {
+        List<String> command = new ArrayList<>(jvm);
+        command.add(0, options.javaHome().resolve("bin/java").toString());
+        command.addAll(List.of("-cp", Floors.classPath(), EchoServer.class.getName(), Integer.toString(port)));
+        if (contender == Contender.FORCING) {
+            command.add(dataDirectory().toString());
+        }
         return new ProcessBuilder(command);
     }
 
@@ -175,6 +193,22 @@ final class BenchedServer implements AutoCloseable {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 
+    /** How long the garbage collector has stopped the process so far. */
+    double pausedMillis() throws IOException {
+        return PAUSE.matcher(Files.readString(directory.resolve("gc.log")))
+                .results()
+                .mapToDouble(pause -> Double.parseDouble(pause.group(1).replace(',', '.')))
+                .sum();
+    }
+
+    boolean leads() throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
+                    .contains("Mode: leader");
+        }
+    }
+
     /** Memory of the process that is in the machine, in bytes; NaN where the system does not tell. */
     double residentBytes() throws IOException {
         Path status = Path.of("/proc", Long.toString(pid()), "status");
@@ -209,14 +243,19 @@ final class BenchedServer implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Kills the process, since nothing of it is needed any more, and removes its directory. */
-    @Override
-    public void close() throws IOException {
+    /** It may be launched again. */
+    void kill() {
         if (process != null) {
             end();
             process.onExit().join();
             Runtime.getRuntime().removeShutdownHook(reaper);
         }
+    }
+
+    /** Kills the process, since nothing of it is needed any more, and removes its directory. */
+    @Override
+    public void close() throws IOException {
+        kill();
         Directories.remove(directory);
     }
 }

@@ -37,6 +37,9 @@ final class ClassArchive {
                             "clientPort=" + FreePorts.one(),
                             "admin.enableServer=false",
                             ""));
+            if (ARCHIVE.matcher(call(options, directory, "print-cmd", config)).find()) {
+                return await(options, directory, config);
+            }
             call(options, directory, "start", config);
             try {
                 return await(options, directory, config);

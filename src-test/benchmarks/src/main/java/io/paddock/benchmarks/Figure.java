@@ -9,9 +9,11 @@ import java.util.Locale;
  * @param quantity what was measured, with its unit
  * @param apache NaN if there is none
  * @param paddock NaN if there is none
+ * @param echo of the floor that only answers; NaN if there is none
+ * @param forcing of the floor that forces writes; NaN if there is none
  * @param aim null if the number is only for information
  */
-record Figure(String work, String quantity, double apache, double paddock, Aim aim) {
+record Figure(String work, String quantity, double apache, double paddock, double echo, double forcing, Aim aim) {
 
     double ratio() {
         return paddock / apache;
@@ -19,7 +21,7 @@ record Figure(String work, String quantity, double apache, double paddock, Aim a
 
     /** Empty without an aim. */
     String verdict() {
-        if (aim == null) {
+        if (aim == null || Double.isNaN(aim.ofRatio() ? ratio() : paddock)) {
             return "";
         }
         return aim.isReachedBy(this) ? "reached" : "missed";

@@ -6,7 +6,8 @@ import java.util.List;
 /** Figures as lines of text: aligned for a terminal, or as a table in Markdown. Owned by whoever fills it. */
 final class FigureTable {
 
-    private static final List<String> HEAD = List.of("work", "figure", "Apache", "Paddock", "ratio", "aim", "");
+    private static final List<String> HEAD =
+            List.of("work", "figure", "Apache", "Paddock", "ratio", "echo", "forcing", "aim", "");
 
     private final List<List<String>> rows = new ArrayList<>();
     private String lastWork = "";
@@ -18,6 +19,8 @@ final class FigureTable {
                 Figure.number(figure.apache()),
                 Figure.number(figure.paddock()),
                 Figure.number(figure.ratio()),
+                Figure.number(figure.echo()),
+                Figure.number(figure.forcing()),
                 figure.aim() == null ? "" : figure.aim().toString(),
                 figure.verdict()));
         lastWork = figure.work();
@@ -67,6 +70,6 @@ final class FigureTable {
     }
 
     private static boolean isNumber(int column) {
-        return column >= 2 && column <= 4;
+        return column >= 2 && column <= 6;
     }
 }

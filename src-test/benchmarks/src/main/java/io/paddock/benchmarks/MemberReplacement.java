@@ -35,7 +35,7 @@ public final class MemberReplacement {
         Samples lost = new Samples();
         Path directory = Files.createTempDirectory("replaced");
         try {
-            for (Contender contender : Contender.values()) {
+            for (Contender contender : Contender.REAL) {
                 Installation installation =
                         contender == Contender.APACHE ? Installation.apache() : Installation.paddock();
                 try (TestEnsemble ensemble = ensemble(directory.resolve(contender.name()), installation)) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * What the command line asks for.
  *
  * @param works names of workloads; all if there is none
+ * @param servers that are measured
  * @param seconds of one round of load
  * @param rounds of each workload, for each server; the figures are their medians
  * @param javaHomes the JDKs of both servers: everything is measured with one, then with the next
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 record Options(
         List<String> works,
+        List<Contender> servers,
         double seconds,
         int rounds,
         List<Path> javaHomes,
@@ -33,6 +35,7 @@ record Options(
     static final String USAGE = """
             Usage: ServerBenchmark [options] [workload ...]
 
+              --servers LIST   of apache, paddock and the floors echo and forcing, with commas (apache,paddock)
               --seconds N      length of a round of load (2)
               --rounds N       rounds of each server, alternating; figures are medians (3)
               --java-home DIR  JDK of both servers (the one that runs this); if repeated, a table for each
@@ -48,6 +51,7 @@ record Options(
     static Options parse(String[] args, Path defaultDirectory) {
         List<String> works = new ArrayList<>();
         List<String> jvm = new ArrayList<>();
+        List<Contender> servers = Contender.REAL;
         double seconds = 2;
         int rounds = 3;
         List<Path> javaHomes = new ArrayList<>();
@@ -57,6 +61,10 @@ record Options(
         boolean markdown = false;
         for (int i = 0; i < args.length; i++) {
             switch (args[i]) {
+                case "--servers" ->
+                    servers = Stream.of(value(args, ++i).split(","))
+                            .map(Options::contender)
+                            .toList();
                 case "--seconds" -> seconds = Double.parseDouble(value(args, ++i));
                 case "--rounds" -> rounds = Integer.parseInt(value(args, ++i));
                 case "--java-home" -> javaHomes.add(Path.of(value(args, ++i)).toAbsolutePath());
@@ -82,7 +90,8 @@ record Options(
                 throw new IllegalArgumentException(javaHome + " is no JDK: it has no bin/java");
             }
         }
-        return new Options(works, seconds, rounds, List.copyOf(javaHomes), heap, jvm, znodes, directory, markdown);
+        return new Options(
+                works, servers, seconds, rounds, List.copyOf(javaHomes), heap, jvm, znodes, directory, markdown);
     }
 
     private static String value(String[] args, int i) {
@@ -90,6 +99,18 @@ record Options(
             throw new IllegalArgumentException(args[i - 1] + " wants a value");
         }
         return args[i];
+    }
+
+    private static Contender contender(String name) {
+        return Stream.of(Contender.values())
+                .filter(each -> each.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("--servers: there is no server " + name));
+    }
+
+    /** Without the floors. */
+    List<Contender> realServers() {
+        return servers.stream().filter(Contender.REAL::contains).toList();
     }
 
     private static String workload(String name) {
@@ -102,8 +123,8 @@ record Options(
     /** The same for each JDK alone. */
     Stream<Options> perJdk() {
         return javaHomes.stream()
-                .map(home ->
-                        new Options(works, seconds, rounds, List.of(home), heap, jvm, znodes, directory, markdown));
+                .map(home -> new Options(
+                        works, servers, seconds, rounds, List.of(home), heap, jvm, znodes, directory, markdown));
     }
 
     /** The first JDK. */

@@ -31,7 +31,7 @@ final class PaddockScript {
 
     private static ProcessBuilder script(Options options, Path directory, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(0, Installation.repository().resolve("bin").resolve(script).toString());
+        command.add(0, home().resolve("bin").resolve(script).toString());
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("ZOO") || name.startsWith("ZK_") || name.contains("JMX"));
@@ -39,5 +39,10 @@ final class PaddockScript {
         environment.put("JAVA_HOME", options.javaHome().toString());
         environment.put("ZOO_LOG_DIR", directory.toString());
         return builder;
+    }
+
+    /** What the build has made, or the unpacked archive that {@code -Dpaddock.home} names. */
+    private static Path home() {
+        return Installation.repository().resolve(System.getProperty("paddock.home", "server/target/paddock"));
     }
 }

@@ -2,7 +2,6 @@ package io.paddock.benchmarks;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A tree of some width: {@code /bench}, folders in it, and in each folder the same number of leaves.
@@ -19,11 +18,17 @@ record Paths(int leaves, int leavesPerFolder) {
     }
 
     String folder(int index) {
-        return String.format(Locale.ROOT, "%s/service-%04d", TOP, index);
+        return TOP + "/service-" + padded(index, 4);
     }
 
     String leaf(int index) {
-        return String.format(Locale.ROOT, "%s/instance-%06d", folder(index / leavesPerFolder), index);
+        return folder(index / leavesPerFolder) + "/instance-" + padded(index, 6);
+    }
+
+    /** A formatter would take longer than the server does for the znode. */
+    private static String padded(int number, int digits) {
+        String text = Integer.toString(number);
+        return "0".repeat(Math.max(0, digits - text.length())) + text;
     }
 
     /** Every path, parents first. */

@@ -30,7 +30,11 @@ final class Requests {
     }
 
     static Work setData() {
-        byte[] data = new byte[TrafficServers.DATA_BYTES];
+        return setData(TrafficServers.DATA_BYTES);
+    }
+
+    static Work setData(int bytes) {
+        byte[] data = new byte[bytes];
         return random(PATHS.leaves(), i -> Frames.setData(PATHS.leaf(i), data));
     }
 

@@ -15,12 +15,13 @@ final class Rounds {
     private Rounds() {}
 
     static void alternate(int rounds, Turn turn) throws IOException {
-        for (int i = 0; i < rounds; i++) {
-            List<Contender> order = i % 2 == 0
-                    ? List.of(Contender.APACHE, Contender.PADDOCK)
-                    : List.of(Contender.PADDOCK, Contender.APACHE);
-            for (Contender contender : order) {
-                turn.take(contender);
+        alternate(Contender.REAL, rounds, turn);
+    }
+
+    static void alternate(List<Contender> contenders, int rounds, Turn turn) throws IOException {
+        for (int round = 0; round < rounds; round++) {
+            for (int i = 0; i < contenders.size(); i++) {
+                turn.take(contenders.get((round + i) % contenders.size()));
             }
         }
     }

@@ -26,7 +26,8 @@ public final class ServerBenchmark {
             return;
         }
         if (options == null) {
-            Workloads.all(null, null).forEach(workload -> System.out.println(workload.name()));
+            Workloads.all(null, null, new TrafficEnsembles(null))
+                    .forEach(workload -> System.out.println(workload.name()));
             return;
         }
         for (Options ofJdk : options.perJdk().toList()) {
@@ -37,8 +38,9 @@ public final class ServerBenchmark {
     private static void print(Options options) throws IOException {
         ClassArchive.make(options);
         try (TrafficServers servers = new TrafficServers(options, false);
-                TrafficServers encrypted = new TrafficServers(options, true)) {
-            FigureTable table = measure(chosen(options, Workloads.all(servers, encrypted)), options);
+                TrafficServers encrypted = new TrafficServers(options, true);
+                TrafficEnsembles ensembles = new TrafficEnsembles(options)) {
+            FigureTable table = measure(chosen(options, Workloads.all(servers, encrypted, ensembles)), options);
             System.out.println(Surroundings.of(options).sentence());
             System.out.println();
             System.out.println(options.markdown() ? table.markdown() : table.aligned());
@@ -58,7 +60,9 @@ public final class ServerBenchmark {
 
     private static List<Workload> chosen(Options options, List<Workload> all) {
         List<Workload> chosen = new ArrayList<>(all);
-        if (!options.works().isEmpty()) {
+        if (options.works().isEmpty()) {
+            chosen.removeIf(Scale.class::isInstance); // They want a larger heap.
+        } else {
             chosen.removeIf(workload -> options.works().stream().noneMatch(workload.name()::startsWith));
         }
         return chosen;

@@ -18,11 +18,18 @@ final class SnapshotInterference implements Workload {
     /** Rounds of other workloads are too short to see several snapshots. */
     private static final int ROUND_FACTOR = 10;
 
-    private static final String SNAP_COUNT = "40000";
+    private static final int PACED_PER_SECOND = 2_000;
+
+    private final boolean paced;
+
+    /** @param paced true for writes at a steady pace, false for as many as are answered */
+    SnapshotInterference(boolean paced) {
+        this.paced = paced;
+    }
 
     @Override
     public String name() {
-        return "write-during-snapshot";
+        return paced ? "paced-during-snapshot" : "write-during-snapshot";
     }
 
     @Override
@@ -34,9 +41,11 @@ final class SnapshotInterference implements Workload {
         Samples calm = new Samples();
         Samples writing = new Samples();
         Samples ratio = new Samples();
+        Samples share = new Samples();
         Samples operations = new Samples();
-        Rounds.alternate(1, contender -> {
-            try (BenchedServer server = new BenchedServer(contender, options).config("snapCount", SNAP_COUNT)) {
+        Rounds.alternate(options.realServers(), 1, contender -> {
+            try (BenchedServer server =
+                    new BenchedServer(contender, options).config("snapCount", paced ? "20000" : "40000")) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();
                 LoadResult result = load(server, options);
@@ -44,6 +53,9 @@ final class SnapshotInterference implements Workload {
                 double writingMillis = p99Millis(result.latencies()[SnapshotPhase.WRITING]);
                 operations.add(contender, result.perSecond());
                 calm.add(contender, calmMillis);
+                share.add(
+                        contender,
+                        100.0 * result.latencies()[SnapshotPhase.WRITING].getTotalCount() / result.operations());
                 writing.add(contender, writingMillis);
                 ratio.add(contender, writingMillis / calmMillis);
             }
@@ -51,11 +63,12 @@ final class SnapshotInterference implements Workload {
         return List.of(
                 operations.figure(name(), "operations/s", null),
                 calm.figure(name(), "p99 without, ms", null),
-                writing.figure(name(), "p99 meanwhile, ms", null),
-                ratio.figure(name(), "p99 meanwhile / without", Aim.atMost(2)));
+                writing.figure(name(), "p99 meanwhile, ms", Aim.ratioAtMost(1)),
+                ratio.figure(name(), "p99 meanwhile / without", Aim.atMost(paced ? 1.3 : 2)),
+                share.figure(name(), "writes meanwhile, %", null));
     }
 
-    private static LoadResult load(BenchedServer server, Options options) throws IOException {
+    private LoadResult load(BenchedServer server, Options options) throws IOException {
         Paths paths = LargeData.paths(options.znodes());
         byte[] value = new byte[LargeData.DATA_BYTES];
         int leaves = Math.min(WRITTEN_LEAVES, options.znodes());
@@ -63,8 +76,9 @@ final class SnapshotInterference implements Workload {
         Work work = Requests.random(leaves, i -> Frames.setData(paths.leaf(i * stride), value));
         try (Loader loader = Loader.connect(server.port(), CONNECTIONS);
                 SnapshotPhase phase = new SnapshotPhase(server.pid())) {
-            loader.run(work, 1, options.roundNanos()); // Not counted: the virtual machine warms up.
-            return loader.run(work, 1, ROUND_FACTOR * options.roundNanos(), phase);
+            loader.run(work, 1, 3 * options.roundNanos()); // Not counted: the virtual machine warms up.
+            long nanos = ROUND_FACTOR * options.roundNanos();
+            return paced ? loader.pace(work, PACED_PER_SECOND, nanos, phase) : loader.run(work, 1, nanos, phase);
         }
     }
 

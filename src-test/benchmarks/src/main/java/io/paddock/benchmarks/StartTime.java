@@ -20,7 +20,7 @@ final class StartTime implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Samples millis = new Samples();
         Samples cpuMillis = new Samples();
-        Rounds.alternate(Math.max(ROUNDS_MIN, options.rounds()), contender -> {
+        Rounds.alternate(options.servers(), Math.max(ROUNDS_MIN, options.rounds()), contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 server.launch();
                 millis.add(contender, server.awaitServed() / 1e6);

@@ -1,47 +1,56 @@
 package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.LoadResult;
-import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Target;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Requests of one kind over some connections, each with some of them on its way: operations per second, CPU time of the
- * server for each, and how long they took.
- */
+/** Rounds of a load on warm servers: operations per second, what each costs the servers, and how long they took. */
 final class Traffic implements Workload {
-
     /**
-     * What the issue asks of a kind of traffic; each may be null.
+     * What a kind of traffic should show; each may be null.
      *
      * @param operations of the operations per second
      * @param cpu of the server's CPU time for each
      * @param latency of the median latency
+     * @param tail of the 99.9th percentile
+     * @param pauses of the garbage collector
      */
-    record Aims(Aim operations, Aim cpu, Aim latency) {}
+    record Aims(Aim operations, Aim cpu, Aim latency, Aim tail, Aim pauses) {
+        Aims(Aim operations, Aim cpu, Aim latency) {
+            this(operations, cpu, latency, null, null);
+        }
+    }
 
-    private final TrafficServers servers;
+    /** One round. */
+    @FunctionalInterface
+    interface Load {
+        LoadResult run(List<Target> targets, long nanos) throws IOException;
+    }
+
+    private final Servers servers;
     private final String name;
-    private final Supplier<Work> work;
-    private final int connections;
-    private final int outstanding;
+    private final Load load;
     private final Aims aims;
 
-    Traffic(
-            TrafficServers servers,
-            String operation,
-            Supplier<Work> work,
-            int connections,
-            int outstanding,
-            Aims aims) {
+    Traffic(Servers servers, String name, Load load, Aims aims) {
         this.servers = servers;
-        this.name = operation + "-" + connections + "x" + outstanding;
-        this.work = work;
-        this.connections = connections;
-        this.outstanding = outstanding;
+        this.name = name;
+        this.load = load;
         this.aims = aims;
+    }
+
+    /** Requests of one kind over some connections, each with some of them on its way. */
+    Traffic(Servers servers, String operation, Supplier<Work> work, int connections, int outstanding, Aims aims) {
+        this(
+                servers,
+                operation + "-" + connections + "x" + outstanding,
+                Loads.closedLoop(work, connections, outstanding),
+                aims);
     }
 
     @Override
@@ -51,33 +60,27 @@ final class Traffic implements Workload {
 
     @Override
     public List<Figure> measure(Options options) throws IOException {
-        Samples operations = new Samples();
-        Samples cpuMicros = new Samples();
-        Samples median = new Samples();
-        Samples p99 = new Samples();
-        Samples loader = new Samples();
-        Rounds.alternate(1, contender -> round(contender, options)); // Not counted: the virtual machines warm up.
-        Rounds.alternate(options.rounds(), contender -> {
-            BenchedServer server = servers.get(contender);
-            long cpuBefore = server.cpuNanos();
-            LoadResult result = round(contender, options);
-            operations.add(contender, result.perSecond());
-            cpuMicros.add(contender, (server.cpuNanos() - cpuBefore) / 1e3 / result.operations());
-            median.add(contender, result.latencyMicros(50));
-            p99.add(contender, result.latencyMicros(99));
-            loader.add(contender, 100 * result.loaderShare());
+        Readings readings = new Readings();
+        Map<Contender, Cost> costs = new EnumMap<>(Contender.class);
+        // Not counted: the virtual machines warm up.
+        Rounds.alternate(
+                servers.contenders(), 1, contender -> load.run(servers.targets(contender), options.roundNanos()));
+        Rounds.alternate(servers.contenders(), options.rounds(), contender -> {
+            List<Target> targets = servers.targets(contender);
+            Cost before = Cost.soFar(servers.processes(contender));
+            LoadResult result = load.run(targets, options.roundNanos());
+            Cost cost = Cost.soFar(servers.processes(contender)).since(before);
+            costs.merge(contender, cost, Cost::plus);
+            readings.add(contender, "operations/s", result.perSecond(), aims.operations);
+            readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations(), aims.cpu);
+            readings.add(contender, "median latency, us", result.latencyMicros(50), aims.latency);
+            readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
+            readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
+            readings.add(contender, "load generator, % of a core", 100 * result.loaderShare(), null);
         });
-        return List.of(
-                operations.figure(name(), "operations/s", aims.operations),
-                cpuMicros.figure(name(), "server CPU, us/operation", aims.cpu),
-                median.figure(name(), "median latency, us", aims.latency),
-                p99.figure(name(), "p99 latency, us", null),
-                loader.figure(name(), "load generator, % of a core", null));
-    }
-
-    private LoadResult round(Contender contender, Options options) throws IOException {
-        try (Loader loader = Loader.connect(servers.target(contender), connections)) {
-            return loader.run(work.get(), outstanding, options.roundNanos());
-        }
+        // Of all rounds together: most have no collection.
+        costs.forEach((contender, cost) ->
+                readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond(), aims.pauses));
+        return readings.figures(name);
     }
 }

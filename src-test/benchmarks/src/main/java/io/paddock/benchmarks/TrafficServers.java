@@ -6,6 +6,7 @@ import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Map;
  * server is warm when its turn comes, and the one that waits costs nothing. Started when first asked for. The load reaches them with
  * or without TLS.
  */
-final class TrafficServers implements AutoCloseable {
+final class TrafficServers implements Servers, AutoCloseable {
 
     static final int DATA_BYTES = 100;
     static final Paths PATHS = new Paths(10_000, 100);
@@ -35,6 +36,21 @@ final class TrafficServers implements AutoCloseable {
         this.encrypted = encrypted;
     }
 
+    @Override
+    public List<Contender> contenders() {
+        return encrypted ? options.realServers() : options.servers();
+    }
+
+    @Override
+    public List<Target> targets(Contender contender) throws IOException {
+        return List.of(target(contender));
+    }
+
+    @Override
+    public List<BenchedServer> processes(Contender contender) throws IOException {
+        return List.of(get(contender));
+    }
+
     /** What the load is sent to. */
     Target target(Contender contender) throws IOException {
         get(contender);
@@ -49,7 +65,7 @@ final class TrafficServers implements AutoCloseable {
             Target target = target(contender, server);
             server.start();
             fill(server, PATHS);
-            warm(target);
+            warm(List.of(target), Contender.REAL.contains(contender) ? WARM_NANOS : WARM_NANOS / 4);
             targets.put(contender, target);
         }
         return server;
@@ -66,7 +82,7 @@ final class TrafficServers implements AutoCloseable {
     }
 
     /** Parents come before their children, since there is one connection. */
-    private static void fill(BenchedServer server, Paths paths) throws IOException {
+    static void fill(BenchedServer server, Paths paths) throws IOException {
         byte[] data = new byte[DATA_BYTES];
         Iterator<String> all = paths.all().iterator();
         try (Loader loader = Loader.connect(server.port(), 1)) {
@@ -75,10 +91,10 @@ final class TrafficServers implements AutoCloseable {
     }
 
     /** Many requests of both kinds, so that the compilers of the virtual machine are done before anything is measured. */
-    private static void warm(Target target) throws IOException {
-        try (Loader loader = Loader.connect(target, WARM_CONNECTIONS)) {
-            loader.run(Requests.mixed(), WARM_OUTSTANDING, WARM_NANOS);
-            loader.run(Requests.setData(), 1, WARM_NANOS);
+    static void warm(List<Target> targets, long nanos) throws IOException {
+        try (Loader loader = Loader.connect(targets, WARM_CONNECTIONS)) {
+            loader.run(Requests.mixed(), WARM_OUTSTANDING, nanos);
+            loader.run(Requests.setData(), 1, nanos);
         }
     }
 

@@ -31,7 +31,7 @@ final class WatchMemory implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Path data = LargeData.asSnapshot(options, WATCHES);
         Samples bytes = new Samples();
-        Rounds.alternate(1, contender -> {
+        Rounds.alternate(options.realServers(), 1, contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();

@@ -2,6 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.Traffic.Aims;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All workloads, in the order of the table, with what they should show. */
 final class Workloads {
@@ -11,8 +12,36 @@ final class Workloads {
     private Workloads() {}
 
     /** @param encrypted servers that the load reaches over TLS */
-    static List<Workload> all(TrafficServers servers, TrafficServers encrypted) {
+    static List<Workload> all(TrafficServers servers, TrafficServers encrypted, TrafficEnsembles ensembles) {
+        return Stream.of(ofOneServer(servers, encrypted), ofThreeServers(ensembles), Scales.all())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Workload> ofThreeServers(TrafficEnsembles ensembles) {
+        Servers leader = ensembles.through(TrafficEnsembles.Entrance.LEADER);
+        Servers follower = ensembles.through(TrafficEnsembles.Entrance.FOLLOWER);
+        Servers all = ensembles.through(TrafficEnsembles.Entrance.ALL);
+        Aims threefold = new Aims(Aim.ratioAtLeast(3), null, null);
         return List.of(
+                new Traffic(leader, "three-leader-setData", Requests::setData, 50, 16, threefold),
+                new Traffic(leader, "three-leader-setData", Requests::setData, 50, 1, threefold),
+                new Traffic(
+                        leader,
+                        "three-leader-setData",
+                        Requests::setData,
+                        1,
+                        1,
+                        new Aims(null, Aim.ratioAtMost(0.5), null)),
+                new Traffic(follower, "three-follower-setData", Requests::setData, 50, 1, threefold),
+                new Traffic(all, "three-all-setData", Requests::setData, 50, 1, threefold),
+                new Traffic(all, "three-all-mixed", Requests::mixed, 50, 1, threefold),
+                new FollowerReturn());
+    }
+
+    private static List<Workload> ofOneServer(TrafficServers servers, TrafficServers encrypted) {
+        return List.of(
+                new Floors(),
                 new Traffic(servers, "getData", Requests::getData, 1, 1, new Aims(null, null, Aim.ratioAtMost(0.5))),
                 new Traffic(
                         servers,
@@ -24,11 +53,40 @@ final class Workloads {
                 new Traffic(servers, "getData", Requests::getData, 50, 16, new Aims(Aim.ratioAtLeast(5), null, null)),
                 new Traffic(servers, "exists", Requests::exists, 50, 1, NONE),
                 new Traffic(servers, "getChildren", Requests::getChildren, 50, 1, NONE),
-                new Traffic(servers, "setData", Requests::setData, 1, 1, new Aims(null, null, Aim.ratioAtMost(0.9))),
-                new Traffic(servers, "setData", Requests::setData, 50, 1, new Aims(Aim.ratioAtLeast(2.5), null, null)),
+                new Traffic(
+                        servers,
+                        "setData",
+                        Requests::setData,
+                        1,
+                        1,
+                        new Aims(null, Aim.ratioAtMost(0.5), Aim.ratioAtMost(0.9))),
+                new Traffic(servers, "setData", Requests::setData, 50, 1, new Aims(Aim.ratioAtLeast(3), null, null)),
                 new Traffic(servers, "setData", Requests::setData, 50, 16, new Aims(Aim.ratioAtLeast(3.5), null, null)),
-                new Traffic(servers, "create", Requests::create, 50, 16, NONE),
                 new Traffic(servers, "mixed", Requests::mixed, 50, 1, NONE),
+                new Traffic(
+                        servers,
+                        "half-load",
+                        Loads.openLoop(Requests::mixed, 50, 30_000),
+                        new Aims(null, Aim.ratioAtMost(0.35), null)),
+                new Traffic(
+                        servers,
+                        "short-sessions",
+                        Loads.churn(20),
+                        new Aims(Aim.ratioAtLeast(4), null, null, null, Aim.ratioAtMost(1))),
+                new Traffic(
+                        servers,
+                        "idle-sessions",
+                        Loads.besideIdle(2_000, Loads.closedLoop(Requests::mixed, 20, 1)),
+                        new Aims(null, null, null, Aim.ratioAtMost(0.5), null)),
+                // These two leave a larger tree behind.
+                new Traffic(
+                        servers,
+                        "set1KB",
+                        () -> Requests.setData(1024),
+                        50,
+                        16,
+                        new Aims(Aim.ratioAtLeast(4), null, null)),
+                new Traffic(servers, "create", Requests::create, 50, 16, NONE),
                 new Traffic(
                         encrypted,
                         "tls-getData",
@@ -46,7 +104,8 @@ final class Workloads {
                 new ZnodeMemory(),
                 new RestartTime(false),
                 new RestartTime(true),
-                new SnapshotInterference(),
+                new SnapshotInterference(false),
+                new SnapshotInterference(true),
                 new BackupInterference());
     }
 }

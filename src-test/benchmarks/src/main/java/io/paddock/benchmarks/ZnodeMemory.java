@@ -23,7 +23,7 @@ final class ZnodeMemory implements Workload {
         Samples excess = new Samples();
         Samples collected = new Samples();
         Samples collectedExcess = new Samples();
-        Rounds.alternate(1, contender -> {
+        Rounds.alternate(options.realServers(), 1, contender -> {
             try (BenchedServer server = new BenchedServer(contender, options)) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();

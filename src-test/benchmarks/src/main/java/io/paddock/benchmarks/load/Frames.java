@@ -7,12 +7,15 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireOutput;
+import java.util.stream.Stream;
 
 /** Whole frames, each with its length in front and the xid 0, which the sender replaces. */
 public final class Frames {
@@ -23,8 +26,12 @@ public final class Frames {
     private Frames() {}
 
     public static byte[] connect(int timeoutMs) {
+        return resume(timeoutMs, 0, new byte[16]);
+    }
+
+    static byte[] resume(int timeoutMs, long session, byte[] password) {
         WireOutput out = new WireOutput().int32(0);
-        new ConnectRequest(0, 0, timeoutMs, 0, new byte[16], true, false).write(out);
+        new ConnectRequest(0, 0, timeoutMs, session, password, true, false).write(out);
         return ended(out);
     }
 
@@ -52,6 +59,30 @@ public final class Frames {
 
     public static byte[] create(String path, byte[] data) {
         return request(new Create(OpCode.CREATE, Path.of(path), data, Acl.OPEN, CreateMode.PERSISTENT));
+    }
+
+    public static byte[] createEphemeral(String path) {
+        return request(new Create(OpCode.CREATE, Path.of(path), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL));
+    }
+
+    /** With the xid of pings. */
+    static byte[] ping() {
+        WireOutput out = new WireOutput().int32(0);
+        new RequestHeader(RequestHeader.PING_XID, OpCode.PING.code()).write(out);
+        return ended(out);
+    }
+
+    /** One multi. */
+    public static byte[] createAll(Stream<String> paths, byte[] data) {
+        return request(new Multi(paths.<ClientRequest>map(
+                        path -> new Create(OpCode.CREATE, Path.of(path), data, Acl.OPEN, CreateMode.PERSISTENT))
+                .toList()));
+    }
+
+    /** One multi. */
+    public static byte[] deleteAll(Stream<String> paths) {
+        return request(new Multi(
+                paths.<ClientRequest>map(path -> new Delete(Path.of(path), -1)).toList()));
     }
 
     private static byte[] request(ClientRequest request) {

@@ -1,5 +1,6 @@
 package io.paddock.benchmarks.load;
 
+import java.lang.management.ManagementFactory;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -23,5 +24,9 @@ public record LoadResult(long operations, long nanos, long loaderCpuNanos, Histo
 
     public double latencyMicros(double percentile) {
         return latencies[0].getValueAtPercentile(percentile) / 1e3;
+    }
+
+    static long threadCpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 }

@@ -38,10 +38,15 @@ public final class Loader implements AutoCloseable {
 
     /** Connects, with a session for each connection. */
     public static Loader connect(Target target, int connections) throws IOException {
+        return connect(List.of(target), connections);
+    }
+
+    /** Connects to the targets in turn, with a session for each connection. */
+    public static Loader connect(List<Target> targets, int connections) throws IOException {
         Loader loader = new Loader();
         try {
             for (int i = 0; i < connections; i++) {
-                loader.connections.add(LoadConnection.open(target));
+                loader.connections.add(LoadConnection.open(targets.get(i % targets.size())));
             }
             return loader;
         } catch (IOException e) {
@@ -69,6 +74,11 @@ public final class Loader implements AutoCloseable {
         connections.forEach(connection -> connection.outstandingMax(outstanding));
         Run run = new Run(work, outstanding, nanos, phase);
         return connections.size() == 1 ? run.blocking(connections.get(0)) : run.selecting();
+    }
+
+    /** Sends for so long at a steady pace, whatever is answered. Latencies are kept apart by phase. */
+    public LoadResult pace(Work work, int perSecond, long nanos, IntSupplier phase) throws IOException {
+        return new OpenLoop(connections, perSecond, nanos, phase).run(work);
     }
 
     /** Ends the sessions. */

@@ -1,5 +1,7 @@
 package io.paddock.benchmarks.load;
 
+import java.util.function.IntFunction;
+
 /** What a {@link Loader} sends: asked for one frame after the other, by its thread. */
 @FunctionalInterface
 public interface Work {
@@ -10,4 +12,10 @@ public interface Work {
      * @return null if this connection has nothing more to send
      */
     byte[] next(int connection);
+
+    /** So many frames, made from their numbers, for whichever connection has room. */
+    static Work counted(int count, IntFunction<byte[]> frame) {
+        int[] next = new int[1];
+        return connection -> next[0] < count ? frame.apply(next[0]++) : null;
+    }
 }

@@ -1,0 +1,47 @@
+package io.paddock.benchmarks;
+
+import io.paddock.benchmarks.load.Churn;
+import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.Work;
+import java.util.function.Supplier;
+
+/** The ways in which clients come. */
+final class Loads {
+    private static final int PING_MS = 1_000;
+
+    private Loads() {}
+
+    /** Each connection asks again when it is answered. */
+    static Traffic.Load closedLoop(Supplier<Work> work, int connections, int outstanding) {
+        return (targets, nanos) -> {
+            try (Loader loader = Loader.connect(targets, connections)) {
+                return loader.run(work.get(), outstanding, nanos);
+            }
+        };
+    }
+
+    /** Requests come at a steady pace, whether they are answered or not. */
+    static Traffic.Load openLoop(Supplier<Work> work, int connections, int perSecond) {
+        return (targets, nanos) -> {
+            try (Loader loader = Loader.connect(targets, connections)) {
+                return loader.pace(work.get(), perSecond, nanos, () -> 0);
+            }
+        };
+    }
+
+    /** That load, while so many other sessions only ping. */
+    static Traffic.Load besideIdle(int sessions, Traffic.Load busy) {
+        return (targets, nanos) -> {
+            try (Swarm idle = new Swarm(targets, sessions, PING_MS)) {
+                idle.awaitAnswers(sessions);
+                return busy.run(targets, nanos);
+            }
+        };
+    }
+
+    /** So many clients at a time connect, create an ephemeral and close their session. */
+    static Traffic.Load churn(int clients) {
+        return (targets, nanos) -> Churn.run(targets.get(0), Paths.TOP, clients, nanos);
+    }
+}

@@ -1,0 +1,25 @@
+package io.paddock.benchmarks;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The samples of all quantities of one workload, in the order in which they first came. Owned by the workload. */
+final class Readings {
+    private record Quantity(String name, Aim aim) {}
+
+    private final Map<Quantity, Samples> samples = new LinkedHashMap<>();
+
+    /** Adds the value of one round. The aim may be null. */
+    void add(Contender contender, String quantity, double value, Aim aim) {
+        samples.computeIfAbsent(new Quantity(quantity, aim), key -> new Samples())
+                .add(contender, value);
+    }
+
+    List<Figure> figures(String work) {
+        List<Figure> figures = new ArrayList<>();
+        samples.forEach((quantity, values) -> figures.add(values.figure(work, quantity.name(), quantity.aim())));
+        return figures;
+    }
+}

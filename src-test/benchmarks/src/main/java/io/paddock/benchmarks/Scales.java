@@ -1,0 +1,167 @@
+package io.paddock.benchmarks;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.paddock.benchmarks.load.FrameSocket;
+import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.Work;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What is tried at ten times its usual size. */
+final class Scales {
+    private static final int PER_MULTI = 100;
+    private static final int MULTIS_OUTSTANDING = 16;
+    private static final int OUTSTANDING = 200;
+    private static final int WATCHERS = 100;
+    private static final int PING_MS = 10_000;
+    private static final int OTHER_FILES = 200;
+
+    /** So many creations of this kind fill {@code jute.maxbuffer}. */
+    private static final int MULTI_PARTS = 12_600;
+
+    private static final byte[] NO_DATA = {};
+
+    private Scales() {}
+
+    static List<Workload> all() {
+        return List.of(
+                new Scale("znodes", 10_000_000, Scales::znodes),
+                new Scale("children", 1_000_000, Scales::children),
+                new Scale("watches", 1_000_000, Scales::watches),
+                new Scale("sessions", (int) Math.min(20_000, openFilesMax() - OTHER_FILES), Scales::sessions),
+                new Scale("ephemerals", 50_000, Scales::ephemerals),
+                new Scale("multi", MULTI_PARTS, Scales::multi));
+    }
+
+    private static long openFilesMax() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+    }
+
+    private static void znodes(Trial trial) throws IOException {
+        try (BenchedServer server = trial.startServer()) {
+            trial.time(
+                    "create",
+                    server,
+                    () -> create(server, LargeData.paths(trial.size()), new byte[LargeData.DATA_BYTES]));
+            trial.noteHeap(server);
+            server.kill();
+            trial.time("restart", server::start);
+        }
+    }
+
+    private static void children(Trial trial) throws IOException {
+        Paths paths = new Paths(trial.size(), trial.size());
+        try (BenchedServer server = trial.startServer()) {
+            trial.time("create", server, () -> create(server, paths, NO_DATA));
+            trial.noteHeap(server);
+            trial.time("list", server, () -> ask(server, Frames.getChildren(paths.folder(0))));
+            trial.time("delete", server, () -> inMultis(server, paths, Frames::deleteAll));
+        }
+    }
+
+    private static void watches(Trial trial) throws IOException {
+        Paths paths = LargeData.paths(trial.size());
+        try (BenchedServer server = trial.startServer()) {
+            create(server, paths, NO_DATA);
+            try (Loader watchers = Loader.connect(server.port(), WATCHERS)) {
+                trial.time(
+                        "set",
+                        server,
+                        () -> watchers.finish(
+                                Work.counted(trial.size(), i -> Frames.exists(paths.leaf(i), true)),
+                                MULTIS_OUTSTANDING));
+                trial.noteHeap(server);
+                trial.time("fire", server, () -> {
+                    inMultis(server, paths, Frames::deleteAll);
+                    // An answer comes behind all events of its connection.
+                    watchers.finish(Work.counted(WATCHERS, i -> Frames.exists("/", false)), 1);
+                });
+            }
+        }
+    }
+
+    private static void sessions(Trial trial) throws IOException {
+        try (BenchedEnsemble ensemble = new BenchedEnsemble(trial.contender(), trial.options())) {
+            ensemble.start();
+            BenchedServer leader = ensemble.leader();
+            try (Swarm swarm = new Swarm(ensemble.targets(), trial.size(), PING_MS)) {
+                trial.time("open", () -> swarm.awaitAnswers(trial.size()));
+                trial.noteHeap(leader);
+                trial.time("all back after the leader is killed", () -> {
+                    leader.kill();
+                    swarm.awaitAnswers(2 * trial.size());
+                });
+                trial.note("sessions expired", swarm.expired());
+            }
+        }
+    }
+
+    private static void ephemerals(Trial trial) throws IOException {
+        try (BenchedServer server = trial.startServer()) {
+            Loader owner = Loader.connect(server.port(), 1);
+            trial.time(
+                    "create",
+                    server,
+                    () -> owner.finish(
+                            Work.counted(trial.size(), i -> Frames.createEphemeral("/ephemeral-" + i)), OUTSTANDING));
+            trial.noteHeap(server);
+            trial.time("end the session", server, owner::close);
+        }
+    }
+
+    private static void multi(Trial trial) throws IOException {
+        Paths paths = new Paths(trial.size(), trial.size());
+        byte[] multi = Frames.createAll(IntStream.range(0, trial.size()).mapToObj(paths::leaf), NO_DATA);
+        try (BenchedServer server = trial.startServer()) {
+            createFolders(server, paths);
+            trial.note("request, bytes", multi.length);
+            trial.time("carry out", server, () -> ask(server, multi));
+            requireLast(server, paths);
+        }
+    }
+
+    private static void create(BenchedServer server, Paths paths, byte[] data) throws IOException {
+        createFolders(server, paths);
+        inMultis(server, paths, some -> Frames.createAll(some, data));
+        requireLast(server, paths);
+    }
+
+    /** A multi that fails has no error in the header of its reply. */
+    private static void requireLast(BenchedServer server, Paths paths) throws IOException {
+        ask(server, Frames.exists(paths.leaf(paths.leaves() - 1), false));
+    }
+
+    private static void createFolders(BenchedServer server, Paths paths) throws IOException {
+        try (Loader loader = Loader.connect(server.port(), 1)) {
+            loader.finish(
+                    Work.counted(
+                            1 + paths.folders(), i -> Frames.create(i == 0 ? Paths.TOP : paths.folder(i - 1), NO_DATA)),
+                    OUTSTANDING);
+        }
+    }
+
+    private static void inMultis(BenchedServer server, Paths paths, Function<Stream<String>, byte[]> multi)
+            throws IOException {
+        Work work = Work.counted(
+                paths.leaves() / PER_MULTI,
+                i -> multi.apply(
+                        IntStream.range(i * PER_MULTI, (i + 1) * PER_MULTI).mapToObj(paths::leaf)));
+        try (Loader loader = Loader.connect(server.port(), 1)) {
+            loader.finish(work, MULTIS_OUTSTANDING);
+        }
+    }
+
+    private static void ask(BenchedServer server, byte[] frame) throws IOException {
+        try (FrameSocket client = FrameSocket.withSession(server.port())) {
+            client.ask(frame);
+        }
+    }
+}

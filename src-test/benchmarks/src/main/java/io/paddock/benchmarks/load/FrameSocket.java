@@ -1,0 +1,75 @@
+package io.paddock.benchmarks.load;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+
+/** A plain connection for frames of any length, light enough to be had by the ten thousand. For one thread at a time. */
+public final class FrameSocket implements AutoCloseable {
+    static final int SESSION_TIMEOUT_MS = 30_000;
+    private static final int ERR_AT = 12;
+
+    private final SocketChannel socket;
+    private ByteBuffer in = ByteBuffer.allocate(256);
+
+    FrameSocket(SocketChannel socket) {
+        this.socket = socket;
+    }
+
+    /** A blocking one, with a new session. */
+    public static FrameSocket withSession(int port) throws IOException {
+        FrameSocket client = new FrameSocket(Target.plain(port).connect());
+        client.send(Frames.connect(SESSION_TIMEOUT_MS));
+        client.receive();
+        return client;
+    }
+
+    /** Sends a request and waits for its reply, which must be no error. */
+    public void ask(byte[] frame) throws IOException {
+        send(frame);
+        requireSuccess(receive());
+    }
+
+    static void requireSuccess(byte[] reply) throws IOException {
+        int err = ByteBuffer.wrap(reply).getInt(ERR_AT);
+        if (err != 0) {
+            throw new IOException("a reply has the error " + err);
+        }
+    }
+
+    void send(byte[] frame) throws IOException {
+        ByteBuffer out = ByteBuffer.wrap(frame);
+        while (out.hasRemaining()) {
+            socket.write(out);
+        }
+    }
+
+    /** The next frame without its length; null if the socket does not block and has not all of it yet. */
+    byte[] receive() throws IOException {
+        while (in.position() < wanted()) {
+            if (in.capacity() < wanted()) {
+                in = ByteBuffer.allocate(wanted()).put(in.flip());
+            }
+            int read = socket.read(in);
+            if (read < 0) {
+                throw new EOFException("the server closed the connection");
+            } else if (read == 0) {
+                return null;
+            }
+        }
+        byte[] frame = new byte[in.flip().getInt()];
+        in.get(frame).compact();
+        return frame;
+    }
+
+    private int wanted() {
+        return Integer.BYTES + (in.position() < Integer.BYTES ? 0 : in.getInt(0));
+    }
+
+    /** Leaves the session as it is. */
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}
