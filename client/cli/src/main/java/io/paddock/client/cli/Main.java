@@ -3,6 +3,7 @@ package io.paddock.client.cli;
 import io.paddock.client.cli.command.Failures;
 import io.paddock.client.cli.command.Invoker;
 import io.paddock.client.cli.command.Screen;
+import io.paddock.client.cli.connection.ClientProperties;
 import io.paddock.client.cli.connection.Connection;
 import io.paddock.client.cli.connection.ConnectionSettings;
 import io.paddock.client.cli.output.Format;
@@ -119,12 +120,7 @@ public final class Main {
         if (properties.loginProblem() != null) {
             errors.error(properties.loginProblem() + " The shell goes on without a login by SASL.");
         }
-        ConnectionSettings settings = new ConnectionSettings(
-                options.timeoutMs(),
-                options.readOnly(),
-                properties.replyBytesMax(),
-                properties.tls(),
-                properties.login());
+        ConnectionSettings settings = properties.settings(options.timeoutMs(), options.readOnly());
         if (options.command().isEmpty() && streams.isConversation()) {
             try (TerminalConsole console = TerminalConsole.open(streams.err(), isRaw())) {
                 return converse(console, settings);

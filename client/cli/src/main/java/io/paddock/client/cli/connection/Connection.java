@@ -48,20 +48,9 @@ public final class Connection {
      *     changed
      */
     public void open(String servers) {
-        ClientBuilder builder = Client.builder(servers)
-                .sessionTimeout(Duration.ofMillis(settings.timeoutMs()))
+        ClientBuilder builder = builder(servers)
                 .connectionWait(Duration.ofMillis(Math.min(settings.timeoutMs(), REQUEST_WAIT_MS_MAX)))
-                .requestBytesMax(Integer.MAX_VALUE) // Commands explain a server that hangs up, whatever its limit is.
-                .replyBytesMax(settings.replyBytesMax());
-        if (settings.readOnly()) {
-            builder.allowReadOnly();
-        }
-        if (settings.login() != null) {
-            builder.sasl(settings.login());
-        }
-        if (settings.tls() != null) {
-            encrypt(builder);
-        }
+                .requestBytesMax(Integer.MAX_VALUE); // Commands explain a server that hangs up, whatever its limit is.
         close();
         connectString = servers;
         ephemeralsMade = false;
@@ -71,9 +60,9 @@ public final class Connection {
         watches = new ShellWatches(events, opened::state);
     }
 
-    private void encrypt(ClientBuilder builder) {
+    private ClientBuilder builder(String servers) {
         try {
-            builder.tls(settings.tls());
+            return settings.builder(servers);
         } catch (TlsProblem problem) {
             throw new IllegalArgumentException(problem.getMessage(), problem);
         }

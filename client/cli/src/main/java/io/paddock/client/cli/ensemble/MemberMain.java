@@ -2,14 +2,11 @@ package io.paddock.client.cli.ensemble;
 
 import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
-import io.paddock.client.ClientBuilder;
 import io.paddock.client.ClientException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.Reconfiguration;
 import io.paddock.client.RefusedException;
-import io.paddock.client.Tls;
 import io.paddock.common.ErrorCode;
-import io.paddock.common.tls.TlsProblem;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -118,8 +115,9 @@ public final class MemberMain {
     private void prepare(ServerFile file, JoinArguments arguments) throws IOException, InterruptedException {
         TreeMap<Long, String> members = new TreeMap<>();
         try (Client client = ensemble(arguments)) {
-            if (!client.blocking().awaitConnected(REACHED_WITHIN)) {
-                throw new IOException(arguments.servers() + " does not answer");
+            String why = MemberSessions.whyNotServed(client);
+            if (why != null) {
+                throw new IOException(arguments.servers() + " does not answer: " + why);
             }
             members(client.blocking())
                     .lines()
@@ -148,8 +146,16 @@ public final class MemberMain {
         if (members.containsKey(id)) {
             move(id, new KnownPlace(members.get(id)), line, ensemble);
         }
+        boolean listed = members.containsKey(id) && !new KnownPlace(members.get(id)).isAnother(line);
+        List<String> ofLastTry = file.provesItsHost() ? Placeholder.among(members.values(), line) : List.of();
+        ofLastTry.forEach(number -> members.remove(Long.valueOf(number)));
         members.put(id, line);
         file.write(id, members.values(), clients);
+        if (file.provesItsHost() && !listed && ofLastTry.isEmpty()) {
+            change(
+                    ensemble,
+                    Reconfiguration.incremental(List.of(Placeholder.line(members.lastKey() + 1, line)), List.of()));
+        }
         members.remove(id);
         out.println("Server " + id + " joins " + members.keySet());
     }
@@ -202,7 +208,7 @@ public final class MemberMain {
     private void vote(Local local, ServerFile file, JoinArguments arguments) throws IOException, InterruptedException {
         long id = file.id();
         String role = arguments.observer() ? "observer" : "participant";
-        try (Client client = local.open()) {
+        try (Client client = local.open(/* logIn= */ false)) {
             for (long waitedS = 0; !client.blocking().awaitConnected(TOLD_EVERY); ) {
                 waitedS += TOLD_EVERY.toSeconds();
                 out.println("Getting the data of the ensemble, " + waitedS + " s so far");
@@ -212,9 +218,10 @@ public final class MemberMain {
         // The others know who may change the members; the configuration of the new one need not say it.
         try (Client client = ensemble(arguments)) {
             BlockingClient ensemble = client.blocking();
-            boolean withTls = sayWhereTlsIs(members(ensemble).lines().toList());
-            String line = line(id, role, arguments) + file.clients(null).inLine(withTls);
-            change(ensemble, Reconfiguration.incremental(List.of(line), List.of()));
+            List<String> members = members(ensemble).lines().toList();
+            String line = line(id, role, arguments) + file.clients(null).inLine(sayWhereTlsIs(members));
+            List<String> leaving = file.provesItsHost() ? Placeholder.among(members, line) : List.of();
+            change(ensemble, Reconfiguration.incremental(List.of(line), leaving));
             out.println("Server " + id + " is a member:");
             out.println(members(ensemble));
         }
@@ -241,42 +248,28 @@ public final class MemberMain {
     }
 
     private void leave(Local local, String id) throws IOException, InterruptedException {
-        try (Client client = local.open()) {
-            if (!client.blocking().awaitConnected(REACHED_WITHIN)) {
-                throw new IOException("the server at " + local.address()
-                        + " does not serve: take it out by another one, in zkCli.sh" + " with reconfig -remove " + id);
+        try (Client client = local.open(/* logIn= */ true)) {
+            String why = MemberSessions.whyNotServed(client);
+            if (why != null) {
+                throw new IOException(
+                        "the server at " + local.address() + " does not serve: take it out by another one, in zkCli.sh"
+                                + " with reconfig -remove " + id + " (" + why + ")");
             }
             change(client.blocking(), Reconfiguration.incremental(List.of(), List.of(id)));
             out.println("Server " + id + " is no member any more");
         }
     }
 
-    /** The server of this machine, which may serve with TLS only where the others do not, or the reverse. */
+    /** The server of this machine. */
     private record Local(String address, boolean secure) {
 
-        Client open() throws IOException {
-            // By the name of this machine, which its certificate need not have.
-            return MemberMain.open(
-                    address, secure ? Tls.ofProperties(System.getProperties()).withoutNameCheck() : null);
+        Client open(boolean logIn) throws IOException {
+            return MemberSessions.openLocal(address, REACHED_WITHIN, secure, logIn);
         }
     }
 
     private static Client ensemble(JoinArguments arguments) throws IOException {
-        boolean secure = Boolean.getBoolean("zookeeper.client.secure");
-        return open(arguments.servers(), secure ? Tls.ofProperties(System.getProperties()) : null);
-    }
-
-    /** @param tls null for none */
-    private static Client open(String servers, Tls tls) throws IOException {
-        ClientBuilder builder = Client.builder(servers);
-        if (tls != null) {
-            try {
-                builder.tls(tls);
-            } catch (TlsProblem problem) {
-                throw new IOException(problem.getMessage(), problem);
-            }
-        }
-        return builder.open();
+        return MemberSessions.open(arguments.servers(), REACHED_WITHIN);
     }
 
     private static void change(BlockingClient server, Reconfiguration change) throws IOException, InterruptedException {

@@ -67,6 +67,12 @@ final class ServerFile {
                         .anyMatch(entry -> entry.matches() && entry.group(1).startsWith("server."));
     }
 
+    /** Whether this server shows the others a certificate, or logs in to them. */
+    boolean provesItsHost() {
+        return Boolean.parseBoolean(value("sslQuorum"))
+                || Boolean.parseBoolean(value("quorum.auth.learnerRequireSasl"));
+    }
+
     private Path data() {
         String data = value("dataDir");
         return data == null ? defaultData : Path.of(data);

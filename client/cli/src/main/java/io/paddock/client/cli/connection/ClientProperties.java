@@ -1,4 +1,4 @@
-package io.paddock.client.cli;
+package io.paddock.client.cli.connection;
 
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
@@ -18,12 +18,12 @@ import java.util.Properties;
  * @param login by SASL, if a JAAS file is named; null for none
  * @param loginProblem why there is none although a JAAS file is named; null if nothing is wrong
  */
-record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String loginProblem) {
+public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String loginProblem) {
 
     private static final int REPLY_BYTES_MAX = 16 << 20;
 
     /** A file cannot be used. The message is a sentence. */
-    static final class Unreadable extends Exception {
+    public static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1;
 
         Unreadable(String message) {
@@ -32,7 +32,7 @@ record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String logi
     }
 
     /** The file may be null. Its properties come before those of the system. */
-    static ClientProperties read(String file, Properties system) throws Unreadable {
+    public static ClientProperties read(String file, Properties system) throws Unreadable {
         Properties all = new Properties(system);
         if (file != null) {
             load(file, all);
@@ -49,6 +49,11 @@ record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, String logi
                 Boolean.parseBoolean(all.getProperty("zookeeper.client.secure")) ? Tls.ofProperties(all) : null,
                 login,
                 loginProblem);
+    }
+
+    /** For sessions with this timeout. */
+    public ConnectionSettings settings(int timeoutMs, boolean readOnly) {
+        return new ConnectionSettings(timeoutMs, readOnly, replyBytesMax, tls, login);
     }
 
     private static void load(String file, Properties into) throws Unreadable {

@@ -1,0 +1,64 @@
+package io.paddock.client.cli.ensemble;
+
+import io.paddock.client.Client;
+import io.paddock.client.ClientException;
+import io.paddock.client.cli.connection.ClientProperties;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Properties;
+
+/** The sessions of {@code zkMember.sh}: with the TLS and the login that the shell would have. */
+final class MemberSessions {
+
+    private static final int TIMEOUT_MS = 30_000;
+
+    private MemberSessions() {}
+
+    /** With one of these servers. */
+    static Client open(String servers, Duration reachedWithin) throws IOException {
+        return open(servers, reachedWithin, System.getProperties());
+    }
+
+    private static Client open(String servers, Duration reachedWithin, Properties given) throws IOException {
+        ClientProperties properties;
+        try {
+            properties = ClientProperties.read(null, given);
+        } catch (ClientProperties.Unreadable e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        if (properties.loginProblem() != null) {
+            System.err.println("No login by SASL at " + servers + ": " + properties.loginProblem());
+        }
+        return properties
+                .settings(TIMEOUT_MS, false)
+                .builder(servers)
+                .connectionWait(reachedWithin)
+                .open();
+    }
+
+    /**
+     * With the server of this machine, which may serve with TLS only where the others do not, or the reverse.
+     *
+     * @param logIn false for a session in which nothing is asked: Kerberos need not know the server by this address
+     */
+    static Client openLocal(String address, Duration reachedWithin, boolean secure, boolean logIn) throws IOException {
+        Properties properties = new Properties(System.getProperties());
+        properties.setProperty("zookeeper.client.secure", Boolean.toString(secure));
+        properties.setProperty(
+                "zookeeper.ssl.hostnameVerification", "false"); // Its certificate need not say localhost.
+        if (!logIn) {
+            properties.setProperty("zookeeper.sasl.client", "false");
+        }
+        return open(address, reachedWithin, properties);
+    }
+
+    /** Waits for the session. Answers why there is none, as a clause, or null: only a request is told the reason. */
+    static String whyNotServed(Client client) throws InterruptedException {
+        try {
+            client.blocking().exists("/");
+            return null;
+        } catch (ClientException e) {
+            return client.session().isPresent() && !client.isEnded() ? null : e.reason();
+        }
+    }
+}
