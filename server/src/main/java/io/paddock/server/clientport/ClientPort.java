@@ -37,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,7 +50,6 @@ public final class ClientPort {
     private static final int REPORTS_PER_SESSION_TIMEOUT = 4;
     private static final int CLOSE_MS_MAX = 2_000;
     private static final int DRAIN_POLL_MS = 5;
-    private static final int REBIND_MS = 50;
 
     /** A loop without connections wakes for every so many pieces of the stream: until then it keeps them in memory. */
     private static final int UNTOLD_MAX = 16;
@@ -241,69 +239,9 @@ public final class ClientPort {
         return bootstrap.bind(address);
     }
 
-    /**
-     * Accepts clients there instead. Connections stay; and the old place does, if the new one cannot be had. Returns at once.
-     *
-     * @param done told where clients connect now, and why they do not where they should; or null
-     */
-    public void move(
-            InetSocketAddress from,
-            InetSocketAddress to,
-            ClientTls tls,
-            BiConsumer<InetSocketAddress, Throwable> done) {
-        if (from.getPort() != to.getPort()) {
-            binding(to, tls).addListener((ChannelFuture binding) -> {
-                if (binding.isSuccess()) {
-                    close(from);
-                }
-                onMoved(binding, from, done);
-            });
-            return;
-        }
-        // Two addresses with one port may exclude each other.
-        close(from)
-                .addListener(closed -> soon(() -> binding(to, tls).addListener((ChannelFuture binding) -> {
-                    if (binding.isSuccess()) {
-                        onMoved(binding, from, done);
-                    } else {
-                        goBack(from, tls, binding.cause(), done);
-                    }
-                })));
-    }
-
-    private void goBack(
-            InetSocketAddress from, ClientTls tls, Throwable why, BiConsumer<InetSocketAddress, Throwable> done) {
-        binding(from, tls).addListener((ChannelFuture back) -> {
-            if (back.isSuccess()) {
-                done.accept(accepted(back.channel()), why);
-            } else {
-                soon(() -> goBack(from, tls, why, done));
-            }
-        });
-    }
-
-    /** Java frees a closed port when its loop has looked for news again. */
-    private void soon(Runnable next) {
-        group.next().schedule(next, REBIND_MS, TimeUnit.MILLISECONDS);
-    }
-
-    private void onMoved(ChannelFuture binding, InetSocketAddress from, BiConsumer<InetSocketAddress, Throwable> done) {
-        done.accept(binding.isSuccess() ? accepted(binding.channel()) : from, binding.cause());
-    }
-
     private InetSocketAddress accepted(Channel channel) {
         bound.add(channel);
         return (InetSocketAddress) channel.localAddress();
-    }
-
-    private io.netty.util.concurrent.Future<?> close(InetSocketAddress address) {
-        for (Channel channel : List.copyOf(bound)) {
-            if (address.equals(channel.localAddress())) {
-                bound.remove(channel);
-                return channel.close();
-            }
-        }
-        return group.next().newSucceededFuture(null);
     }
 
     /**
@@ -359,6 +297,16 @@ public final class ClientPort {
 
     public int connections() {
         return limits.total();
+    }
+
+    /** Stops accepting at an address that {@link #bind} has answered; connections stay. */
+    public void unbind(InetSocketAddress address) {
+        for (Channel channel : List.copyOf(bound)) {
+            if (address.equals(channel.localAddress())) {
+                bound.remove(channel);
+                channel.close().awaitUninterruptibly(CLOSE_MS_MAX);
+            }
+        }
     }
 
     /** Stops accepting; connections stay. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -36,6 +37,8 @@ public final class MemberFiles {
 
     private final Path file;
     private final long sid;
+    /** Of the configuration as it was last written; null while that is not known. */
+    private Set<String> keys;
 
     /**
      * @param file the configuration of the server
@@ -75,6 +78,7 @@ public final class MemberFiles {
      * @param before those until now
      */
     public void activate(Ensemble members, Ensemble before) throws IOException {
+        keys = null;
         Path dynamic = beside(".dynamic." + Long.toHexString(members.version()));
         replace(dynamic, members(members), StandardCharsets.UTF_8);
         String text = TextFile.read(file, StandardCharsets.ISO_8859_1);
@@ -95,6 +99,17 @@ public final class MemberFiles {
                 + (self == null ? clients(before.peer(sid), kept) : "")
                 + Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path + "\n";
         replace(file, TextFile.forProperties(all), StandardCharsets.ISO_8859_1);
+        keys = kept;
+    }
+
+    /** False if only its line can give this member a plain port at its next start. */
+    public boolean namesClientPort() {
+        return keys == null || keys.contains(Keys.CLIENT_PORT.name());
+    }
+
+    /** The same for the port that speaks TLS. */
+    public boolean namesSecureClientPort() {
+        return keys == null || keys.contains(Keys.SECURE_CLIENT_PORT.name());
     }
 
     /** Who is no member any more has no line that says where its clients connect. */
@@ -142,11 +157,13 @@ public final class MemberFiles {
 
     private static void replace(Path target, String text, Charset charset) throws IOException {
         Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
+        Files.deleteIfExists(unfinished); // What a crash has left may be read-only.
         try (FileChannel out = FileChannel.open(
                 unfinished,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.TRUNCATE_EXISTING)) {
+            keepPermissions(target, unfinished);
             ByteBuffer bytes = charset.encode(text);
             while (bytes.hasRemaining()) {
                 out.write(bytes);
@@ -158,6 +175,17 @@ public final class MemberFiles {
             folder.force(true);
         } catch (IOException notHere) {
             // Not every file system forces a folder: then the new name is as safe as it gets.
+        }
+    }
+
+    /** A configuration may hold passwords. */
+    private static void keepPermissions(Path old, Path next) throws IOException {
+        if (Files.exists(old)
+                && old.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(old);
+            if (!permissions.equals(Files.getPosixFilePermissions(next))) { // Some mounts have one mode for all.
+                Files.setPosixFilePermissions(next, permissions);
+            }
         }
     }
 }

@@ -8,7 +8,7 @@ import io.paddock.common.tls.TlsSettings.ClientCertificate;
 /**
  * Who speaks TLS, and with what (operations, section 5).
  *
- * @param clients how it is spoken with clients; null if no port of theirs does
+ * @param clients how it is spoken with clients; null if no port of theirs does, or can after a reconfiguration
  * @param clientUnification {@code clientPort} takes it beside plain connections
  * @param clientName which alternative name of a certificate says who a client is; null if its subject does
  * @param servers how it is spoken among servers; null if it is not
@@ -42,6 +42,13 @@ public record TlsConfig(
         }
         TlsSettings clients = read(
                 settings, TlsKeys.CLIENTS, secure, clientUnification ? settings.find(Keys.CLIENT_UNIFICATION) : null);
+        if (secure == null
+                && !clientUnification
+                && member
+                && scheme.equals(SCHEME)
+                && settings.flag(Keys.RECONFIG_ENABLED)) {
+            clients = inReserve(settings);
+        }
         TlsSettings servers = read(
                 settings,
                 TlsKeys.SERVERS,
@@ -66,10 +73,7 @@ public record TlsConfig(
         boolean wanted = demanding != null || allowing != null;
         TlsSettings words;
         try {
-            words = TlsSettings.read(
-                    prefix,
-                    name -> settings.text(Key.under(prefix, name.substring(prefix.length()))),
-                    prefix.equals(TlsKeys.SERVERS));
+            words = words(settings, prefix);
         } catch (TlsProblem problem) {
             if (wanted) {
                 refuse(settings, problem);
@@ -94,6 +98,26 @@ public record TlsConfig(
         return null;
     }
 
+    private static TlsSettings words(Settings settings, String prefix) throws TlsProblem {
+        return TlsSettings.read(
+                prefix,
+                name -> settings.text(Key.under(prefix, name.substring(prefix.length()))),
+                prefix.equals(TlsKeys.SERVERS));
+    }
+
+    /** For a port that a reconfiguration may open; null without both stores. No port needs them yet, so no mistake ends the start. */
+    private static TlsSettings inReserve(Settings settings) {
+        try {
+            TlsSettings words = words(settings, TlsKeys.CLIENTS);
+            boolean complete =
+                    (words.keyStore() != null && words.trustStore() != null) || words.supplierClass() != null;
+            return complete ? TlsContext.load(words).settings() : null;
+        } catch (TlsProblem problem) {
+            settings.warn(place(settings, problem), problem.text(), problem.expected());
+            return null;
+        }
+    }
+
     private static void check(Settings settings, TlsSettings words) {
         TlsContext.problems(words).forEach(problem -> refuse(settings, problem));
         if (words.prefix().equals(TlsKeys.SERVERS) && words.clientCertificate() != ClientCertificate.NEED) {
@@ -113,8 +137,11 @@ public record TlsConfig(
     }
 
     private static void refuse(Settings settings, TlsProblem problem) {
+        settings.refuse(place(settings, problem), problem.text(), problem.expected());
+    }
+
+    private static Setting place(Settings settings, TlsProblem problem) {
         Setting at = settings.find(Key.under("", problem.key()));
-        settings.refuse(
-                at == null ? Setting.missing(problem.key(), settings.file()) : at, problem.text(), problem.expected());
+        return at == null ? Setting.missing(problem.key(), settings.file()) : at;
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,24 @@ class MemberFilesTest {
         Files.createDirectories(directory.resolve("data"));
         Files.writeString(directory.resolve("data/myid"), "1\n");
         return Files.write(directory.resolve("zoo.cfg"), text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void passwordsStayAsPrivateAsTheyWere() throws IOException {
+        Path file = written("ssl.keyStore.password=secret\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        new MemberFiles(file, 1).activate(CHANGED, CHANGED);
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"))
+                .isEqualTo(Files.getPosixFilePermissions(directory.resolve("zoo.cfg.bak")));
+    }
+
+    @Test
+    void aPortThatTheLineDoesNotNameStaysInTheFile() throws IOException {
+        MemberFiles files = new MemberFiles(written("clientPort=2181\nsecureClientPort=2281\n"), 1);
+        files.activate(CHANGED, CHANGED);
+        assertThat(files.namesClientPort()).isFalse();
+        assertThat(files.namesSecureClientPort()).isTrue();
     }
 
     @Test

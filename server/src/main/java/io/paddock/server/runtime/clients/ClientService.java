@@ -5,7 +5,6 @@ import io.paddock.server.admin.ActivityView;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
-import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
@@ -29,8 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves clients, in terms: one for a server that is alone, for a member one each time that it has joined a quorum.
@@ -41,13 +38,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientService {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
-
     /** No term: clients are not served. */
     private static final long NOBODY = 0;
 
     private final ServerConfig config;
-    private final ServerTls tls;
+    private final ClientListeners listeners;
     private final ReplicaThread replicaThread;
     private final TreeGate gate;
     private final Metrics metrics;
@@ -60,15 +55,6 @@ public final class ClientService {
     private ClientPort port;
     private long term;
     private volatile boolean open;
-    /** Where clients without TLS should connect; null if no port is configured. */
-    private volatile InetSocketAddress wanted;
-
-    /** For which {@link #address} was bound. */
-    private InetSocketAddress placed;
-
-    private boolean moving;
-    private volatile InetSocketAddress address;
-    private volatile InetSocketAddress secureAddress;
 
     /** @param gate of the replica thread */
     public ClientService(
@@ -81,14 +67,13 @@ public final class ClientService {
             Machine machine,
             FailureHandler onFailure) {
         this.config = config;
-        this.tls = tls;
+        this.listeners = new ClientListeners(config.listen(), tls);
         this.replicaThread = replicaThread;
         this.gate = gate;
         this.metrics = metrics;
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
         this.options = CoreSettings.clientPort(config);
-        this.wanted = config.listen().clientAddress();
         this.limits = new ClientLimits(config, options.ioThreads());
         limits.register(metrics);
         this.shards = new Shards(access, limits, machine.clock());
@@ -155,62 +140,13 @@ public final class ClientService {
 
     /** Lets connections come, if a port is configured. */
     public void listen() throws IOException {
-        InetSocketAddress wantedSecure = config.listen().secureAddress();
         open = true;
-        if (wantedSecure != null) {
-            secureAddress = bound(wantedSecure, tls.secureClientPort());
-            LOG.info("binding to secure port {}", wantedSecure);
-        }
-        InetSocketAddress first = wanted;
-        if (first == null) {
-            LOG.info("clientPort is not set");
-            return;
-        }
-        address = bound(first, tls.clientPort());
-        LOG.info("binding to port {}", first); // Whoever waits for this line connects at once.
-        placed = first;
-        move();
+        listeners.open(port);
     }
 
-    /** The ensemble has agreed that clients find this server there, if they do without TLS. Any thread; returns at once. */
-    public void moveTo(InetSocketAddress there) {
-        if (wanted != null) {
-            wanted = there;
-            move();
-        }
-    }
-
-    /** To where clients are wanted, one move after the other. */
-    private synchronized void move() {
-        InetSocketAddress there = wanted;
-        if (address != null && !moving && !there.equals(placed)) {
-            moving = true;
-            port.move(address, there, tls.clientPort(), (now, failure) -> onMoved(there, now, failure));
-        }
-    }
-
-    private synchronized void onMoved(InetSocketAddress there, InetSocketAddress now, Throwable failure) {
-        moving = false;
-        placed = there;
-        address = now;
-        if (failure == null) {
-            LOG.info("binding to port {}", there);
-        } else {
-            LOG.error(
-                    "Clients are to connect to {}, as the members say, but: {}. They go on at {}", there, failure, now);
-        }
-        move();
-    }
-
-    private InetSocketAddress bound(InetSocketAddress wanted, ClientTls wantedTls) throws IOException {
-        try {
-            return port.bind(wanted, wantedTls);
-        } catch (IOException e) {
-            throw new IOException(
-                    e.getMessage() + ". If the client port " + wanted
-                            + " is in use, end the other process or set another clientPort or clientPortAddress.",
-                    e);
-        }
+    /** Any thread. */
+    public ClientListeners listeners() {
+        return listeners;
     }
 
     /** Between {@link #listen} and {@link #unbind}, whether there is a term or not. Any thread. */
@@ -220,12 +156,12 @@ public final class ClientService {
 
     /** Where clients connect; null if no port is configured. Any thread. */
     public InetSocketAddress address() {
-        return address;
+        return listeners.address();
     }
 
     /** Where clients with TLS connect; null if no port is for them alone. Any thread. */
     public InetSocketAddress secureAddress() {
-        return secureAddress;
+        return listeners.secureAddress();
     }
 
     /** Any thread. */
@@ -267,9 +203,7 @@ public final class ClientService {
     /** No connection comes any more. Also if {@link #prepare} was never called. */
     public void unbind() {
         open = false;
-        if (port != null) {
-            port.unbind();
-        }
+        listeners.close();
     }
 
     /** Lets in what the request throttle holds back. */

@@ -77,6 +77,7 @@ final class Membership implements RunMode, PeerWorld {
     private final ReadyLines readyLines;
     private final ReadOnlyDelay readOnlyDelay;
     private final MemberMemory memory;
+    private final OwnClientPorts clientPorts;
     private final ServerTls tls;
     private final Replica replica;
 
@@ -107,6 +108,7 @@ final class Membership implements RunMode, PeerWorld {
         this.changes = parts.database().changes();
         this.snapshots = parts.database().snapshotSchedule();
         this.clients = parts.clients();
+        this.clientPorts = new OwnClientPorts(clients.listeners(), config.files());
         this.counters = replicaThread.counters();
         this.wrongData = new WrongData(history, counters, parts.onFailure());
         this.questions = new RoleQuestions(sid, memory::current, replicaThread);
@@ -288,37 +290,10 @@ final class Membership implements RunMode, PeerWorld {
     public void configured(Configuration members) {
         Peer before = memory.current().peer(sid);
         memory.remember(members);
-        Peer now = members.current().peer(sid);
-        if (now != null) {
-            moveClients(before == null ? null : before.client(), now);
-        }
+        clientPorts.onLine(before, members.current().peer(sid), port::lookUp);
         tls.onMembersChanged(members.current(), members.lastSeen());
         port.configure(members.current(), members.lastSeen());
         onRoleChanged.run();
-    }
-
-    /** If the members say another place than before. A line that says it for the first time mostly means where they are. */
-    private void moveClients(Peer.ClientAddress before, Peer self) {
-        InetSocketAddress at = clients.address();
-        Peer.ClientAddress now = self.client();
-        boolean opensOrCloses = (now == null) != (at == null) && (now != null || before != null);
-        if (clients.isOpen() && (opensOrCloses || isElsewhere(self.secureClient(), clients.secureAddress()))) {
-            LOG.warn(
-                    "The line of this server says other ports for clients than it has opened. It needs a restart for that");
-        }
-        if (now != null && (before == null ? isElsewhere(now, at) : !now.equals(before))) {
-            port.lookUp(() -> {
-                InetSocketAddress there = new InetSocketAddress(now.host(), now.port());
-                Peer still = memory.current().peer(sid);
-                if (still != null && now.equals(still.client())) { // It may have taken long.
-                    clients.moveTo(there);
-                }
-            });
-        }
-    }
-
-    private static boolean isElsewhere(Peer.ClientAddress said, InetSocketAddress at) {
-        return said != null && (at == null || at.getPort() != said.port());
     }
 
     @Override

@@ -91,9 +91,9 @@ public final class ServerTls implements AutoCloseable {
         return operators == null ? null : new Https(operators, config.admin().plainToo());
     }
 
-    /** What the port for TLS takes. */
+    /** What the port for TLS takes; null if this server has no stores for clients. */
     public ClientTls secureClientPort() {
-        return clientTls(false);
+        return clients == null ? null : clientTls(false);
     }
 
     /** What {@code clientPort} takes; null for plain connections alone. */

@@ -1,0 +1,194 @@
+package io.paddock.server.runtime.clients;
+
+import io.paddock.server.clientport.ClientPort;
+import io.paddock.server.clientport.ClientTls;
+import io.paddock.server.config.ListenConfig;
+import io.paddock.server.runtime.settings.ServerTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sockets at which clients are accepted, without TLS and with it. They change together or not at all, since one may get the
+ * number that the other gives up. Connections outlive the socket that accepted them.
+ *
+ * <p>Guarded by itself: start, end and reconfigurations come from different threads. Changes wait for the event loops.
+ */
+public final class ClientListeners {
+
+    /** Operators' patterns know the lines by this name. */
+    private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
+
+    /** Java frees a closed port only when its loop has looked for news again. */
+    private static final int REBIND_MS = 50;
+
+    private static final int REBINDS = 20;
+
+    private static final class Listener {
+        private final String name;
+        private final String key;
+        private final ClientTls tls;
+        /** As it was asked for; null for nowhere. */
+        private InetSocketAddress wanted;
+        /** Null while it is closed. Read by any thread. */
+        private volatile InetSocketAddress bound;
+
+        Listener(String name, String key, ClientTls tls, InetSocketAddress wanted) {
+            this.name = name;
+            this.key = key;
+            this.tls = tls;
+            this.wanted = wanted;
+        }
+    }
+
+    /** Either address is null for nowhere. */
+    private record Move(Listener listener, InetSocketAddress from, InetSocketAddress to) {}
+
+    private final Listener plain;
+    private final Listener secure;
+    /** Null unless clients are accepted. */
+    private ClientPort port;
+
+    ClientListeners(ListenConfig config, ServerTls tls) {
+        plain = new Listener("port", "clientPort", tls.clientPort(), config.clientAddress());
+        secure = new Listener("secure port", "secureClientPort", tls.secureClientPort(), config.secureAddress());
+    }
+
+    synchronized void open(ClientPort loops) throws IOException {
+        port = loops;
+        for (Listener listener : List.of(secure, plain)) {
+            if (listener.wanted != null) {
+                try {
+                    listener.bound = port.bind(listener.wanted, listener.tls);
+                } catch (IOException e) {
+                    throw new IOException(
+                            e.getMessage() + ". If the client port " + listener.wanted
+                                    + " is in use, end the other process or set another " + listener.key + " or "
+                                    + listener.key + "Address.",
+                            e);
+                }
+                LOG.info(
+                        "binding to {} {}",
+                        listener.name,
+                        listener.wanted); // Whoever waits for this line connects at once.
+            }
+        }
+        if (plain.wanted == null) {
+            LOG.info("clientPort is not set");
+        }
+    }
+
+    /** Each function is given where its clients are wanted so far, and answers where from now on; null is nowhere. */
+    public synchronized void change(
+            UnaryOperator<InetSocketAddress> ofPlain, UnaryOperator<InetSocketAddress> ofSecure) {
+        InetSocketAddress nextPlain = ofPlain.apply(plain.wanted);
+        InetSocketAddress nextSecure = ofSecure.apply(secure.wanted);
+        if (nextSecure != null && secure.tls == null) {
+            LOG.error(
+                    "Clients with TLS are to connect to {}, as the members say, but this server was started without stores for them."
+                            + " Its ports stay as they are. Set ssl.keyStore.location and ssl.trustStore.location, and restart it",
+                    nextSecure);
+            return;
+        }
+        List<Move> moves = new ArrayList<>(
+                List.of(new Move(secure, secure.bound, nextSecure), new Move(plain, plain.bound, nextPlain)));
+        moves.removeIf(move -> Objects.equals(move.to, move.listener.wanted));
+        if (port == null || tryAll(moves)) {
+            moves.forEach(move -> move.listener.wanted = move.to);
+        }
+    }
+
+    private boolean tryAll(List<Move> moves) {
+        List<Move> inTheWay =
+                moves.stream().filter(move -> isInTheWay(move.from, moves)).toList();
+        inTheWay.forEach(move -> port.unbind(move.from));
+        List<Move> made = new ArrayList<>();
+        for (Move move : moves) {
+            try {
+                made.add(new Move(move.listener, move.from, bind(move.listener, move.to)));
+            } catch (IOException e) {
+                made.forEach(undone -> unbind(undone.to));
+                inTheWay.forEach(this::reopen);
+                LOG.error(
+                        "Clients are to connect to {}, as the members say, but: {}. They go on at {}",
+                        move.to,
+                        e.getMessage(),
+                        plain.bound == null ? secure.bound : plain.bound);
+                return false;
+            }
+        }
+        moves.stream().filter(move -> !inTheWay.contains(move)).forEach(move -> unbind(move.from));
+        made.forEach(move -> move.listener.bound = move.to);
+        for (Move move : moves) {
+            LOG.info(
+                    "{} {} {}",
+                    move.to == null ? "closing" : "binding to",
+                    move.listener.name,
+                    move.to == null ? move.from : move.to);
+        }
+        return true;
+    }
+
+    /** Two addresses with one port may exclude each other. */
+    private static boolean isInTheWay(InetSocketAddress old, List<Move> moves) {
+        return old != null && moves.stream().anyMatch(move -> move.to != null && move.to.getPort() == old.getPort());
+    }
+
+    private void reopen(Move move) {
+        try {
+            bind(move.listener, move.from);
+        } catch (IOException e) {
+            move.listener.bound = null;
+            move.listener.wanted = null;
+            LOG.error(
+                    "The client port {} cannot be opened again: {}. Free it, and restart this server",
+                    move.from,
+                    e.getMessage());
+        }
+    }
+
+    private InetSocketAddress bind(Listener listener, InetSocketAddress address) throws IOException {
+        if (address != null && address.isUnresolved()) {
+            throw new IOException("the name " + address.getHostString() + " is unknown");
+        }
+        for (int tries = 1; ; tries++) {
+            try {
+                return address == null ? null : port.bind(address, listener.tls);
+            } catch (IOException e) {
+                if (tries == REBINDS) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(REBIND_MS));
+            }
+        }
+    }
+
+    private void unbind(InetSocketAddress address) {
+        if (address != null) {
+            port.unbind(address);
+        }
+    }
+
+    InetSocketAddress address() {
+        return plain.bound;
+    }
+
+    InetSocketAddress secureAddress() {
+        return secure.bound;
+    }
+
+    /** For good: later changes open nothing. */
+    synchronized void close() {
+        if (port != null) {
+            port.unbind();
+            port = null;
+        }
+    }
+}
