@@ -54,7 +54,7 @@ final class MonitorText {
         }
         if (mode == Mode.OBSERVER) {
             EnsembleView ensemble = server.ensemble();
-            values.put("observer_master_id", ensemble == null ? NOBODY : ensemble.leader());
+            values.put("observer_master_id", ensemble == null ? NOBODY : ensemble.master());
         }
         return values;
     }

@@ -10,16 +10,17 @@ final class PeerText {
         text.append("Epoch: ").append(view.epoch()).append('\n');
         text.append("Leader: ").append(view.leader()).append('\n');
         if (view.votersInSync() == 0) {
-            return text.append("Behind: ")
-                    .append(transactions(view.behind()))
-                    .append('\n')
-                    .toString();
+            text.append("Behind: ").append(transactions(view.behind())).append('\n');
+        } else {
+            text.append("Quorum: ")
+                    .append(view.votersInSync())
+                    .append(" of ")
+                    .append(view.voters())
+                    .append(" voters in sync\n");
         }
-        text.append("Quorum: ")
-                .append(view.votersInSync())
-                .append(" of ")
-                .append(view.voters())
-                .append(" voters in sync\n");
+        if (view.master() != view.leader()) {
+            text.append("Observer master: ").append(view.master()).append('\n');
+        }
         view.members().forEach(member -> text.append(line(member)));
         return text.toString();
     }

@@ -2,8 +2,11 @@ package io.paddock.server.config;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -26,6 +29,7 @@ import java.util.stream.IntStream;
  * @param newEnsembleWaitMs how long servers without data that are a quorum wait for the other voters before they begin a new
  *     ensemble; negative if all have to be there
  * @param catchUpBytesMax what may wait behind the synchronization of a learner; not positive: a quarter of the heap
+ * @param oracle the file that lets one of two voters go on alone; null if there is none
  */
 public record EnsembleConfig(
         Ensemble ensemble,
@@ -42,7 +46,9 @@ public record EnsembleConfig(
         boolean leaderServes,
         long leaderSilenceMs,
         long newEnsembleWaitMs,
-        long catchUpBytesMax) {
+        long catchUpBytesMax,
+        ObserverConfig observers,
+        Path oracle) {
 
     private static final int BIND_RETRIES = 3;
 
@@ -71,7 +77,27 @@ public record EnsembleConfig(
                 !"no".equals(settings.text(Keys.LEADER_SERVES)),
                 Math.max(1, settings.int64(Keys.LEADER_SILENCE)),
                 settings.int64(Keys.NEW_ENSEMBLE_WAIT),
-                settings.int64(Keys.CATCH_UP_BYTES));
+                settings.int64(Keys.CATCH_UP_BYTES),
+                ObserverConfig.read(settings),
+                oracle(settings, ensemble));
+    }
+
+    private static Path oracle(Settings settings, Ensemble ensemble) {
+        Setting at = settings.find(Keys.ORACLE);
+        if (at == null) {
+            return null;
+        }
+        String meaning = Oracle.suits(ensemble)
+                ? "While this file begins with 1 this server goes on without the other voter. What it acknowledges then is"
+                        + " on one disk, and is lost if the other goes on alone next. If the files of both say 1, both may lead"
+                : "There is no oracle unless the voters are two, without groups";
+        settings.warn(at, meaning, null);
+        try {
+            return Path.of(at.value());
+        } catch (InvalidPathException e) {
+            settings.refuse(at, e.getReason(), "the path of a file");
+            return null;
+        }
     }
 
     private static Ensemble proposed(Settings settings, MemberFiles files, Ensemble ensemble) {
@@ -101,7 +127,9 @@ public record EnsembleConfig(
                 leaderServes,
                 leaderSilenceMs,
                 newEnsembleWaitMs,
-                catchUpBytesMax);
+                catchUpBytesMax,
+                observers,
+                oracle);
     }
 
     /** Of each address of a member, in the order of its line; none of a server that is no member any more. */

@@ -55,6 +55,8 @@ final class Keys {
     static final Key QUORUM_UNIFICATION = ensemble(Form.FLAG, "portUnification", "false");
     static final Key ORACLE = ensemble(Form.TEXT, "oraclePath", null);
     static final Key OBSERVER_MASTER_PORT = ensemble(Form.INT, "observerMasterPort", "0");
+    static final Key SYNC_ENABLED = ensemble(Form.FLAG, "syncEnabled", "true");
+    static final Key OBSERVER_SYNC_ENABLED = ensembleProperty(Form.FLAG, "observer.syncEnabled", "true");
 
     static final Key QUORUM_LISTEN_ON_ALL = ensemble(Form.FLAG, "quorumListenOnAllIPs", "false");
     static final Key LEADER_SERVES = ensembleProperty(Form.TEXT, "leaderServes", "yes");

@@ -43,7 +43,7 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
         if (distributed) {
             ensemble = MemberList.ensemble(settings, lines, complete ? entries : List.of());
             ensemble = ensemble == null ? null : ensemble.withVersion(version(settings));
-            MissingFeatures.report(settings);
+
             boolean observer = settings.text(Keys.PEER_TYPE).equalsIgnoreCase("observer");
             boolean asked = settings.isSet(Keys.PEER_TYPE);
             if (!hasId) {

@@ -74,12 +74,13 @@ final class UnreadKeys {
     }
 
     private void addObservers() {
-        String disk = "whether observers keep log and snapshots; here they always do";
-        member(Scope.FILE, Form.FLAG, "syncEnabled", "true", disk);
-        member("observer.syncEnabled", "true", disk);
+
         member("observer.reconnectDelayMs", "0", "the pause before an observer connects to a leader again");
         member("observer.election.DelayMs", "200", "the pause before an observer looks for a leader");
-        member("observerMaster.sizeLimit", "33554432", "part of observer masters, which this release does not have");
+        member(
+                "observerMaster.sizeLimit",
+                "33554432",
+                "what an observer master keeps for late observers; here that is paddock.commitLogBytes");
     }
 
     private void addQueues() {

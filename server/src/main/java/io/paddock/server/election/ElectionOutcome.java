@@ -6,7 +6,13 @@ import java.util.List;
 public sealed interface ElectionOutcome {
 
     /** Looking is over: this peer leads, if the sid is its own, or follows. */
-    record Elected(long leader) implements ElectionOutcome {}
+    record Elected(long leader, boolean byOracle) implements ElectionOutcome {
+
+        /** By a quorum. */
+        public Elected(long leader) {
+            this(leader, false);
+        }
+    }
 
     /**
      * No voter has data: this one, which looked as {@link Candidacy#FRESH}, is to write that it begins with nothing, and then

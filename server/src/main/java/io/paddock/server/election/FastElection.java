@@ -2,6 +2,7 @@ package io.paddock.server.election;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,12 +35,13 @@ public final class FastElection {
 
     private final long sid;
     private final ElectionOptions options;
+    private final Oracle oracle;
     private ConfigurationCheck configurations;
 
     /** By whom is decided: the members in force, and those that are proposed too if there are any. */
     private Quorums deciders;
     /** The members in force. */
-    private Quorums current;
+    private Ensemble current;
 
     private String ensembleText;
 
@@ -69,6 +71,9 @@ public final class FastElection {
 
     private final TreeSet<Long> unreachable = new TreeSet<>();
 
+    /** When each voter last said anything, or when this peer began to look if that is later. */
+    private final TreeMap<Long, Long> quietSinceMs = new TreeMap<>();
+
     /** Null while there is none, or when it was taken. */
     private ElectionOutcome outcome;
 
@@ -80,6 +85,17 @@ public final class FastElection {
 
     /** @param ensembleText what notifications carry */
     public FastElection(long sid, Ensemble ensemble, Quorums deciders, String ensembleText, ElectionOptions options) {
+        this(sid, ensemble, deciders, ensembleText, options, Oracle.NONE);
+    }
+
+    public FastElection(
+            long sid,
+            Ensemble ensemble,
+            Quorums deciders,
+            String ensembleText,
+            ElectionOptions options,
+            Oracle oracle) {
+        this.oracle = oracle;
         this.sid = sid;
         this.options = options;
         this.deciders = deciders;
@@ -149,6 +165,9 @@ public final class FastElection {
         if (!silent.isEmpty()) {
             String which = unreachable.containsAll(silent) ? " cannot be reached" : " are not heard, or not reached";
             obstacles.add("the voters " + silent + which);
+            if (oracle.decidesAmong(current) && current.isVoter(sid)) {
+                obstacles.add("the oracle has not let this server go on alone");
+            }
         }
         return obstacles;
     }
@@ -173,6 +192,8 @@ public final class FastElection {
         state = PeerState.LOOKING;
         settled.clear();
         voteless.clear();
+        quietSinceMs.clear();
+        deciders.voters().forEach(voter -> quietSinceMs.put(voter, nowMs));
         newEnsemble = candidacy.equals(Candidacy.FRESH)
                 ? new NewEnsemble(sid, deciders, options.newcomersMs(), options.finalizeWaitMs())
                 : null;
@@ -245,6 +266,7 @@ public final class FastElection {
             configurations.onVersionHeard(from, n.configuration());
         }
         unreachable.remove(from);
+        quietSinceMs.replace(from, nowMs);
         boolean theyLook = n.state() == PeerState.LOOKING;
         if (!deciders.isVoter(from)) {
             if (theyLook && (looks() || state != PeerState.LOOKING)) {
@@ -305,6 +327,9 @@ public final class FastElection {
             decideAtMs = -1; // Somebody was heard meanwhile who has another configuration.
         } else if (decideAtMs >= 0 && nowMs >= decideAtMs) {
             decide(proposal, round);
+        } else if (decideAtMs < 0 && winsByOracle(nowMs)) {
+            decide(proposal, round);
+            outcome = new ElectionOutcome.Elected(sid, true);
         } else if ((votesForUnheard() || hasMissed()) && nowMs - proposedAtMs > options.unheardMsMax()) {
             beginRound(nowMs, effects);
         } else if (nowMs >= resendAtMs) {
@@ -312,6 +337,19 @@ public final class FastElection {
             resendAtMs = nowMs + resendMs;
             tellAll(effects);
         }
+    }
+
+    private boolean winsByOracle(long nowMs) {
+        return oracle.exists()
+                && proposal.leader() == sid
+                && !candidacy.blank()
+                && mayLead()
+                && oracle.deciders(deciders, voter -> mayAnswer(voter, nowMs)).isQuorum(this::supports);
+    }
+
+    private boolean mayAnswer(long voter, long nowMs) {
+        long limitMs = unreachable.contains(voter) ? options.finalizeWaitMs() : options.unheardMsMax();
+        return nowMs - quietSinceMs.getOrDefault(voter, nowMs) < limitMs;
     }
 
     private void noteVoteless(long voter, boolean isSo) {
@@ -383,7 +421,9 @@ public final class FastElection {
             }
         }
         settled.put(from, news);
-        if (isQuorumOf(settled, news, Heard::supports) && leadsItself(settled, leader, n.round())) {
+        // Whatever the oracle says here: to follow is always safe, and to lead beside it is not.
+        boolean mayLeadAlone = leader == from && oracle.decidesAmong(current);
+        if ((mayLeadAlone || isQuorumOf(settled, news, Heard::supports)) && leadsItself(settled, leader, n.round())) {
             round = Math.max(round, n.round());
             decide(n.vote(), n.round());
         }

@@ -22,6 +22,14 @@ record Endpoint(String host, int port) {
                 .toList();
     }
 
+    /** That port at each host of the peer. */
+    static List<Endpoint> onHostsOf(Peer peer, int port) {
+        return peer.addresses().stream()
+                .map(at -> new Endpoint(at.host(), port))
+                .distinct()
+                .toList();
+    }
+
     /** Those that are left when the host does not matter. */
     static List<Endpoint> onePerPort(List<Endpoint> endpoints) {
         Map<Integer, Endpoint> byPort = new LinkedHashMap<>();

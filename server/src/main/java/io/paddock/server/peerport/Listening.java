@@ -50,6 +50,10 @@ final class Listening {
     private final List<ScheduledFuture<?>> later = new ArrayList<>();
 
     private State state = State.CLOSED;
+
+    /** What is bound, unless it is closed. */
+    private LearnerPort port = LearnerPort.OF_LEADER;
+
     /** Counts bindings, so that one that comes too late is recognized. */
     private long opening;
 
@@ -72,17 +76,18 @@ final class Listening {
     /** Does nothing unless it is closed. */
     void prepare() {
         if (state == State.CLOSED) {
-            bindAll(State.READY);
+            bindAll(LearnerPort.OF_LEADER, State.READY);
             schedule(this::closeIfUnused, READY_MS_MAX);
         }
     }
 
-    void open() {
+    /** It has to be closed before it is opened as another kind of port. */
+    void open(LearnerPort wanted) {
         if (state == State.CLOSED) {
-            bindAll(State.OPEN);
+            bindAll(wanted, State.OPEN);
         } else if (state == State.READY) {
             state = State.OPEN;
-            bound.forEach(Listening::accept);
+            bound.forEach(this::accept);
         }
     }
 
@@ -103,10 +108,11 @@ final class Listening {
         }
     }
 
-    private void bindAll(State wanted) {
+    private void bindAll(LearnerPort kind, State wanted) {
+        port = kind;
         state = wanted;
         opening++;
-        List<Endpoint> own = Endpoint.quorumPorts(members.own());
+        List<Endpoint> own = port.where().apply(members.own());
         List<Endpoint> where = options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own;
         where.forEach(endpoint -> bind(endpoint, 1, opening));
     }
@@ -146,9 +152,9 @@ final class Listening {
         });
     }
 
-    private static void accept(Channel channel) {
+    private void accept(Channel channel) {
         channel.config().setAutoRead(true);
-        LOG.info("Quorum port {} is open", channel.localAddress());
+        LOG.info("{} {} is open", port.name(), channel.localAddress());
     }
 
     private void onBindFailed(Endpoint endpoint, int tries, long began, String why) {
@@ -157,12 +163,13 @@ final class Listening {
         }
         if (tries == REBINDS_QUIET) {
             LOG.error(
-                    "The quorum port {} cannot be had: {}. While it is so no server can follow this one{}. End what uses"
-                            + " the port, or set another one in server.{}.",
+                    "The {} {} cannot be had: {}. While it is so no server can follow this one{}. End what uses"
+                            + " the port, or set another one in {}.",
+                    port,
                     endpoint,
                     why,
                     bound.isEmpty() ? "" : " by that address",
-                    options.sid());
+                    port.key().apply(members.own()));
         }
         schedule(() -> bind(endpoint, tries + 1, began), tries < REBINDS_QUIET ? REBIND_MS : REBIND_MS_LATER);
     }

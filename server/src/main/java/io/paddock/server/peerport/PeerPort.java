@@ -131,6 +131,11 @@ public final class PeerPort implements AutoCloseable {
         sockets.execute(() -> quorum.listen(open));
     }
 
+    /** Opens that port instead of the quorum port, which has to be closed. {@code listen(false)} closes it. */
+    public void listenForObservers(int port) {
+        sockets.execute(() -> quorum.listenForObservers(port));
+    }
+
     /**
      * An election begins in which this server may become the leader: for a second the quorum port is bound already, and accepts
      * nobody before {@link #listen}. Who dials it waits instead of being refused. {@code listen(false)} ends that too.
@@ -152,7 +157,12 @@ public final class PeerPort implements AutoCloseable {
      * first is tried for another 100 ms, as a leader may not have opened its port yet.
      */
     public void dial(long sid) {
-        sockets.execute(() -> quorum.dial(sid));
+        sockets.execute(() -> quorum.dial(sid, LearnerPort.OF_LEADER));
+    }
+
+    /** The same for that port of a follower, at the hosts of its quorum port. */
+    public void dialObserverMaster(long sid, int port) {
+        sockets.execute(() -> quorum.dial(sid, LearnerPort.ofObserverMaster(port)));
     }
 
     /** In order per link; does nothing for a link that has ended. Leaves with {@link #flush}, or some milliseconds later. */

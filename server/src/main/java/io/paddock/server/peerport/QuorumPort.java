@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The quorum port while it is open, the dial to that of another server, and the links that come of both. Owned by the event
+ * The quorum port or that for observers while it is open, the dial to that of another server, and the links that come of both. Owned by the event
  * loop, but for what is sent, which any thread puts into the links.
  */
 final class QuorumPort {
@@ -171,7 +171,7 @@ final class QuorumPort {
             return;
         }
         if (wanted) {
-            listening.open();
+            listening.open(LearnerPort.OF_LEADER);
         } else if (listening.close()) {
             strangers.closeAll();
             for (Link link : List.copyOf(links.values())) {
@@ -179,6 +179,12 @@ final class QuorumPort {
                     unlink(link.number(), "this server does not lead any more");
                 }
             }
+        }
+    }
+
+    void listenForObservers(int port) {
+        if (!closed) {
+            listening.open(LearnerPort.ofObserverMaster(port));
         }
     }
 
@@ -190,15 +196,15 @@ final class QuorumPort {
 
     // Dialling.
 
-    void dial(long sid) {
+    void dial(long sid, LearnerPort port) {
         giveUpDialling();
         boolean again = sid == refusedSid && System.nanoTime() - refusedNanos < SAME_ATTEMPT_NANOS;
-        dial(sid, again ? 0 : EARLY_REDIALS);
+        dial(sid, port, again ? 0 : EARLY_REDIALS);
     }
 
-    private void dial(long sid, int redials) {
+    private void dial(long sid, LearnerPort port, int redials) {
         Peer peer = members.peer(sid);
-        List<Endpoint> where = peer == null ? List.of() : Endpoint.quorumPorts(peer);
+        List<Endpoint> where = peer == null ? List.of() : port.where().apply(peer);
         int timeoutMs = Math.min(options.cnxTimeoutMs(), Math.multiplyExact(options.tickMs(), options.initLimit()));
         dialling = dialler.dial(where, timeoutMs, opening, new Dialler.Outcome() {
             @Override
@@ -212,9 +218,9 @@ final class QuorumPort {
                 dialling = null;
                 if (redials > 0 && why.endsWith(Dialler.REFUSED)) {
                     redial = sockets.loop()
-                            .schedule(() -> dial(sid, redials - 1), EARLY_REDIAL_MS, TimeUnit.MILLISECONDS);
+                            .schedule(() -> dial(sid, port, redials - 1), EARLY_REDIAL_MS, TimeUnit.MILLISECONDS);
                 } else {
-                    onDialFailed(sid, why);
+                    onDialFailed(sid, port, why);
                 }
             }
         });
@@ -240,10 +246,10 @@ final class QuorumPort {
         channel.config().setAutoRead(true);
     }
 
-    private void onDialFailed(long sid, String why) {
+    private void onDialFailed(long sid, LearnerPort port, String why) {
         if (!why.equals(dialTrouble)) {
             dialTrouble = why;
-            LOG.info("Server {} cannot be reached on its quorum port: {}", sid, why);
+            LOG.info("Server {} cannot be reached on its {}: {}", sid, port, why);
         }
         refusedSid = sid;
         refusedNanos = System.nanoTime();

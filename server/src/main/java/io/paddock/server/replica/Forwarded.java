@@ -9,6 +9,7 @@ import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Revalidation;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 
 /**
  * What a learner has passed on to its leader and waits for. It belongs to one link and ends with it: an answer of another
@@ -18,9 +19,12 @@ import java.util.ArrayDeque;
  */
 final class Forwarded {
 
+    /** An observer behind this follower waits for the answer. */
+    record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
+
     private final long link;
     private final ArrayDeque<Waiting> writes = new ArrayDeque<>();
-    private final ArrayDeque<Resumption> resumes = new ArrayDeque<>();
+    private final ArrayDeque<WriteRequest.Origin> resumes = new ArrayDeque<>();
     private final ArrayDeque<WriteRequest.Origin> syncs = new ArrayDeque<>();
 
     Forwarded(long link) {
@@ -72,6 +76,36 @@ final class Forwarded {
         return new QuorumPacket(PacketType.REQUEST.code(), -1, forwarded.toBytes(), request.identities());
     }
 
+    /** The leader answers in the order of the questions, whoever has asked. */
+    void relayedSync(OfObserver asker) {
+        syncs.add(asker);
+    }
+
+    void relayedRevalidation(OfObserver asker) {
+        resumes.add(asker);
+    }
+
+    /** The observer that this answer is for; null if it is for none. */
+    OfObserver observerOf(Revalidation.Answer answer) {
+        if (resumes.peek() instanceof OfObserver oldest && oldest.sessionId() == answer.sessionId()) {
+            resumes.remove();
+            return oldest;
+        }
+        return null;
+    }
+
+    /** Who waits for this write, which will get no transaction; null if nobody does. */
+    WriteRequest.Origin givenBack(ForwardedRequest write) {
+        for (Iterator<Waiting> all = writes.iterator(); all.hasNext(); ) {
+            WriteRequest request = all.next().request();
+            if (request.sessionId() == write.sessionId() && request.cxid() == write.cxid()) {
+                all.remove();
+                return request.origin();
+            }
+        }
+        return null;
+    }
+
     /** Who waits for this committed transaction: somebody, if it was asked for here. */
     Waiting match(TxnHeader header) {
         Waiting oldest = writes.peek();
@@ -84,8 +118,7 @@ final class Forwarded {
 
     /** For a client that must not go on with its session. Null if it may, or if nobody asked. */
     SessionOpened refusal(Revalidation.Answer answer) {
-        Resumption oldest = resumes.peek();
-        if (oldest == null || oldest.sessionId() != answer.sessionId()) {
+        if (!(resumes.peek() instanceof Resumption oldest) || oldest.sessionId() != answer.sessionId()) {
             return null;
         }
         resumes.remove();

@@ -12,11 +12,14 @@ import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Following;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.HistoryEnd;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.MasterSearch;
+import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.ProtocolViolation;
 import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Self;
@@ -62,6 +65,7 @@ final class Participation {
     private final Random random;
 
     private final ForeignHistory foreignHistory;
+    private final MasterSearch masters;
 
     private EnsembleRole role = new Looking("start", false);
     private long nowMs;
@@ -92,6 +96,7 @@ final class Participation {
         this.world = world;
         this.transitions = transitions;
         this.random = random;
+        this.masters = new MasterSearch(self);
         this.nowMs = nowMs;
         this.lookAtMs = nowMs;
         ZabOptions zab = self.options();
@@ -240,6 +245,20 @@ final class Participation {
         step(current -> current.onDiskMoved(nowMs));
     }
 
+    boolean tryObserveThrough(long sid) {
+        if (!(role instanceof Observing observing)) {
+            return false;
+        } else if (observing.master().sid() == sid) {
+            return true;
+        } else if (!masters.tryPrefer(sid, observing.leaderSid())) {
+            return false;
+        }
+        String why = "an operator sends this server to observer master " + sid;
+        world.unlink(observing.link(), why);
+        step(current -> new Looking(why, false));
+        return true;
+    }
+
     private void step(Function<EnsembleRole, EnsembleRole> event) {
         become(event.apply(role));
         settle();
@@ -266,12 +285,18 @@ final class Participation {
             String without = anew.unheard().isEmpty() ? "" : ", and " + anew.unheard() + " are not heard";
             history.begin(world);
             become(new Looking("a new ensemble begins: no other voter has data either" + without, false));
+        } else if (outcome != null && needsLog()) {
+            become(new Looking("this server is to vote, and writes its tree first", false));
         } else if (outcome instanceof ElectionOutcome.Elected elected) {
             lookingForLeader = false;
-            onElected(elected.leader());
+            onElected(elected.leader(), elected.byOracle());
         }
         if (role instanceof Looking && alone) {
             become(Leading.alone(self, nowMs));
+        } else if (role instanceof Looking && needsLog()) {
+            if (!history.hasUnapplied()) {
+                history.resumeLog(world);
+            }
         } else if (role instanceof Looking looking && !lookingForLeader && nowMs >= lookAtMs && history.atRest()) {
             lookingForLeader = true;
             if (looking.appointed() == Looking.NOBODY) {
@@ -293,14 +318,19 @@ final class Participation {
         }
     }
 
-    private void onElected(long leader) {
+    /** An observer without a log has become a participant: all of its history has to be on disk before it says a word (hazard H15). */
+    private boolean needsLog() {
+        return history.skipsLog() && self.voter();
+    }
+
+    private void onElected(long leader, boolean byOracle) {
         judgeWhoseDataTheseAre(leader);
         if (leader == self.sid()) {
-            Establishing establishing = new Establishing(self, nowMs);
+            Establishing establishing = new Establishing(self, byOracle, nowMs);
             become(establishing);
             become(establishing.begin(nowMs, world));
         } else {
-            become(new Discovering(self, leader, failures >= FAILURES_OFTEN, nowMs, world));
+            become(new Discovering(self, masters.next(leader, nowMs), failures >= FAILURES_OFTEN, nowMs, world));
         }
     }
 
@@ -337,6 +367,9 @@ final class Participation {
         }
         EnsembleRole last = role;
         role = next;
+        if (last instanceof Following following) {
+            following.observers().close(world);
+        }
         if (next instanceof Looking looking) {
             failures = looking.failed() ? Math.min(failures + 1, 8) : 0;
             long firstMs = last instanceof Establishing ? ELECTED_PAUSE_MS_MIN : PAUSE_MS_MIN;
@@ -348,6 +381,7 @@ final class Participation {
                 election.onReachable(looking.silent(), false, nowMs, world); // Its vote is not waited for.
             }
         } else if (next.serves()) {
+            masters.onFound();
             failures = 0;
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);

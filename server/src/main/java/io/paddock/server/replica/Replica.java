@@ -18,6 +18,7 @@ import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Following;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
@@ -241,6 +242,11 @@ public final class Replica {
         participation.onCaughtUp(link);
     }
 
+    /** An operator sends this observer to that follower. Returns false, and changes nothing, if it cannot observe there. */
+    public boolean tryObserveThrough(long master) {
+        return participation.tryObserveThrough(master);
+    }
+
     /** The end of this server has begun: what it had under way is finished, and little that is new is begun. */
     public void onStopping() {
         stopping = true;
@@ -273,6 +279,11 @@ public final class Replica {
 
     public void onTruncateRefused() {
         participation.onTruncateRefused();
+    }
+
+    /** The tree that this peer has is on disk, as it has asked by {@code OWN_TREE}. */
+    public void onOwnTreeSaved(long zxid) {
+        participation.onSnapshotSaved(zxid);
     }
 
     public void onSnapshotSaved(long zxid, Tree received) {
@@ -519,7 +530,12 @@ public final class Replica {
             return asLeader;
         } else if (role instanceof InSync learner) {
             Serving asLearner = new ServingAsLearner(
-                    new Forwarded(learner.link()), tree.sessions(), learner.heard(), stream, world);
+                    new Forwarded(learner.link()),
+                    tree.sessions(),
+                    learner.heard(),
+                    learner instanceof Following following ? following.observers() : null,
+                    stream,
+                    world);
             learner.tell(asLearner);
             return asLearner;
         }

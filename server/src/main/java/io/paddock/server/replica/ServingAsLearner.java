@@ -3,21 +3,25 @@ package io.paddock.server.replica;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Sync;
+import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.EnsembleEffects;
+import io.paddock.server.zab.ForwardedRequest;
 import io.paddock.server.zab.HeardSessions;
-import io.paddock.server.zab.PacketType;
+import io.paddock.server.zab.ObserverMaster;
 import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Revalidation;
-import java.lang.ref.Reference;
+import io.paddock.server.zab.Touch;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
- * A follower or an observer serves: what changes something is passed on to the leader of its link.
+ * A follower or an observer serves: what changes something is passed on to the leader of its link. An observer master passes
+ * on what its observers ask for, too.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,25 +30,31 @@ final class ServingAsLearner implements Serving {
     private final Forwarded forwarded;
     private final Map<Long, Integer> sessions;
     private final HeardSessions heard;
+
+    /** Null at an observer, which nobody asks. */
+    private final ObserverMaster observers;
+
     private final AppliedStream stream;
     private final EnsembleEffects effects;
     /**
-     * By which connection clients came back to their sessions. The leader knows only the server that a session is at: what an
+     * By which connection or observer clients came back to their sessions. The leader knows only the server that a session is at: what an
      * older connection of it still brings must not get there behind the return. A connection that is gone is not kept for this: a
      * reference that was cleared is that of nobody.
      */
-    private final Map<Long, Reference<ClientConnection>> owners = new HashMap<>();
+    private final Map<Long, Supplier<SessionOwner>> owners = new HashMap<>();
 
     /** @param sessions a view of those in the tree, with their timeouts in ms. That tree stays the peer's while it serves */
     ServingAsLearner(
             Forwarded forwarded,
             Map<Long, Integer> sessions,
             HeardSessions heard,
+            ObserverMaster observers,
             AppliedStream stream,
             EnsembleEffects effects) {
         this.forwarded = forwarded;
         this.sessions = sessions;
         this.heard = heard;
+        this.observers = observers;
         this.stream = stream;
         this.effects = effects;
     }
@@ -57,7 +67,7 @@ final class ServingAsLearner implements Serving {
 
     @Override
     public void resumeSession(long id, int timeoutMs, ClientConnection connection) {
-        owners.put(id, new WeakReference<>(connection));
+        owners.put(id, new WeakReference<>(connection)::get);
         Resumption resumption = new Resumption(connection, id, timeoutMs);
         send(forwarded.resume(resumption));
         // The leader says at once whether the session lives; what it has decided by then comes before this is answered.
@@ -83,9 +93,9 @@ final class ServingAsLearner implements Serving {
         send(forwarded.sync(request));
     }
 
-    private boolean mayWrite(long sessionId, ClientConnection connection) {
-        Reference<ClientConnection> owner = owners.isEmpty() ? null : owners.get(sessionId);
-        return owner == null || owner.get() == connection;
+    private boolean mayWrite(long sessionId, SessionOwner asking) {
+        Supplier<SessionOwner> owner = owners.isEmpty() ? null : owners.get(sessionId);
+        return owner == null || asking.equals(owner.get());
     }
 
     @Override
@@ -114,18 +124,79 @@ final class ServingAsLearner implements Serving {
     }
 
     @Override
+    public void onRequested(long link, QuorumPacket packet) {
+        switch (packet.type()) {
+            case PING ->
+                Touch.readAll(packet.data())
+                        .forEach(touch -> heard.heard(touch.sessionId(), sessions.get(touch.sessionId())));
+            case REVALIDATE -> relayRevalidation(link, packet);
+            default -> relayRequest(link, packet);
+        }
+    }
+
+    private void relayRevalidation(long link, QuorumPacket packet) {
+        long id = Revalidation.Question.read(packet.data()).sessionId();
+        SessionOwner observer = new SessionOwner.AtLearner(link);
+        owners.put(id, () -> observer);
+        forwarded.relayedRevalidation(new Forwarded.OfObserver(link, id));
+        send(packet);
+    }
+
+    private void relayRequest(long link, QuorumPacket packet) {
+        ForwardedRequest request = ForwardedRequest.read(packet.data());
+        OpCode type = OpCode.of(request.opCode());
+        if (type == OpCode.SYNC) {
+            forwarded.relayedSync(new Forwarded.OfObserver(link, request.sessionId()));
+        } else if (type == OpCode.CREATE_SESSION) {
+            // Read here: one that is malformed must cost the observer its link, not this follower.
+            new WireInput(request.body()).int32();
+        } else if (type != OpCode.CLOSE_SESSION
+                && !mayWrite(request.sessionId(), new SessionOwner.AtLearner(link))
+                && observers.tryGiveBack(link, packet, effects)) {
+            return;
+        }
+        send(packet);
+    }
+
+    @Override
     public void onAnswered(QuorumPacket packet) {
-        if (packet.type() == PacketType.SYNC) {
-            WriteRequest.Origin origin = forwarded.synced();
-            if (origin != null) {
-                stream.synced(origin);
-            }
-        } else {
-            SessionOpened refusal = forwarded.refusal(Revalidation.Answer.read(packet.data()));
-            if (refusal != null) {
-                owners.remove(refusal.sessionId());
-                stream.opened(refusal);
-            }
+        switch (packet.type()) {
+            case SYNC -> onSyncAnswered(packet);
+            case REVALIDATE -> onRevalidated(packet);
+            default -> onGivenBack(ForwardedRequest.read(packet.data()));
+        }
+    }
+
+    private void onSyncAnswered(QuorumPacket packet) {
+        WriteRequest.Origin origin = forwarded.synced();
+        if (origin instanceof Forwarded.OfObserver asker) {
+            observers.answer(asker.link(), packet, effects);
+        } else if (origin != null) {
+            stream.synced(origin);
+        }
+    }
+
+    private void onRevalidated(QuorumPacket packet) {
+        Revalidation.Answer answer = Revalidation.Answer.read(packet.data());
+        if (!answer.valid()) {
+            owners.remove(answer.sessionId());
+        }
+        Forwarded.OfObserver asker = forwarded.observerOf(answer);
+        if (asker != null) {
+            observers.answer(asker.link(), packet, effects);
+            return;
+        }
+        SessionOpened refusal = forwarded.refusal(answer);
+        if (refusal != null) {
+            stream.opened(refusal);
+        }
+    }
+
+    /** Its session has moved to another server behind the same observer master. */
+    private void onGivenBack(ForwardedRequest write) {
+        WriteRequest.Origin origin = forwarded.givenBack(write);
+        if (origin != null) {
+            stream.answered(new Answer(origin, 0, null));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Quorums;
 import java.util.Comparator;
@@ -22,13 +23,17 @@ final class Agreement {
     private final long self;
     private final Configuration members;
     private final History history;
+    private final Learners learners;
+    private final Oracle oracle;
 
     /** Those before and those after the last change, who both have to agree to what came behind it, up to {@link #bothEnd}. */
     private Quorums both;
 
     private long bothEnd = Long.MIN_VALUE;
 
-    Agreement(Self self) {
+    Agreement(Self self, Learners learners) {
+        this.learners = learners;
+        this.oracle = self.oracle();
         this.self = self.sid();
         this.members = self.configuration();
         this.history = self.history();
@@ -42,18 +47,20 @@ final class Agreement {
      * @param markOfAny the same, also for one that observes now, and may have voted before the change
      */
     long end(LongUnaryOperator mark, LongUnaryOperator markOfAny) {
-        long byDeciders = members.quorums().quorumFloor(mark);
+        long byDeciders = learners.deciders(members.quorums()).quorumFloor(mark);
         long end = members.changes() ? Math.max(byDeciders, beforeChange(mark)) : byDeciders;
         if (!waitsForBoth()) {
             return end;
         }
-        long byBoth = both.quorumFloor(markOfAny);
+        long byBoth = learners.deciders(both).quorumFloor(markOfAny);
         return byBoth < bothEnd ? Math.min(end, byBoth) : end;
     }
 
     /** What was proposed before a change that is under way: the members in force are enough for that. */
     private long beforeChange(LongUnaryOperator mark) {
-        return Math.min(members.current().quorumFloor(mark), members.lastSeen().version() - 1);
+        return Math.min(
+                learners.deciders(members.current()).quorumFloor(mark),
+                members.lastSeen().version() - 1);
     }
 
     private boolean waitsForBoth() {
@@ -66,7 +73,8 @@ final class Agreement {
      * @param presentOrObserving the same, also for one that observes now
      */
     boolean isQuorum(LongPredicate present, LongPredicate presentOrObserving) {
-        return members.quorums().isQuorum(present) && (!waitsForBoth() || both.isQuorum(presentOrObserving));
+        return oracle.deciders(members.quorums(), present).isQuorum(present)
+                && (!waitsForBoth() || oracle.deciders(both, present).isQuorum(presentOrObserving));
     }
 
     boolean isChange(Proposal proposal) {

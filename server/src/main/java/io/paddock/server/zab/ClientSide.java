@@ -14,7 +14,7 @@ public interface ClientSide {
     /** A learner passes on what its clients want, or tells of its sessions: REQUEST, REVALIDATE or PING. */
     default void onRequested(long link, QuorumPacket packet) {}
 
-    /** The leader answers a learner: SYNC or REVALIDATE. */
+    /** The leader answers a learner: SYNC or REVALIDATE. An observer master may also give a REQUEST back. */
     default void onAnswered(QuorumPacket packet) {}
 
     /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */

@@ -5,7 +5,7 @@ import io.paddock.common.wire.WireOutput;
 import java.util.Set;
 
 /**
- * Dials the elected leader, and promises it its epoch (specification, quorum protocol 8.1).
+ * Dials the elected leader, or an observer master, and promises it its epoch (specification, quorum protocol 8.1).
  *
  * <p>A peer that may have lost its data presents itself as an observer: neither its promise nor its acknowledgement may
  * count before it has again what it may have acknowledged (hazard H19).
@@ -20,11 +20,12 @@ public final class Discovering implements EnsembleRole {
     private static final long NO_LINK = -1;
 
     private final Self self;
-    private final long leaderSid;
+    private final Master master;
     private final long giveUpMs;
     private final LookingVoters lookingVoters;
     private long link = NO_LINK;
     private long redialAtMs = Long.MAX_VALUE;
+    private long answerByMs = Long.MAX_VALUE;
     private final int muteLinksMax;
     private int dials = 1;
     private int mute;
@@ -39,12 +40,17 @@ public final class Discovering implements EnsembleRole {
      *     moment, and the pause between two attempts is long by now
      */
     public Discovering(Self self, long leaderSid, boolean failedOften, long nowMs, EnsembleEffects effects) {
+        this(self, Master.leading(leaderSid), failedOften, nowMs, effects);
+    }
+
+    /** An observer master is dialled once, and has a tick for its first word: there are others. */
+    public Discovering(Self self, Master master, boolean failedOften, long nowMs, EnsembleEffects effects) {
         this.self = self;
-        this.leaderSid = leaderSid;
+        this.master = master;
         this.muteLinksMax = failedOften ? 0 : MUTE_LINKS_MAX;
         this.giveUpMs = nowMs + self.options().initLimitMs();
         this.lookingVoters = new LookingVoters(self.quorums(), nowMs);
-        effects.dial(leaderSid);
+        dial(effects);
     }
 
     @Override
@@ -53,16 +59,19 @@ public final class Discovering implements EnsembleRole {
     }
 
     public long leader() {
-        return leaderSid;
+        return master.leader();
     }
 
     @Override
     public EnsembleRole onLinked(long newLink, long dialled, long nowMs, EnsembleEffects effects) {
-        if (link != NO_LINK || dialled != leaderSid) {
+        if (link != NO_LINK || dialled != master.sid()) {
             effects.unlink(newLink, "this server does not lead");
             return this;
         }
         link = newLink;
+        if (!master.leads()) {
+            answerByMs = nowMs + self.options().tickMs();
+        }
         LearnerInfo info = new LearnerInfo(
                 self.sid(), LearnerInfo.PROTOCOL_VERSION, self.configuration().ownVersion(), true);
         effects.send(
@@ -76,8 +85,8 @@ public final class Discovering implements EnsembleRole {
 
     @Override
     public EnsembleRole onDialFailed(long nowMs, EnsembleEffects effects) {
-        if (dials == DIALS_MAX) {
-            return new Looking("leader " + leaderSid + " cannot be reached", true);
+        if (dials == DIALS_MAX || !master.leads()) {
+            return new Looking(master + " cannot be reached", true);
         }
         redialAtMs = nowMs + REDIAL_MS;
         return this;
@@ -94,7 +103,7 @@ public final class Discovering implements EnsembleRole {
             link = NO_LINK;
             return onDialFailed(nowMs, effects);
         }
-        return new Looking("leader " + leaderSid + " left in discovery: " + why, true);
+        return new Looking(master + " left in discovery: " + why, true);
     }
 
     @Override
@@ -109,12 +118,12 @@ public final class Discovering implements EnsembleRole {
         long accepted = self.history().acceptedEpoch();
         if (offered < (counts() ? accepted : self.history().currentEpoch())) {
             effects.unlink(link, "its epoch " + offered + " is older than the accepted " + accepted);
-            return new Looking("leader " + leaderSid + " has the old epoch " + offered, true);
+            return new Looking(master + " has the old epoch " + offered, true);
         }
         boolean leaps = offered - accepted > Learners.EPOCH_LEAP_MAX;
         if (counts() && leaps) { // What is promised once is never taken back.
-            throw new ProtocolViolation("leader " + leaderSid + " offers epoch " + offered
-                    + ", and this server knows of " + accepted + ": so many elections have not been");
+            throw new ProtocolViolation(master + " offers epoch " + offered + ", and this server knows of " + accepted
+                    + ": so many elections have not been");
         }
         epoch = offered;
         leader = LeaderInfo.read(packet.data());
@@ -139,19 +148,27 @@ public final class Discovering implements EnsembleRole {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
-        if (nowMs >= giveUpMs) {
-            return giveUp("discovery with leader " + leaderSid + " takes too long", effects);
+        if (nowMs >= giveUpMs || (epoch == -1 && nowMs >= answerByMs)) {
+            return giveUp("discovery with " + master + " takes too long", effects);
         }
         // Before LEADERINFO it mostly has no quorum. A voter that leaves it may be what those who look need for one.
         if (epoch == -1 && counts() && lookingVoters.leaveNoQuorum(sid -> sid == self.sid())) {
-            return giveUp("leader " + leaderSid + " gets no quorum: " + lookingVoters, effects);
+            return giveUp(master + " gets no quorum: " + lookingVoters, effects);
         }
         if (nowMs >= redialAtMs) {
             redialAtMs = Long.MAX_VALUE;
             dials++;
-            effects.dial(leaderSid);
+            dial(effects);
         }
         return this;
+    }
+
+    private void dial(EnsembleEffects effects) {
+        if (master.leads()) {
+            effects.dial(master.sid());
+        } else {
+            effects.dialObserverMaster(master.sid());
+        }
     }
 
     private Looking giveUp(String why, EnsembleEffects effects) {
@@ -170,8 +187,8 @@ public final class Discovering implements EnsembleRole {
         // -1: synchronize me, but do not count me. We gave this epoch's promise already, or have no right to one.
         long current = promiseCounts ? self.history().currentEpoch() : -1;
         byte[] data = new WireOutput(4).int32((int) current).toByteArray();
-        effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, self.history().durable(), data));
-        return new Synchronizing(self, leaderSid, link, epoch, leader, nowMs);
+        effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, self.history().claim(), data));
+        return new Synchronizing(self, master, link, epoch, leader, nowMs);
     }
 
     @Override
@@ -181,6 +198,6 @@ public final class Discovering implements EnsembleRole {
 
     @Override
     public String toString() {
-        return "DISCOVERING " + leaderSid;
+        return "DISCOVERING " + master.sid();
     }
 }

@@ -15,6 +15,9 @@ public interface EnsembleEffects {
     /** In place of a link that a tree was received on: a tree without anything. */
     long NOTHING = -1;
 
+    /** In place of such a link: the tree that this peer has. */
+    long OWN_TREE = -2;
+
     /**
      * The members of the ensemble are others, or others are proposed. Whatever has to be written about that is written when this
      * returns: it is rare, and what follows counts on it.
@@ -26,6 +29,11 @@ public interface EnsembleEffects {
 
     /** Connect to that peer's quorum port. Answered by {@code onLinked(link, sid)}, or by {@code onDialFailed}. */
     void dial(long sid);
+
+    /** The same for that peer's port for observers, in a world where that is another one. */
+    default void dialObserverMaster(long sid) {
+        dial(sid);
+    }
 
     void send(long link, QuorumPacket packet);
 
@@ -54,7 +62,7 @@ public interface EnsembleEffects {
     void persistEpochs(long acceptedEpoch, long currentEpoch);
 
     /**
-     * Make the tree that was received on this link, or an empty one, the state of this peer: as a snapshot on disk with that zxid, then with
+     * Make the tree that was received on this link, an empty one or its own, the state of this peer: as a snapshot on disk with that zxid, then with
      * all of the log removed, then in memory. Answered by {@code onSnapshotSaved}.
      */
     void saveSnapshot(long link, long zxid);

@@ -80,6 +80,11 @@ public sealed interface EnsembleRole
     /** Proposals that are not committed yet. */
     int outstanding();
 
+    /** The learners that this peer serves. */
+    default Followership followership() {
+        return Followership.NONE;
+    }
+
     /** Whether clients may be served. */
     default boolean serves() {
         return false;

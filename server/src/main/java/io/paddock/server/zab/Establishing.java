@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +21,8 @@ import java.util.TreeSet;
  *       Whatever was committed is on a quorum, which shares a peer with this one: so it is in our history.
  *   <li>Our own promise is on disk before others are asked for theirs, our epoch before we count ourselves.
  * </ol>
+ *
+ * <p>With an oracle the quorum may be this peer alone, and the second step holds only as far as the oracle is right.
  */
 public final class Establishing implements EnsembleRole {
 
@@ -40,6 +43,10 @@ public final class Establishing implements EnsembleRole {
     private final History history;
     private final Learners learners;
     private final LookingVoters lookingVoters;
+
+    /** Whether it was elected for want of the other voter. If not, that one is waited for: it may have more. */
+    private final boolean byOracle;
+
     private Step step = Step.GATHERING;
     private long stepStartMs;
     private long epoch = -1;
@@ -53,6 +60,11 @@ public final class Establishing implements EnsembleRole {
     private long nextPingMs;
 
     public Establishing(Self self, long nowMs) {
+        this(self, false, nowMs);
+    }
+
+    public Establishing(Self self, boolean byOracle, long nowMs) {
+        this.byOracle = byOracle;
         this.self = self;
         this.history = self.history();
         this.learners = new Learners(self);
@@ -138,16 +150,20 @@ public final class Establishing implements EnsembleRole {
     }
 
     private void tryChooseEpoch(long nowMs, EnsembleEffects effects) {
-        if (step != Step.GATHERING || !self.quorums().isQuorum(sid -> has(sid, Learner.Phase.WAITING))) {
+        if (step != Step.GATHERING || !deciders().isQuorum(sid -> has(sid, Learner.Phase.WAITING))) {
             return;
         }
         long highest = history.acceptedEpoch();
         for (Learner learner : learners.all()) {
             highest = Math.max(highest, learner.acceptedEpoch());
         }
-        epoch = highest + 1;
+        epoch = self.oracle().epochAfter(highest, self.configuration().current());
         next(Step.PROMISING, nowMs);
         history.persistEpochs(epoch, history.currentEpoch(), effects);
+    }
+
+    private Quorums deciders() {
+        return byOracle ? learners.deciders(self.quorums()) : self.quorums();
     }
 
     private boolean has(long sid, Learner.Phase least) {
@@ -213,7 +229,7 @@ public final class Establishing implements EnsembleRole {
     }
 
     private void tryEndDiscovery(long nowMs, EnsembleEffects effects) {
-        boolean quorum = self.quorums()
+        boolean quorum = deciders()
                 .isQuorum(sid -> sid == self.sid()
                         || learners.follows(
                                 sid, learner -> learner.phase() == Learner.Phase.PROMISED && promised.contains(sid)));
@@ -234,7 +250,7 @@ public final class Establishing implements EnsembleRole {
     }
 
     private EnsembleRole tryEstablish(long nowMs, EnsembleEffects effects) {
-        if (step == Step.WAITING && self.quorums().isQuorum(sid -> has(sid, Learner.Phase.SYNCHRONIZED))) {
+        if (step == Step.WAITING && deciders().isQuorum(sid -> has(sid, Learner.Phase.SYNCHRONIZED))) {
             return new Leading(self, epoch, learners, nowMs, effects);
         }
         return this;

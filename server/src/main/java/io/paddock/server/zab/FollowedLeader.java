@@ -4,7 +4,7 @@ import io.paddock.common.Zxid;
 
 /**
  * The leader of a learner in sync, with a vote or without: how long it has been silent, what it is told of sessions, and what it
- * answers to clients.
+ * answers to clients. An observer may know it only by way of an {@link ObserverMaster}.
  *
  * <p>Owned by the replica thread.
  */
@@ -12,7 +12,7 @@ final class FollowedLeader {
 
     private final Self self;
     private final History history;
-    private final long sid;
+    private final Master master;
     private final long link;
     private long epoch;
     /** Null while there is none. */
@@ -27,18 +27,18 @@ final class FollowedLeader {
     /** The last that it had proposed when it sent its last PING. */
     private long lastZxid;
 
-    FollowedLeader(Self self, long sid, long link, long epoch, LeaderInfo info, long nowMs) {
+    FollowedLeader(Self self, Master master, long link, long epoch, LeaderInfo info, long nowMs) {
         this.self = self;
         this.history = self.history();
-        this.sid = sid;
+        this.master = master;
         this.link = link;
         this.epoch = epoch;
         this.isOurs = info.ours();
-        this.silence = new LeaderSilence(self, sid, link, info, nowMs);
+        this.silence = new LeaderSilence(self, master, link, info, nowMs);
     }
 
-    long sid() {
-        return sid;
+    Master master() {
+        return master;
     }
 
     long link() {
@@ -51,6 +51,15 @@ final class FollowedLeader {
 
     long epoch() {
         return epoch;
+    }
+
+    /** The one that it numbers in: our disk may still be on the way there. */
+    long begunEpoch() {
+        return ahead != null && ahead.isSaid() ? ahead.epoch() : epoch;
+    }
+
+    ClientSide clients() {
+        return clients;
     }
 
     LeaderSilence silence() {
@@ -72,7 +81,7 @@ final class FollowedLeader {
                 lastZxid = packet.zxid();
                 effects.send(link, heard.answer(lastZxid));
             }
-            case SYNC, REVALIDATE -> clients.onAnswered(packet);
+            case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "to a server in sync");
             default -> {} // Specification, quorum protocol 7.2: what is not known is passed over.
@@ -80,7 +89,12 @@ final class FollowedLeader {
     }
 
     private void onNextEpoch(QuorumPacket packet, EnsembleEffects effects) {
-        if (ahead == null && isOurs && packet.type() == PacketType.LEADER_INFO) {
+        long said = Zxid.epoch(packet.zxid());
+        boolean isNext = said > epoch && said - epoch <= Learners.EPOCH_LEAP_MAX;
+        if (!master.leads() && packet.type() == PacketType.NEW_LEADER && isNext) {
+            epoch = said; // It has begun, with all that we were told so far: there is nothing to promise.
+            history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
+        } else if (ahead == null && isOurs && packet.type() == PacketType.LEADER_INFO) {
             ahead = new EpochAhead(history, link, packet, effects);
         } else if (ahead == null) {
             throw ProtocolViolation.unexpected(packet, "to a server in sync");
@@ -109,7 +123,8 @@ final class FollowedLeader {
 
     /** The members that were proposed last are in force. Null if this peer goes on as it is. */
     Looking onActivated(long appointed, boolean asVoter, EnsembleEffects effects) {
-        return Activation.carryOut(self.configuration().lastSeen(), appointed, self, asVoter, sid, link, effects);
+        return Activation.carryOut(
+                self.configuration().lastSeen(), appointed, self, asVoter, master.leader(), link, effects);
     }
 
     /** How many of its transactions are not committed here. */

@@ -15,10 +15,12 @@ public final class Following implements InSync {
     private final ArrayDeque<Long> toAck;
 
     private final FollowedLeader leader;
+    private final ObserverMaster observers;
+    private final boolean takesObservers;
 
     Following(
             Self self,
-            long leaderSid,
+            Master master,
             long link,
             long epoch,
             LeaderInfo info,
@@ -28,7 +30,9 @@ public final class Following implements InSync {
         this.history = self.history();
         this.configuration = self.configuration();
         this.toAck = toAck;
-        this.leader = new FollowedLeader(self, leaderSid, link, epoch, info, nowMs);
+        this.leader = new FollowedLeader(self, master, link, epoch, info, nowMs);
+        this.observers = new ObserverMaster(self, leader, nowMs);
+        this.takesObservers = self.observers().masters();
         ackDurable(effects);
     }
 
@@ -37,9 +41,51 @@ public final class Following implements InSync {
         return leader;
     }
 
+    public boolean takesObservers() {
+        return takesObservers;
+    }
+
+    /** Has nobody unless it {@link #takesObservers}. */
+    public ObserverMaster observers() {
+        return observers;
+    }
+
+    @Override
+    public Followership followership() {
+        return observers.followership();
+    }
+
+    @Override
+    public EnsembleRole onLinked(long link, long dialled, long nowMs, EnsembleEffects effects) {
+        if (dialled != INBOUND || !takesObservers) {
+            return InSync.super.onLinked(link, dialled, nowMs, effects);
+        }
+        observers.onLinked(link, nowMs);
+        return this;
+    }
+
+    @Override
+    public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
+        observers.onUnlinked(lost);
+        return InSync.super.onUnlinked(lost, why, nowMs, effects);
+    }
+
+    @Override
+    public EnsembleRole onPartMoved(long from, long nowMs) {
+        observers.onPartMoved(from, nowMs);
+        return InSync.super.onPartMoved(from, nowMs);
+    }
+
+    @Override
+    public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
+        observers.onTick(nowMs, effects);
+        return InSync.super.onTick(nowMs, effects);
+    }
+
     @Override
     public EnsembleRole onPacket(long from, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         if (from != link()) {
+            observers.onPacket(from, packet, nowMs, effects);
             return this;
         }
         leader.silence().onHeard(nowMs);
@@ -50,23 +96,29 @@ public final class Following implements InSync {
                 configuration.onAppended(proposal, effects);
                 toAck.add(packet.zxid());
             }
-            case COMMIT -> onCommit(packet.zxid());
+            case COMMIT -> onCommit(packet, effects);
             case COMMIT_AND_ACTIVATE -> {
-                onCommit(packet.zxid());
+                onCommit(packet, effects);
                 return activated(packet, effects);
+            }
+            case UP_TO_DATE -> {
+                leader.onPacket(packet, effects);
+                observers.onNextEpoch(leader.begunEpoch(), effects);
             }
             default -> leader.onPacket(packet, effects);
         }
         return this;
     }
 
-    private void onCommit(long zxid) {
+    private void onCommit(QuorumPacket commit, EnsembleEffects effects) {
+        long zxid = commit.zxid();
         Proposal oldest = history.oldestOutstanding();
         if (oldest == null || oldest.zxid() != zxid) {
             throw new ProtocolViolation("COMMIT of " + Zxid.toHex(zxid) + " instead of "
                     + (oldest == null ? "none" : Zxid.toHex(oldest.zxid())));
         }
         history.commitOldest();
+        observers.onCommitted(oldest, commit, effects);
     }
 
     @Override

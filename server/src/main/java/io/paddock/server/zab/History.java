@@ -12,6 +12,9 @@ import java.util.ArrayDeque;
  * tree already shows all of the log, because nobody can tell any more what of it was committed; such a tree is not served
  * before a leader has confirmed it.
  *
+ * <p>An observer may {@link #skipLog skip its log}. Its disk then keeps a true beginning of the history, and the epoch that goes with
+ * that, until a snapshot replaces both (hazard H15).
+ *
  * <p>Owned by the replica thread.
  */
 public final class History {
@@ -36,6 +39,11 @@ public final class History {
 
     /** Whether there never was data here, as far as the disk tells. */
     private boolean fresh;
+
+    private boolean skipsLog;
+
+    /** Where the log ends while it is skipped. */
+    private long logEnd;
 
     private long acceptedAsked;
     private long currentAsked;
@@ -102,7 +110,30 @@ public final class History {
 
     /** Whether all that was asked of the disk is answered: what is claimed now is what a crash would leave. */
     public boolean atRest() {
-        return asked == 0 && end == durable;
+        return asked == 0 && (skipsLog ? logEnd : end) == durable;
+    }
+
+    /** Whether the newest transactions are in memory only: nothing that this peer says may be counted then. */
+    public boolean skipsLog() {
+        return skipsLog;
+    }
+
+    /** What a master need not send. */
+    long claim() {
+        return skipsLog ? end : durable;
+    }
+
+    /** No transaction is written from here on. */
+    void skipLog() {
+        if (!skipsLog) {
+            skipsLog = true;
+            logEnd = end;
+        }
+    }
+
+    /** The tree is written as a snapshot, and the log goes on behind it. */
+    public void resumeLog(EnsembleEffects effects) {
+        replace(EnsembleEffects.OWN_TREE, committed, effects);
     }
 
     public int outstandingCount() {
@@ -140,7 +171,9 @@ public final class History {
         }
         end = proposal.zxid();
         outstanding.add(proposal);
-        effects.append(proposal);
+        if (!skipsLog) {
+            effects.append(proposal);
+        }
     }
 
     void commitOldest() {
@@ -183,6 +216,7 @@ public final class History {
     void replace(long link, long zxid, EnsembleEffects effects) {
         assert unapplied.isEmpty() : "what this step has committed is being replaced";
         fresh = false;
+        skipsLog = false;
         outstanding.clear();
         end = zxid;
         committed = zxid;
@@ -194,9 +228,11 @@ public final class History {
     void persistEpochs(long accepted, long current, EnsembleEffects effects) {
         assert accepted >= acceptedAsked && current >= currentAsked && current <= accepted : "an epoch goes back";
         acceptedAsked = accepted;
-        currentAsked = current;
+        if (!skipsLog) {
+            currentAsked = current;
+        }
         asked++;
-        effects.persistEpochs(accepted, current);
+        effects.persistEpochs(accepted, currentAsked);
     }
 
     public void onLogSynced(long zxid) {

@@ -26,7 +26,12 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     default long leaderSid() {
-        return leader().sid();
+        return master().leader();
+    }
+
+    /** Who is at the other end of its link. */
+    default Master master() {
+        return leader().master();
     }
 
     /** Where requests of clients go. */
@@ -41,7 +46,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
 
     @Override
     default EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link() ? this : new Looking("leader " + leader().sid() + " left: " + why, false);
+        return lost != link() ? this : new Looking(master() + " left: " + why, false);
     }
 
     @Override

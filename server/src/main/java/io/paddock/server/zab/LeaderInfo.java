@@ -28,6 +28,14 @@ record LeaderInfo(boolean ours) {
         return new LeaderInfo(in.int32() == OURS);
     }
 
+    byte[] toBytes() {
+        return ours
+                ? ofOurs()
+                : new WireOutput(Integer.BYTES)
+                        .int32(LearnerInfo.PROTOCOL_VERSION)
+                        .toByteArray();
+    }
+
     static byte[] ofOurs() {
         return new WireOutput(2 * Integer.BYTES)
                 .int32(LearnerInfo.PROTOCOL_VERSION)

@@ -25,7 +25,7 @@ final class LeaderSilence {
 
     private final ZabOptions options;
     private final SilenceLimit silenceLimit;
-    private final long leaderSid;
+    private final Master master;
     private final long link;
     private final boolean leaderIsOurs;
     private long silentMs;
@@ -36,10 +36,10 @@ final class LeaderSilence {
     /** Whether the world was asked for what is not told yet, and has not answered. */
     private boolean asked;
 
-    LeaderSilence(Self self, long leaderSid, long link, LeaderInfo leader, long nowMs) {
+    LeaderSilence(Self self, Master master, long link, LeaderInfo leader, long nowMs) {
         this.options = self.options();
         this.silenceLimit = self.silenceLimit();
-        this.leaderSid = leaderSid;
+        this.master = master;
         this.link = link;
         this.leaderIsOurs = leader.ours();
         this.lookedMs = nowMs;
@@ -90,12 +90,12 @@ final class LeaderSilence {
         if (!asked || !isTooLong(nowMs)) {
             return null;
         }
-        silenceLimit.gaveUp(leaderSid, nowMs);
+        silenceLimit.gaveUp(master.sid(), nowMs);
         return leave(effects);
     }
 
     private Looking leave(EnsembleEffects effects) {
         effects.unlink(link, "silence");
-        return new Looking("leader " + leaderSid + " is silent for " + awaitedMs + " ms", false, leaderSid);
+        return new Looking(master + " is silent for " + awaitedMs + " ms", false, master.sid());
     }
 }

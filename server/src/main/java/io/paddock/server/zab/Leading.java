@@ -58,7 +58,7 @@ public final class Leading implements EnsembleRole {
         this.history = self.history();
         this.epoch = epoch;
         this.learners = learners;
-        this.agreement = new Agreement(self);
+        this.agreement = new Agreement(self, learners);
         this.syncs = new SyncRounds(self, learners);
         this.lastZxid = lastZxid;
         this.diskMovedMs = nowMs;
@@ -85,19 +85,9 @@ public final class Leading implements EnsembleRole {
         return epoch;
     }
 
+    @Override
     public Followership followership() {
-        return new Followership(
-                learners.all().size(),
-                learners.all().stream()
-                        .filter(learner -> learner.sid() >= 0)
-                        .map(this::standing)
-                        .toList());
-    }
-
-    private Followership.Standing standing(Learner learner) {
-        long behind = learner.follower() ? Zxid.distance(learner.mark(), lastZxid) : 0;
-        return new Followership.Standing(
-                learner.sid(), learner.follower(), learner.phase() == Learner.Phase.SERVING, behind);
+        return learners.followership(lastZxid);
     }
 
     @Override
@@ -259,10 +249,7 @@ public final class Leading implements EnsembleRole {
 
     @Override
     public EnsembleRole onPartMoved(long link, long nowMs) {
-        Learner learner = learners.of(link);
-        if (learner != null) {
-            learner.heard(nowMs);
-        }
+        learners.heard(link, nowMs);
         return this;
     }
 
@@ -296,7 +283,14 @@ public final class Leading implements EnsembleRole {
         }
         serveSynchronized(nowMs, effects);
         syncs.onCommitted(history.committed(), effects);
+        if (isUsedUp() && NextEpoch.isUnderstoodBy(learners)) {
+            next = new NextEpoch(self, learners, nowMs, effects); // Writes wait: not only at the next tick.
+        }
         return this;
+    }
+
+    private boolean isUsedUp() {
+        return next == null && !accepts() && history.oldestOutstanding() == null;
     }
 
     /** The members that were proposed are in force. Returns who leads them. */
@@ -304,7 +298,7 @@ public final class Leading implements EnsembleRole {
         long leader = agreement.leaderOfProposed(this::mark);
         QuorumPacket commit = Activation.forFollowers(change, leader);
         QuorumPacket inform = Activation.forObservers(change, leader);
-        tell(change.zxid(), commit, inform, effects);
+        learners.tell(change.zxid(), commit, inform, effects);
         agreement.activate(lastZxid, effects);
         return leader;
     }
@@ -331,23 +325,12 @@ public final class Leading implements EnsembleRole {
     private void tellCommitted(Proposal proposal, EnsembleEffects effects) {
         QuorumPacket commit = QuorumPacket.of(PacketType.COMMIT, proposal.zxid());
         QuorumPacket inform = QuorumPacket.of(PacketType.INFORM, proposal.zxid(), proposal.payload());
-        tell(proposal.zxid(), commit, inform, effects);
-    }
-
-    private void tell(long zxid, QuorumPacket commit, QuorumPacket inform, EnsembleEffects effects) {
-        for (Learner learner : learners.all()) {
-            if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0 && zxid > learner.commitsAfter()) {
-                effects.send(learner.link(), learner.follower() ? commit : inform);
-            }
-        }
+        learners.tell(proposal.zxid(), commit, inform, effects);
     }
 
     private void serveSynchronized(long nowMs, EnsembleEffects effects) {
         for (Learner learner : learners.all()) {
-            if (learner.phase() == Learner.Phase.SYNCHRONIZED && history.committed() >= learner.serveAfter()) {
-                learner.serving(nowMs);
-                effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
-            }
+            learners.tryServe(learner, nowMs, effects);
         }
     }
 
@@ -378,7 +361,7 @@ public final class Leading implements EnsembleRole {
         }
         if (next != null && next.takesTooLong(nowMs)) {
             return resign("epoch " + next.epoch() + " does not begin", true, effects);
-        } else if (next == null && !accepts() && history.oldestOutstanding() == null) {
+        } else if (isUsedUp()) {
             if (!NextEpoch.isUnderstoodBy(learners)) {
                 return resign("the numbers of epoch " + epoch + " are used up", false, effects);
             }
@@ -395,7 +378,13 @@ public final class Leading implements EnsembleRole {
             learners.ping(lastZxid, effects);
             syncs.onPinged();
         }
-        return this;
+        return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
+    }
+
+    /** No event says that the oracle agrees now: what waits for a follower that is gone is looked at again. */
+    private EnsembleRole tryAlone(long nowMs, EnsembleEffects effects) {
+        syncs.onPong(history.committed(), effects);
+        return history.oldestOutstanding() == null ? this : advance(nowMs, effects);
     }
 
     private boolean looksElsewhere(long sid) {

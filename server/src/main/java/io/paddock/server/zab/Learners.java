@@ -2,14 +2,16 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
- * The learners of a leader, and what is the same for each of them from its first packet to the end of its synchronization.
+ * The learners of a leader or an observer master, and what is the same for each of them from its first packet to the end of its synchronization.
  * Owned by the replica thread.
  */
 final class Learners {
@@ -25,6 +27,8 @@ final class Learners {
 
     private final Self self;
     private final TreeMap<Long, Learner> byLink = new TreeMap<>();
+    private final LongPredicate isForwardedTo =
+            sid -> follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0);
 
     Learners(Self self) {
         this.self = self;
@@ -66,8 +70,40 @@ final class Learners {
         return learner != null && such.test(learner);
     }
 
+    /**
+     * Who of these decides now. The oracle has no say once the other voter is being given our history: so a follower that serves has
+     * all that was acknowledged without it.
+     */
+    Quorums deciders(Quorums quorums) {
+        return self.oracle().deciders(quorums, isForwardedTo);
+    }
+
+    /** @param lastZxid what followers are to acknowledge */
+    Followership followership(long lastZxid) {
+        return new Followership(
+                byLink.size(),
+                all().stream()
+                        .filter(learner -> learner.sid() >= 0)
+                        .map(learner -> standing(learner, lastZxid))
+                        .toList());
+    }
+
+    private static Followership.Standing standing(Learner learner, long lastZxid) {
+        long behind = learner.follower() ? Zxid.distance(learner.mark(), lastZxid) : 0;
+        return new Followership.Standing(
+                learner.sid(), learner.follower(), learner.phase() == Learner.Phase.SERVING, behind);
+    }
+
     void add(long link, long nowMs) {
         byLink.put(link, new Learner(link, nowMs));
+    }
+
+    /** Something has got through on that link, if it is one of a learner. */
+    void heard(long link, long nowMs) {
+        Learner learner = of(link);
+        if (learner != null) {
+            learner.heard(nowMs);
+        }
     }
 
     void remove(long link) {
@@ -123,17 +159,26 @@ final class Learners {
     }
 
     void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        effects.send(learner.link(), QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(epoch, 0), LeaderInfo.ofOurs()));
+        ask(learner, epoch, new LeaderInfo(true), effects);
+    }
+
+    void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {
+        effects.send(learner.link(), QuorumPacket.of(PacketType.LEADER_INFO, Zxid.of(epoch, 0), info.toBytes()));
         learner.asked();
     }
 
     /** ACKEPOCH: what the learner has. Returns its current epoch, or -1 if it does not want to be counted. */
     long promised(Learner learner, QuorumPacket packet, long epoch) {
+        return claimed(learner, packet, Math.max(self.history().end(), Zxid.of(epoch, 0)));
+    }
+
+    /** The same, where nobody of this ensemble can have more than that zxid. */
+    long claimed(Learner learner, QuorumPacket packet, long newest) {
         if (packet.type() != PacketType.ACK_EPOCH || packet.data() == null) {
             throw ProtocolViolation.unexpected(packet, "as the answer to LEADERINFO");
         }
         long currentEpoch = new WireInput(packet.data()).int32();
-        requireKnown(learner.sid(), packet.zxid(), Math.max(self.history().end(), Zxid.of(epoch, 0)));
+        requireKnown(learner.sid(), packet.zxid(), newest);
         learner.promised(packet.zxid(), currentEpoch != -1);
         return currentEpoch;
     }
@@ -209,6 +254,23 @@ final class Learners {
             learner.synchronizedWith(epoch, nowMs);
         } else {
             learner.acked(packet.zxid(), nowMs);
+        }
+    }
+
+    /** UPTODATE, if it is synchronized and all that it has is committed. */
+    void tryServe(Learner learner, long nowMs, EnsembleEffects effects) {
+        if (learner.phase() == Learner.Phase.SYNCHRONIZED && self.history().committed() >= learner.serveAfter()) {
+            learner.serving(nowMs);
+            effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
+        }
+    }
+
+    /** A transaction is committed: followers get the one packet, observers the other. */
+    void tell(long zxid, QuorumPacket commit, QuorumPacket inform, EnsembleEffects effects) {
+        for (Learner learner : byLink.values()) {
+            if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0 && zxid > learner.commitsAfter()) {
+                effects.send(learner.link(), learner.follower() ? commit : inform);
+            }
         }
     }
 

@@ -52,7 +52,8 @@ final class NextEpoch {
     NextEpoch(Self self, Learners learners, long nowMs, EnsembleEffects effects) {
         this.self = self;
         this.learners = learners;
-        this.epoch = self.history().acceptedEpoch() + 1;
+        this.epoch = self.oracle()
+                .epochAfter(self.history().acceptedEpoch(), self.configuration().current());
         this.beganMs = nowMs;
         for (Learner learner : List.copyOf(learners.all())) {
             if (learner.phase() != Learner.Phase.SERVING) {
@@ -121,7 +122,7 @@ final class NextEpoch {
     }
 
     private boolean isQuorumOf(Set<Long> links) {
-        return self.quorums()
+        return learners.deciders(self.quorums())
                 .isQuorum(sid -> sid == self.sid() || learners.follows(sid, learner -> links.contains(learner.link())));
     }
 

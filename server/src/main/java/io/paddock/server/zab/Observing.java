@@ -9,11 +9,13 @@ public final class Observing implements InSync {
     private final History history;
     private final Configuration configuration;
     private final FollowedLeader leader;
+    private final boolean logs;
 
-    Observing(Self self, long leaderSid, long link, long epoch, LeaderInfo info, long nowMs) {
+    Observing(Self self, Master master, long link, long epoch, LeaderInfo info, long nowMs) {
         this.history = self.history();
         this.configuration = self.configuration();
-        this.leader = new FollowedLeader(self, leaderSid, link, epoch, info, nowMs);
+        this.logs = self.observers().logs();
+        this.leader = new FollowedLeader(self, master, link, epoch, info, nowMs);
     }
 
     @Override
@@ -40,6 +42,9 @@ public final class Observing implements InSync {
 
     private void onInform(QuorumPacket packet, EnsembleEffects effects) {
         Proposal proposal = Proposal.received(packet);
+        if (!logs) {
+            history.skipLog();
+        }
         history.append(proposal, effects);
         configuration.onAppended(proposal, effects);
         if (history.oldestOutstanding().zxid() != packet.zxid()) {
@@ -55,6 +60,7 @@ public final class Observing implements InSync {
 
     @Override
     public String toString() {
-        return "OBSERVING " + leaderSid() + " in epoch " + epoch();
+        return "OBSERVING " + leaderSid() + " in epoch " + epoch()
+                + (master().leads() ? "" : " through " + master().sid());
     }
 }

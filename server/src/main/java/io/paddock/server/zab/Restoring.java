@@ -14,7 +14,7 @@ public final class Restoring implements EnsembleRole {
 
     private final Self self;
     private final History history;
-    private final long leaderSid;
+    private final Master master;
     private final long link;
     private final long epoch;
     private long snapshotEnd = -1;
@@ -22,10 +22,10 @@ public final class Restoring implements EnsembleRole {
     private boolean writing;
     private long lastHeardMs;
 
-    Restoring(Self self, long leaderSid, long link, long epoch, long nowMs) {
+    Restoring(Self self, Master master, long link, long epoch, long nowMs) {
         this.self = self;
         this.history = self.history();
-        this.leaderSid = leaderSid;
+        this.master = master;
         this.link = link;
         this.epoch = epoch;
         this.lastHeardMs = nowMs;
@@ -33,7 +33,7 @@ public final class Restoring implements EnsembleRole {
 
     @Override
     public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link || writing ? this : new Looking("leader " + leaderSid + " left: " + why, true);
+        return lost != link || writing ? this : new Looking(master + " left: " + why, true);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class Restoring implements EnsembleRole {
             return this;
         }
         effects.unlink(link, "silence in synchronization");
-        return new Looking("leader " + leaderSid + " is silent while data is restored", true);
+        return new Looking(master + " is silent while data is restored", true);
     }
 
     @Override
@@ -114,6 +114,6 @@ public final class Restoring implements EnsembleRole {
 
     @Override
     public String toString() {
-        return "RESTORING from " + leaderSid + " in epoch " + epoch;
+        return "RESTORING from " + master.sid() + " in epoch " + epoch;
     }
 }

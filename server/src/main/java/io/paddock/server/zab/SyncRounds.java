@@ -67,7 +67,7 @@ public final class SyncRounds {
     }
 
     void onPong(long committed, EnsembleEffects effects) {
-        while (!inRound.isEmpty() && self.quorums().isQuorum(this::answered)) {
+        while (!inRound.isEmpty() && learners.deciders(self.quorums()).isQuorum(this::answered)) {
             confirmed.addAll(inRound);
             inRound.clear();
             if (!nextRound.isEmpty()) {

@@ -36,7 +36,7 @@ public final class Synchronizing implements EnsembleRole {
 
     private final Self self;
     private final History history;
-    private final long leaderSid;
+    private final Master master;
     private final long link;
     private final long epoch;
     private final LeaderInfo leader;
@@ -63,10 +63,10 @@ public final class Synchronizing implements EnsembleRole {
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
 
-    Synchronizing(Self self, long leaderSid, long link, long epoch, LeaderInfo leader, long nowMs) {
+    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, long nowMs) {
         this.self = self;
         this.history = self.history();
-        this.leaderSid = leaderSid;
+        this.master = master;
         this.link = link;
         this.epoch = epoch;
         this.leader = leader;
@@ -76,7 +76,7 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link ? this : new Looking("leader " + leaderSid + " left in synchronization: " + why, true);
+        return lost != link ? this : new Looking(master + " left in synchronization: " + why, true);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class Synchronizing implements EnsembleRole {
     private EnsembleRole onPacket(QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         if (progress == Progress.EXPECTING) {
             if (history.blank()) {
-                return new Restoring(self, leaderSid, link, epoch, nowMs).onPacket(link, packet, nowMs, effects);
+                return new Restoring(self, master, link, epoch, nowMs).onPacket(link, packet, nowMs, effects);
             }
             begin(packet, effects);
             return this;
@@ -164,6 +164,9 @@ public final class Synchronizing implements EnsembleRole {
         if (zxid > history.end()) {
             throw new ProtocolViolation("TRUNC to " + Zxid.toHex(zxid) + " is beyond " + Zxid.toHex(history.end()));
         }
+        if (zxid < history.end() && history.skipsLog()) {
+            throw new ProtocolViolation("TRUNC to " + Zxid.toHex(zxid) + " for an observer that has no log to cut");
+        }
         if (zxid < history.end()) {
             history.truncate(zxid, effects);
             self.configuration().onLogEnds(zxid, effects);
@@ -225,7 +228,7 @@ public final class Synchronizing implements EnsembleRole {
     /** To come again at once. */
     private Looking leave(String why, EnsembleEffects effects) {
         effects.unlink(link, why);
-        return Looking.forAppointed(leaderSid, why);
+        return Looking.forAppointed(master.leader(), why);
     }
 
     /** A leader commits that only when it is established: the members are in force, also if we are not in sync yet. */
@@ -234,7 +237,7 @@ public final class Synchronizing implements EnsembleRole {
     }
 
     private EnsembleRole activate(Ensemble members, long appointed, EnsembleEffects effects) {
-        Looking left = Activation.carryOut(members, appointed, self, asVoter, leaderSid, link, effects);
+        Looking left = Activation.carryOut(members, appointed, self, asVoter, master.leader(), link, effects);
         return left == null ? this : left;
     }
 
@@ -274,7 +277,7 @@ public final class Synchronizing implements EnsembleRole {
     @Override
     public EnsembleRole onTruncateRefused(long nowMs, EnsembleEffects effects) {
         effects.unlink(link, "the log has no transaction to cut behind");
-        return new Looking("leader " + leaderSid + " wants a cut at a transaction that is not here", true);
+        return new Looking(master + " wants a cut at a transaction that is not here", true);
     }
 
     private EnsembleRole onUpToDate(QuorumPacket packet, long nowMs, EnsembleEffects effects) {
@@ -287,15 +290,15 @@ public final class Synchronizing implements EnsembleRole {
             history.commitOldest();
         }
         if (announced != null && isAgreed(announced.version())) {
-            EnsembleRole next = activate(announced, leaderSid, effects);
+            EnsembleRole next = activate(announced, master.leader(), effects);
             if (next != this) {
                 return next;
             }
         }
         if (!asVoter) {
-            return new Observing(self, leaderSid, link, epoch, leader, nowMs);
+            return new Observing(self, master, link, epoch, leader, nowMs);
         }
-        return new Following(self, leaderSid, link, epoch, leader, toAck, nowMs, effects);
+        return new Following(self, master, link, epoch, leader, toAck, nowMs, effects);
     }
 
     /** Members may have been proposed and not agreed to when we came. Numbered by an epoch they are those it began with. */
@@ -309,8 +312,7 @@ public final class Synchronizing implements EnsembleRole {
             return this;
         }
         effects.unlink(link, "silence in synchronization");
-        return new Looking(
-                "leader " + leaderSid + " is silent for " + (nowMs - lastHeardMs) + " ms in synchronization", true);
+        return new Looking(master + " is silent for " + (nowMs - lastHeardMs) + " ms in synchronization", true);
     }
 
     /** The epoch of the leader. */
@@ -329,6 +331,6 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public String toString() {
-        return "SYNCHRONIZING with " + leaderSid + " in epoch " + epoch;
+        return "SYNCHRONIZING with " + master.sid() + " in epoch " + epoch;
     }
 }

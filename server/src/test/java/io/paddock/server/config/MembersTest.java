@@ -170,7 +170,7 @@ class MembersTest {
     @CsvSource(delimiter = '|', textBlock = """
             portUnification=true          | Without ssl.quorum.keyStore.location only plain connections are taken
             oraclePath=/tmp/oracle        | no oracle
-            observerMasterPort=2191       | no observer masters
+            observerMasterPort=70000      | This is no port
             """)
     void aFeatureThatServersWorkWithoutIsWarnedAbout(String line, String text) throws IOException {
         Files.writeString(directory.resolve("myid"), "1\n");
@@ -214,6 +214,7 @@ class MembersTest {
                 "localSessionsEnabled=false",
                 "reconfigEnabled=false",
                 "observerMasterPort=0",
+                "observerMasterPort=2191",
                 "quorum.auth.learner.saslLoginContext=QuorumLearner",
                 "ssl.quorum.keyStore.location=/tmp/store.jks"
             })
@@ -228,7 +229,6 @@ class MembersTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            syncEnabled=false                  | syncEnabled=true                 | whether observers keep log and snapshots
             connectToLearnerMasterLimit=5      | connectToLearnerMasterLimit=0    | the ticks that connecting to the leader may take
             maxConcurrentSnapSyncs=1           | leader.maxConcurrentSnapSyncs=10 | how many learners are sent a snapshot at a time
             observer.reconnectDelayMs=9        | observer.reconnectDelayMs=0      | the pause before an observer connects to a leader again
@@ -521,5 +521,25 @@ class MembersTest {
         Path file = directory.resolve("zoo.cfg");
         Files.writeString(file, "dataDir=" + directory + "\n" + text + "\n");
         return ServerConfigReader.read(file, new Properties());
+    }
+
+    @Test
+    void anOracleComesWithAWarningOfWhatItGivesUp() throws IOException {
+        Files.writeString(directory.resolve("myid"), "1\n");
+        assertThat(read(MEMBER + members(2, 0) + "oraclePath=oracle").problems())
+                .anySatisfy(problem -> assertThat(problem.sentence()).contains("on one disk", "both may lead"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "syncEnabled=true, true",
+        "syncEnabled=false, false",
+        "syncEnabled=false;observer.syncEnabled=true, true",
+        "observer.syncEnabled=false, false"
+    })
+    void thePropertyDecidesBeforeTheKeyWhetherAnObserverLogs(String lines, boolean logs) throws IOException {
+        Files.writeString(directory.resolve("myid"), "1\n");
+        ConfigResult.Accepted result = (ConfigResult.Accepted) read(MEMBER + members(3, 0) + lines.replace(';', '\n'));
+        assertThat(result.config().ensemble().observers().logs()).isEqualTo(logs);
     }
 }

@@ -95,7 +95,7 @@ class LearnerRolesTest {
     @Test
     void aHoleInWhatIsRestoredEndsTheLinkBeforeAnythingIsWritten() {
         history = new History(0, 0, -1, new RecentTxns(500, 0, Zab.txns()));
-        role = new Restoring(Zab.self(1, 3, history), 3, LINK, 2, 0);
+        role = new Restoring(Zab.self(1, 3, history), Master.leading(3), LINK, 2, 0);
         receive(PacketType.SNAP, "2.5");
         receive(PacketType.NEW_LEADER, "2.0");
         assertThatThrownBy(() -> {

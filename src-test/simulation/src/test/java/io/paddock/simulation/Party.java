@@ -13,6 +13,10 @@ interface Party {
     /** Whether the quorum port is open. */
     boolean listens();
 
+    default boolean listensForObservers() {
+        return false;
+    }
+
     void hear(long from, Notification notification);
 
     void reachable(long other, boolean can);

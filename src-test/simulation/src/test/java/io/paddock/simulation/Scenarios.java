@@ -18,7 +18,9 @@ final class Scenarios {
             ElectionScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
-            MembersScenarioTest.class);
+            MembersScenarioTest.class,
+            ObserverScenarioTest.class,
+            OracleScenarioTest.class);
 
     private Scenarios() {}
 

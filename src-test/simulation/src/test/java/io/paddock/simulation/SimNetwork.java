@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * What lies between the peers. Notifications are single messages of which the last one counts; a link is ordered and loses
@@ -214,11 +215,15 @@ final class SimNetwork {
     // The quorum port.
 
     void dial(long from, long to) {
+        dial(from, to, Party::listens);
+    }
+
+    void dial(long from, long to, Predicate<Party> listens) {
         agenda.after(delayMs(), () -> {
             Party acceptor = peers.get(to);
             if (isCut(from, to) || isCut(to, from) || blocked.contains(new Way(from, to))) {
                 agenda.after(DIAL_TIMEOUT_MS, () -> peers.get(from).dialFailed());
-            } else if (!acceptor.listens()) {
+            } else if (!listens.test(acceptor)) {
                 agenda.after(delayMs(), () -> peers.get(from).dialFailed());
             } else {
                 Link link = new Link(++lastLink, from, to);

@@ -14,6 +14,7 @@ import io.paddock.server.storage.SnapshotOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
@@ -79,6 +80,11 @@ final class SimPeer implements Party {
         return up && (replicaRole() instanceof Establishing || replicaRole() instanceof Leading);
     }
 
+    @Override
+    public boolean listensForObservers() {
+        return up && replicaRole() instanceof Following following && following.takesObservers();
+    }
+
     boolean serves() {
         return up && replica().serves();
     }
@@ -131,7 +137,12 @@ final class SimPeer implements Party {
 
     /** By whom is decided, as far as it knows. */
     Quorums quorums() {
-        return BothEnsembles.inForce(ensemble, proposed);
+        return BothEnsembles.inForce(deciders(), proposed);
+    }
+
+    /** Those of the members in force without whom nothing may be decided. */
+    Ensemble deciders() {
+        return world.variant().deciders(ensemble);
     }
 
     /** Its process has written down that the members are others. */

@@ -65,6 +65,7 @@ final class SimProcess implements PeerWorld {
     private final SimStorage storage;
     private final SimClock clock;
     private final GhostLog ghosts;
+    private final History history;
     private final Replica replica;
 
     /** What streams brought, by link, until it is saved. */
@@ -101,7 +102,7 @@ final class SimProcess implements PeerWorld {
         this.ghosts = ghosts;
         RecentTxns recent = new RecentTxns(
                 world.recentMax(), world.recentBytesMax(), world.recentBytesMost(), state.tailBase(), state.tail());
-        History history = state.fresh() && epochs.accepted() == 0
+        this.history = state.fresh() && epochs.accepted() == 0
                 ? History.fresh(recent)
                 : new History(epochs.accepted(), epochs.current(), state.lastZxid(), recent);
         var ensemble = peer.ensemble();
@@ -121,8 +122,15 @@ final class SimProcess implements PeerWorld {
                 new AccessRules(AuthOptions.DEFAULT),
                 prepare,
                 new ReplicaOptions(sid, (int) world.zabOptions().tickMs(), 5_000, 1_000_000, 0, true),
-                new Self(sid, members, world.zabOptions(), history),
-                new FastElection(sid, ensemble, ensemble, EnsembleText.write(ensemble), world.electionOptions()),
+                new Self(sid, members, world.zabOptions(), history)
+                        .with(world.variant().observers(), world.variant().oracle(sid)),
+                new FastElection(
+                        sid,
+                        ensemble,
+                        ensemble,
+                        EnsembleText.write(ensemble),
+                        world.electionOptions(),
+                        world.variant().oracle(sid)),
                 this,
                 ReplicaListener.NONE,
                 new Beginning(
@@ -143,6 +151,10 @@ final class SimProcess implements PeerWorld {
 
     boolean leads() {
         return replica.role() instanceof Leading;
+    }
+
+    boolean skipsLog() {
+        return history.skipsLog();
     }
 
     boolean restores() {
@@ -248,8 +260,15 @@ final class SimProcess implements PeerWorld {
     }
 
     @Override
+    public void dialObserverMaster(long to) {
+        world.network().dial(sid, to, Party::listensForObservers);
+    }
+
+    @Override
     public void send(long link, QuorumPacket packet) {
-        if (packet.type() == PacketType.ACK) {
+        if (packet.type() == PacketType.FOLLOWER_INFO && skipsLog()) {
+            throw new Broken("S2", peer + " wants to be counted, and has a part of its history in memory only");
+        } else if (packet.type() == PacketType.ACK && !skipsLog()) {
             GhostNode now = world.witness().acks(peer, packet.zxid());
             if (Zxid.counter(packet.zxid()) == 0) {
                 // All that it claimed when it joined, which may be more than the initial history.
@@ -258,7 +277,7 @@ final class SimProcess implements PeerWorld {
             if (!restores()) {
                 ghosts.acknowledged(now);
             }
-        } else if (packet.type() == PacketType.ACK_EPOCH) {
+        } else if (packet.type() == PacketType.ACK_EPOCH && !skipsLog()) {
             world.witness().claims(peer, packet.zxid(), -1, "ACKEPOCH");
             world.witness().promises(peer, offeredEpoch, "ACKEPOCH");
         } else if (packet.type() == PacketType.TRUNC && !world.zabOptions().truncateOrphans()) {
@@ -340,6 +359,9 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void saveSnapshot(long link, long zxid) {
+        if (link == OWN_TREE) {
+            received.put(link, snapshotOfTree());
+        }
         SimSnapshot snapshot =
                 link == EnsembleEffects.NOTHING ? snapshot(new Tree(luck.next()).capture()) : received.remove(link);
         ghosts.replaced(snapshot.node(), zxid);

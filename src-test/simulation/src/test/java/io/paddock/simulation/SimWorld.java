@@ -15,6 +15,7 @@ record SimWorld(
         Workload workload,
         Ensemble ensemble,
         boolean membersChange,
+        Variant variant,
         ZabOptions zabOptions,
         int recentMax,
         long recentBytesMax,

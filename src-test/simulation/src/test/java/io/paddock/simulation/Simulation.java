@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.ZabOptions;
 import io.paddock.testsupport.history.Linearizability;
@@ -42,21 +43,22 @@ final class Simulation {
     private long steps;
 
     Simulation(long seed, int voters, int observers, Trace.Told told) {
-        this(seed, Members.majority(voters, observers), told);
+        this(seed, Members.majority(voters, observers), Variant.USUAL, told);
     }
 
-    private Simulation(long seed, Ensemble ensemble, Trace.Told told) {
-        this(seed, ensemble, 0, options(new Luck(seed ^ 0x5eed)), told);
+    private Simulation(long seed, Ensemble ensemble, Variant variant, Trace.Told told) {
+        this(seed, ensemble, 0, variant, options(new Luck(seed ^ 0x5eed)), told);
     }
 
     /** With options of one's own instead of drawn ones. */
     Simulation(long seed, int voters, int observers, ZabOptions zab, Trace.Told told) {
-        this(seed, Members.majority(voters, observers), 0, drawn(zab), told);
+        this(seed, Members.majority(voters, observers), 0, Variant.USUAL, drawn(zab), told);
     }
 
-    /** Whose members may change: so many servers are there from the start that are none yet. */
-    static Simulation changeable(long seed, int voters, int joiners, ZabOptions zab, Trace.Told told) {
-        return new Simulation(seed, Members.majority(voters, 0), joiners, drawn(zab), told);
+    /** With joiners its members may change: so many servers are there from the start that are none yet. */
+    static Simulation staged(
+            long seed, Ensemble members, int joiners, Variant variant, ZabOptions zab, Trace.Told told) {
+        return new Simulation(seed, members, joiners, variant, drawn(zab), told);
     }
 
     private static Drawn drawn(ZabOptions zab) {
@@ -79,12 +81,12 @@ final class Simulation {
     }
 
     /** @param joiners servers beside the members; 0 for members that do not change */
-    private Simulation(long seed, Ensemble ensemble, int joiners, Drawn drawn, Trace.Told told) {
+    private Simulation(long seed, Ensemble ensemble, int joiners, Variant variant, Drawn drawn, Trace.Told told) {
         this.luck = new Luck(seed);
         this.trace = new Trace(agenda, told);
         TreeMap<Long, Party> parties = new TreeMap<>();
         SimNetwork network = new SimNetwork(agenda, luck.fork(), parties);
-        Witness witness = new Witness(ensemble, joiners > 0, parties);
+        Witness witness = new Witness(variant.deciders(ensemble), joiners > 0, parties);
         Workload workload = new Workload(peers);
         this.world = new SimWorld(
                 agenda,
@@ -94,6 +96,7 @@ final class Simulation {
                 workload,
                 ensemble,
                 joiners > 0,
+                variant,
                 drawn.zab,
                 drawn.recentMax,
                 drawn.recentBytesMax,
@@ -115,24 +118,26 @@ final class Simulation {
     static Simulation of(long seed, Trace.Told told) {
         Luck choice = new Luck(seed + 1);
         int voters = new int[] {3, 3, 3, 5, 5, 4, 1, 2, 7}[choice.below(9)];
-        int observers = choice.chance(0.3) ? 1 : 0;
+        Luck more = new Luck(seed ^ 0x0b5e);
+        int observers = choice.chance(0.3) ? 1 + more.below(3) : 0;
         Luck rule = new Luck(seed ^ 0x6e0f);
         Ensemble ensemble =
                 rule.chance(0.2) ? Members.grouped(voters, observers, rule) : Members.majority(voters, observers);
         Luck change = new Luck(seed ^ 0x3e3b);
         if (observers == 0 && change.chance(0.25)) {
-            return changing(seed, voters, change, choice, told);
+            return changing(seed, voters, Variant.of(more, false), change, choice, told);
         }
-        Simulation simulation = new Simulation(seed, ensemble, told);
+        Simulation simulation = new Simulation(seed, ensemble, Variant.of(more, Oracle.suits(ensemble)), told);
         simulation.faults(FaultPlan.of(choice.fork()));
         simulation.clients((int) choice.between(1, 5));
         return simulation;
     }
 
-    private static Simulation changing(long seed, int voters, Luck change, Luck choice, Trace.Told told) {
+    private static Simulation changing(
+            long seed, int voters, Variant variant, Luck change, Luck choice, Trace.Told told) {
         int joiners = 1 + change.below(3);
         Drawn drawn = options(new Luck(seed ^ 0x5eed));
-        Simulation simulation = new Simulation(seed, Members.majority(voters, 0), joiners, drawn, told);
+        Simulation simulation = new Simulation(seed, Members.majority(voters, 0), joiners, variant, drawn, told);
         simulation.faults(FaultPlan.of(choice.fork()));
         simulation.clients((int) choice.between(1, 5));
         simulation.shuffle = new MemberShuffle(simulation.world, change.fork(), change.between(300, 6_000));
@@ -332,7 +337,7 @@ final class Simulation {
 
     private void snapshot() {
         SimPeer peer = any();
-        if (peer.serves()) {
+        if (peer.serves() && !peer.process().skipsLog()) {
             peer.storage().snapshot(peer.tree());
         }
     }

@@ -37,8 +37,15 @@ final class Stage {
 
     /** Whose members may change: so many servers are there that are none yet. */
     static Stage ofChangingMembers(int voters, int joiners) {
-        ZabOptions options = ZabOptions.of(200, 10, 5);
-        return new Stage(Simulation.changeable(7, voters, joiners, options, Trace.Told.THE_END));
+        return of(Members.majority(voters, 0), joiners, Variant.USUAL);
+    }
+
+    static Stage of(Ensemble members, int joiners, Variant variant) {
+        return of(members, joiners, variant, ZabOptions.of(200, 10, 5));
+    }
+
+    static Stage of(Ensemble members, int joiners, Variant variant, ZabOptions options) {
+        return new Stage(Simulation.staged(7, members, joiners, variant, options, Trace.Told.THE_END));
     }
 
     Simulation simulation() {

@@ -279,7 +279,7 @@ final class Witness {
         if (!committed.isPrefixOf(node)) {
             throw new Broken("S5", leader + " commits " + node + " beside " + committed);
         }
-        Ensemble members = membersChange ? followChanges(leader, node) : leader.ensemble();
+        Ensemble members = membersChange ? followChanges(leader, node) : leader.deciders();
         requireOnDisks(leader, node, members);
         judgeRequests(committed, node);
         committed = node;

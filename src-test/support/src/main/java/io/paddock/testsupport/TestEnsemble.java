@@ -69,7 +69,14 @@ public final class TestEnsemble implements AutoCloseable {
     public static TestEnsemble in(
             Network network, Path directory, List<Installation> members, Consumer<ServerSetup> more)
             throws IOException {
-        return new TestEnsemble(directory, members, 0, network, more);
+        return in(network, directory, members, 0, more);
+    }
+
+    /** The same, where so many of the last members do not vote. */
+    public static TestEnsemble in(
+            Network network, Path directory, List<Installation> members, int observers, Consumer<ServerSetup> more)
+            throws IOException {
+        return new TestEnsemble(directory, members, observers, network, more);
     }
 
     private ServerProcess process(long sid, Installation installation) throws IOException {

@@ -31,7 +31,7 @@ final class EnsembleFields {
         return fields;
     }
 
-    /** Of a leader: the observers that are connected. Empty for anybody else. */
+    /** Of a leader or an observer master: the observers that are connected. Empty for anybody else. */
     static Map<String, Object> observers(EnsembleView ensemble) {
         List<EnsembleView.Member> observers = ensemble == null
                 ? List.of()

@@ -172,11 +172,12 @@ public final class HistoryKeeper {
     }
 
     /**
-     * Puts that tree in the place of everything.
+     * Puts that tree in the place of everything. To be called by its owner.
      *
      * @param moved called now and then while it is written
      */
     public void replace(Tree received, Runnable moved, long zxid, Runnable answer) {
+        TreeCapture capture = received.capture();
         logThread.carryOutLater(log -> {
             log.close();
             if (withoutData && zxid != 0) {
@@ -185,7 +186,7 @@ public final class HistoryKeeper {
                 quarantined = true;
             }
             withoutData = false;
-            try (TreeCapture capture = received.capture()) {
+            try (capture) {
                 synchronized (lock) {
                     files.replace(capture, StorageSettings.snapshots(config), moved);
                 }

@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.zab.Followership;
 import io.paddock.server.zab.InSync;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,20 +19,25 @@ final class EnsembleViews {
 
     static EnsembleView ofLearner(Ensemble ensemble, InSync learner) {
         int voters = ensemble.voters().size();
-        return new EnsembleView(learner.epoch(), learner.leaderSid(), learner.behind(), voters, 0, List.of());
+        List<Member> observers = learner.followership().learners().stream()
+                .map(observer -> member(ensemble, observer))
+                .sorted(Comparator.comparingLong(Member::sid))
+                .toList();
+        return new EnsembleView(
+                learner.epoch(), learner.leaderSid(), learner.master().sid(), learner.behind(), voters, 0, observers);
     }
 
-    static EnsembleView ofLeader(long sid, Ensemble ensemble, long epoch, Followership followership) {
+    /** With observer masters a leader knows nothing of the observers that have not come to itself. */
+    static EnsembleView ofLeader(
+            long sid, Ensemble ensemble, long epoch, Followership followership, boolean observerMasters) {
         Map<Long, Member> members = new TreeMap<>();
         for (Peer peer : ensemble.peers()) {
-            if (peer.sid() != sid) {
+            if (peer.sid() != sid && (peer.voter() || !observerMasters)) {
                 members.put(peer.sid(), new Member(peer.sid(), ensemble.isVoter(peer.sid()), Progress.ABSENT, 0));
             }
         }
         for (Followership.Standing learner : followership.learners()) {
-            Progress progress = learner.serves() ? Progress.SERVES : Progress.SYNCHRONIZES;
-            boolean voter = learner.follower() && ensemble.isVoter(learner.sid());
-            members.put(learner.sid(), new Member(learner.sid(), voter, progress, learner.behind()));
+            members.put(learner.sid(), member(ensemble, learner));
         }
         int inSync = 1;
         for (Member member : members.values()) {
@@ -39,5 +45,11 @@ final class EnsembleViews {
         }
         int voters = ensemble.voters().size();
         return new EnsembleView(epoch, sid, 0, voters, inSync, List.copyOf(members.values()));
+    }
+
+    private static Member member(Ensemble ensemble, Followership.Standing learner) {
+        Progress progress = learner.serves() ? Progress.SERVES : Progress.SYNCHRONIZES;
+        boolean voter = learner.follower() && ensemble.isVoter(learner.sid());
+        return new Member(learner.sid(), voter, progress, learner.behind());
     }
 }

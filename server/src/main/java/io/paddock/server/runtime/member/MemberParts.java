@@ -8,6 +8,7 @@ import io.paddock.server.election.ElectionOptions;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.peerport.PeerPortOptions;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.StorageSettings;
@@ -15,8 +16,10 @@ import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.History;
+import io.paddock.server.zab.ObserverOptions;
 import io.paddock.server.zab.RecentTxns;
 import io.paddock.server.zab.Self;
+import io.paddock.server.zab.SilenceLimit;
 import io.paddock.server.zab.ZabOptions;
 import java.util.Collection;
 import java.util.function.Supplier;
@@ -34,13 +37,13 @@ final class MemberParts {
 
     private MemberParts() {}
 
-    static FastElection election(ServerConfig config) {
+    static FastElection election(ServerConfig config, Oracle oracle) {
         Ensemble ensemble = config.ensemble().ensemble();
         String text = EnsembleText.write(ensemble);
         long newcomersMs = config.ensemble().newEnsembleWaitMs();
         ElectionOptions options =
                 ElectionOptions.DEFAULTS.withNewcomersMs(newcomersMs < 0 ? ElectionOptions.FOR_EVER : newcomersMs);
-        return new FastElection(config.serverId(), ensemble, ensemble, text, options);
+        return new FastElection(config.serverId(), ensemble, ensemble, text, options, oracle);
     }
 
     static Self self(ServerConfig config, RecoveredState recovered, EpochFiles.Epochs epochs) {
@@ -68,7 +71,11 @@ final class MemberParts {
                 // One with a promise has been somebody before.
                 recovered.fresh() && epochs.accepted() == 0
                         ? History.fresh(recent)
-                        : new History(epochs.accepted(), epochs.current(), recovered.lastZxid(), recent));
+                        : new History(epochs.accepted(), epochs.current(), recovered.lastZxid(), recent),
+                new SilenceLimit(zab),
+                new ObserverOptions(
+                        member.observers().hasMasters(), member.observers().logs()),
+                member.oracle() == null ? Oracle.NONE : new Oracle(config.serverId(), new OracleFile(member.oracle())));
     }
 
     private static Configuration members(ServerConfig config) {

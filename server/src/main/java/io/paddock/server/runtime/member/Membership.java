@@ -111,7 +111,8 @@ final class Membership implements RunMode, PeerWorld {
         this.clientPorts = new OwnClientPorts(clients.listeners(), config.files());
         this.counters = replicaThread.counters();
         this.wrongData = new WrongData(history, counters, parts.onFailure());
-        this.questions = new RoleQuestions(sid, memory::current, replicaThread);
+        this.questions =
+                new RoleQuestions(sid, memory::current, config.observers().hasMasters(), replicaThread);
         Self self = MemberParts.self(configuration, recovered, history.loadEpochs(recovered.lastZxid()));
         this.times = new RoleTimes(counters, System.nanoTime());
         this.events = new LinkEvents(replicaThread, times, this::replica);
@@ -123,7 +124,7 @@ final class Membership implements RunMode, PeerWorld {
                 parts.tls().servers(),
                 parts.machine().memberWires());
         this.gauges = new RoleGauges(parts.metrics(), sid, memory::current, questions::followership, questions::behind);
-        FastElection election = MemberParts.election(configuration);
+        FastElection election = MemberParts.election(configuration, self.oracle());
         this.roleLog = new RoleLog(sid, election, System.nanoTime());
         this.replica = new Replica(
                 recovered.tree(),
@@ -253,6 +254,11 @@ final class Membership implements RunMode, PeerWorld {
     }
 
     @Override
+    public void dialObserverMaster(long to) {
+        port.dialObserverMaster(to, config.observers().masterPort());
+    }
+
+    @Override
     public void send(long link, QuorumPacket packet) {
         times.sent(packet);
         port.send(link, packet);
@@ -334,7 +340,15 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void saveSnapshot(long link, long zxid) {
+        if (link == OWN_TREE) {
+            save(replica.tree(), zxid, () -> replica.onOwnTreeSaved(zxid));
+            return;
+        }
         Tree tree = link == EnsembleEffects.NOTHING ? new Tree(new Random().nextLong()) : events.takeReceived(link);
+        save(tree, zxid, () -> replica.onSnapshotSaved(zxid, tree));
+    }
+
+    private void save(Tree tree, long zxid, Runnable saved) {
         replicaThread.handOverAppends();
         changes.begin();
         history.replace(
@@ -343,7 +357,7 @@ final class Membership implements RunMode, PeerWorld {
                 zxid,
                 () -> replicaThread.post(() -> {
                     changes.end();
-                    replica.onSnapshotSaved(zxid, tree);
+                    saved.run();
                 }));
     }
 
@@ -366,7 +380,9 @@ final class Membership implements RunMode, PeerWorld {
         times.became(from, to, System.nanoTime());
         roleLog.became(from, to, System.nanoTime());
         port.listen(to instanceof Establishing || to instanceof Leading);
-        if (from instanceof Following && to instanceof Looking) {
+        if (to instanceof Following && config.observers().hasMasters()) {
+            port.listenForObservers(config.observers().masterPort());
+        } else if (from instanceof Following && to instanceof Looking) {
             port.prepareToListen();
         }
         if (finishes && !(to instanceof Looking || to instanceof Discovering)) {

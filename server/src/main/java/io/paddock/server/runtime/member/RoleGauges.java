@@ -5,6 +5,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Followership;
+import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RoleGauges {
 
     /**
      * @param sid of this server
-     * @param followership asked on any thread, only while this server leads
+     * @param followership asked on any thread, only while this server leads or is an observer master
      * @param behind the lag of this server, asked on any thread, only while it follows or observes
      */
     RoleGauges(
@@ -81,6 +82,9 @@ final class RoleGauges {
             beginToLead();
         } else if (role instanceof InSync) {
             metrics.gauge(Metric.LAG, behind::getAsLong);
+        }
+        if (role instanceof Following following && following.takesObservers()) {
+            count(Metric.SYNCED_OBSERVERS, Followership::observers);
         }
     }
 

@@ -26,6 +26,7 @@ final class RoleQuestions {
 
     private final long sid;
     private final Supplier<Ensemble> ensemble;
+    private final boolean observerMasters;
     private final ReplicaThread replicaThread;
 
     private record Told(Followership followership, long atNanos) {}
@@ -33,9 +34,10 @@ final class RoleQuestions {
     /** The last answer that operators got; null before. */
     private volatile Told told;
 
-    RoleQuestions(long sid, Supplier<Ensemble> ensemble, ReplicaThread replicaThread) {
+    RoleQuestions(long sid, Supplier<Ensemble> ensemble, boolean observerMasters, ReplicaThread replicaThread) {
         this.sid = sid;
         this.ensemble = ensemble;
+        this.observerMasters = observerMasters;
         this.replicaThread = replicaThread;
     }
 
@@ -45,9 +47,7 @@ final class RoleQuestions {
         if (last != null && System.nanoTime() - last.atNanos < FOLLOWERSHIP_NANOS_MAX) {
             return last.followership;
         }
-        Followership now = ask(
-                role -> role instanceof Leading leading ? leading.followership() : Followership.NONE,
-                Followership.NONE);
+        Followership now = ask(EnsembleRole::followership, Followership.NONE);
         told = new Told(now, System.nanoTime());
         return now;
     }
@@ -62,7 +62,8 @@ final class RoleQuestions {
         return ask(
                 role -> {
                     if (role instanceof Leading leading) {
-                        return EnsembleViews.ofLeader(sid, ensemble.get(), leading.epoch(), leading.followership());
+                        return EnsembleViews.ofLeader(
+                                sid, ensemble.get(), leading.epoch(), leading.followership(), observerMasters);
                     }
                     return role instanceof InSync learner ? EnsembleViews.ofLearner(ensemble.get(), learner) : null;
                 },

@@ -8,6 +8,10 @@ public interface Network {
     /** All servers beside each other on this machine. */
     Network LOOPBACK = (at, peer, quorumPort, electionPort) -> "127.0.0.1:" + quorumPort + ":" + electionPort;
 
+    /** The same, each with an address of its own, as those need that have one number for a port. Not every system has them. */
+    Network LOOPBACK_APART =
+            (at, peer, quorumPort, electionPort) -> "127.0.0." + peer + ":" + quorumPort + ":" + electionPort;
+
     /** What stands in the configuration of the server {@code at} behind {@code server.<peer>=}, without a role. */
     String line(long at, long peer, int quorumPort, int electionPort) throws IOException;
 

@@ -1,0 +1,56 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The oracle as a file: yes if it begins with {@code 1}, and no in every other case. Each new answer is a line in the log.
+ *
+ * <p>Owned by the replica thread, which waits for the file only when it has no quorum to work with.
+ */
+final class OracleFile implements BooleanSupplier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OracleFile.class);
+
+    private static final int BYTES_MAX = 65_536;
+
+    private final Path file;
+    private String told = "";
+
+    OracleFile(Path file) {
+        this.file = file;
+    }
+
+    @Override
+    public boolean getAsBoolean() {
+        try {
+            if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
+                return refuse("is missing, or is no file of at most " + BYTES_MAX + " bytes");
+            } else if (!TextFile.read(file, StandardCharsets.ISO_8859_1).startsWith("1")) {
+                return refuse("does not begin with 1");
+            }
+        } catch (IOException unreadable) {
+            return refuse("cannot be read (" + unreadable + ")");
+        }
+        tell("says 1: this server goes on alone, and what it acknowledges is on its own disk only");
+        return true;
+    }
+
+    private boolean refuse(String why) {
+        tell(why + ": this server waits for the other");
+        return false;
+    }
+
+    private void tell(String answer) {
+        if (!answer.equals(told)) {
+            told = answer;
+            LOG.warn("The other voter is away, and the oracle {} {}", file, answer);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.paddock.server.zab;
+
+import io.paddock.common.Zxid;
+import java.util.List;
+
+/**
+ * A follower's side of the observers that have come to it instead of the leader (specification, quorum protocol 14). To them it looks
+ * like an established leader, and it decides nothing:
+ *
+ * <ol>
+ *   <li>It passes on only what its leader has committed, in that order, and with the leader's answers in their places between.
+ *   <li>It may be behind an observer that comes from another master. That one waits until it is not: nobody is set back.
+ *   <li>Its observers go when it loses its leader, as they would otherwise serve a tree that nobody keeps up to date.
+ * </ol>
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class ObserverMaster {
+
+    private final History history;
+    private final ZabOptions options;
+    private final FollowedLeader leader;
+    private final Learners observers;
+    private long epoch;
+    private long nextPingMs;
+
+    ObserverMaster(Self self, FollowedLeader leader, long nowMs) {
+        this.history = self.history();
+        this.options = self.options();
+        this.leader = leader;
+        this.observers = new Learners(self);
+        this.epoch = leader.epoch();
+        this.nextPingMs = nowMs;
+    }
+
+    Followership followership() {
+        return observers.followership(history.committed());
+    }
+
+    /** Sends the leader's answer to the observer that has asked, if it is still there. */
+    public void answer(long link, QuorumPacket answer, EnsembleEffects effects) {
+        if (observers.of(link) != null) {
+            effects.send(link, answer);
+        }
+    }
+
+    /** Gives a REQUEST back, undone. Returns false for an observer of another make: it would wait for its transaction for ever. */
+    public boolean tryGiveBack(long link, QuorumPacket request, EnsembleEffects effects) {
+        boolean understands = observers.of(link).isOurs();
+        if (understands) {
+            effects.send(link, request);
+        }
+        return understands;
+    }
+
+    /** This peer follows no longer. */
+    public void close(EnsembleEffects effects) {
+        observers.dropAll("this server has left its leader", effects);
+    }
+
+    void onLinked(long link, long nowMs) {
+        observers.add(link, nowMs);
+    }
+
+    void onUnlinked(long link) {
+        observers.remove(link);
+    }
+
+    void onPartMoved(long link, long nowMs) {
+        observers.heard(link, nowMs);
+    }
+
+    void onPacket(long link, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+        Learner observer = observers.of(link);
+        if (observer == null) {
+            return;
+        }
+        observer.heard(nowMs);
+        switch (observer.phase()) {
+            case UNIDENTIFIED -> identify(observer, packet, effects);
+            case ASKED -> observers.claimed(observer, packet, Zxid.of(epoch, Zxid.COUNTER_MAX));
+            case SYNCHRONIZING -> Learners.acknowledged(observer, packet, epoch, nowMs);
+            case WAITING, PROMISED -> throw ProtocolViolation.unexpected(packet, "in discovery");
+            case SYNCHRONIZED, SERVING -> onServing(link, packet);
+        }
+        advance(observer, nowMs, effects);
+    }
+
+    private void identify(Learner observer, QuorumPacket packet, EnsembleEffects effects) {
+        if (packet.type() == PacketType.FOLLOWER_INFO) {
+            throw new ProtocolViolation("a follower has come to the port for observers");
+        }
+        observers.identify(observer, packet, effects);
+        // The digests that it passes on are as good as the leader that made them.
+        observers.ask(observer, epoch, new LeaderInfo(leader.isOurs()), effects);
+    }
+
+    private void onServing(long link, QuorumPacket packet) {
+        switch (packet.type()) {
+            case PING, REQUEST, REVALIDATE -> leader.clients().onRequested(link, packet);
+            case ACK -> {
+                if (Zxid.counter(packet.zxid()) != 0) {
+                    throw ProtocolViolation.unexpected(packet, "to an observer, which acknowledges no transaction");
+                }
+            }
+            default -> {} // Specification, quorum protocol 17: what is not known is passed over.
+        }
+    }
+
+    private void advance(Learner observer, long nowMs, EnsembleEffects effects) {
+        boolean ahead = observer.claim() > Math.max(history.committed(), Zxid.of(epoch, 0));
+        if (observer.phase() == Learner.Phase.PROMISED && !ahead) {
+            observers.synchronize(observer, epoch, nowMs, effects);
+        }
+        observers.tryServe(observer, nowMs, effects);
+    }
+
+    /** @param commit of the leader, for that transaction */
+    void onCommitted(Proposal proposal, QuorumPacket commit, EnsembleEffects effects) {
+        if (observers.all().isEmpty()) {
+            return;
+        }
+        QuorumPacket inform = commit.type() == PacketType.COMMIT_AND_ACTIVATE
+                ? Activation.forObservers(proposal, Activation.leader(commit))
+                : QuorumPacket.of(PacketType.INFORM, proposal.zxid(), proposal.payload());
+        observers.tell(proposal.zxid(), commit, inform, effects);
+    }
+
+    /** The leader has gone on in that epoch ({@link NextEpoch}). Observers of ours that serve are told so; all others come anew. */
+    void onNextEpoch(long next, EnsembleEffects effects) {
+        epoch = next;
+        for (Learner observer : List.copyOf(observers.all())) {
+            if (observer.isOurs() && observer.phase() == Learner.Phase.SERVING) {
+                effects.send(observer.link(), QuorumPacket.of(PacketType.NEW_LEADER, Zxid.of(epoch, 0)));
+            } else {
+                observers.drop(observer, "epoch " + epoch + " has begun", effects);
+            }
+        }
+    }
+
+    void onTick(long nowMs, EnsembleEffects effects) {
+        observers.dropIdle(nowMs, true, effects);
+        for (Learner observer : observers.all()) {
+            advance(observer, nowMs, effects);
+        }
+        if (nowMs >= nextPingMs) {
+            nextPingMs = nowMs + options.pingMs();
+            observers.ping(history.committed(), effects);
+        }
+    }
+}

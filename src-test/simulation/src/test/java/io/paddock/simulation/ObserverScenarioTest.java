@@ -1,0 +1,176 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.OpCode;
+import io.paddock.common.Zxid;
+import io.paddock.common.protocol.Reconfig;
+import io.paddock.server.storage.SimDisk.Loss;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Following;
+import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.ObserverOptions;
+import io.paddock.server.zab.Observing;
+import io.paddock.server.zab.ZabOptions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Observers behind followers, and observers without a log: hazard H15. */
+class ObserverScenarioTest {
+
+    private static final long[] ALL = {1, 2, 3, 4, 5, 6};
+
+    private Stage stage = Stage.of(Members.majority(3, 3), 0, Variant.OBSERVER_MASTERS);
+
+    /** Observers come when the followers are ready: 4 and 6 then have the same master. */
+    private SimPeer ensemble() {
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        stage.boot(4, 5, 6);
+        return stage.leaderOf(ALL);
+    }
+
+    private long masterOf(long sid) {
+        return ((InSync) stage.peer(sid).replicaRole()).master().sid();
+    }
+
+    private SimNetwork network() {
+        return stage.simulation().world().network();
+    }
+
+    @Test
+    void observersSpreadOverTheFollowersAndWriteThroughThem() {
+        SimPeer leader = ensemble();
+        assertThat(masterOf(4)).isEqualTo(masterOf(6)).isNotEqualTo(masterOf(5));
+        assertThat(leader.replicaRole().followership().observers()).isZero();
+
+        Probe reader = stage.session(stage.peer(5));
+        stage.done(stage.session(stage.peer(4)).create("/a"));
+        stage.await("a sync", reader.sync()::answered);
+        assertThat(stage.has(stage.peer(5), "/a")).isTrue();
+    }
+
+    @Test
+    void aSessionBehindAnObserverMasterIsHeard() {
+        SimPeer leader = ensemble();
+        SimPeer observer = stage.peer(4);
+        Probe probe = Probe.at(observer, 1_000);
+        stage.await("a session", probe::isOpen);
+        for (int i = 0; i < 20; i++) {
+            observer.deliver(() -> observer.process().touch(probe.sessionId()));
+            stage.pass(200);
+        }
+        assertThat(leader.tree().sessions()).containsKey(probe.sessionId());
+    }
+
+    /** To the leader both observers are one learner, so it cannot tell that the session has moved. */
+    @Test
+    void aWriteThatItsSessionHasOvertakenBehindOneMasterIsNotCarriedOut() {
+        SimPeer leader = ensemble();
+        Probe left = stage.session(stage.peer(4));
+        Probe bystander = stage.session(stage.peer(4));
+        network().cut(4, masterOf(4));
+        Probe.Request late = left.create("/late");
+        stage.await("the session has moved", Probe.resume(left, stage.peer(6))::isOpen);
+        stage.mend();
+
+        stage.done(bystander.create("/next"));
+        assertThat(stage.has(leader, "/late")).isFalse();
+        assertThat(late.outcome()).isNull();
+    }
+
+    @Test
+    void anObserverThatIsAheadOfItsNewMasterWaitsForIt() {
+        SimPeer leader = ensemble();
+        SimPeer observer = stage.peer(4);
+        long slow = masterOf(5);
+        network().cut(leader.sid(), slow);
+        stage.done(stage.session(observer).create("/a"));
+
+        observer.deliver(
+                () -> assertThat(observer.replica().tryObserveThrough(slow)).isTrue());
+        stage.pass(300);
+        assertThat(observer.serves()).isFalse();
+        stage.mend();
+        stage.leaderOf(ALL);
+        assertThat(masterOf(4)).isEqualTo(slow);
+        assertThat(stage.has(observer, "/a")).isTrue();
+    }
+
+    @Test
+    void aMasterThatLosesItsLeaderSendsItsObserversAway() {
+        SimPeer leader = ensemble();
+        long master = masterOf(4);
+        EnsembleRole before = stage.peer(4).replicaRole();
+        network().cut(leader.sid(), master);
+        stage.await("it leaves its leader", () -> !stage.peer(master).serves());
+        stage.pass(20);
+        assertThat(stage.peer(4).replicaRole()).isNotSameAs(before);
+
+        stage.leaderOf(4, 5, 6);
+        assertThat(masterOf(4)).isEqualTo(masterOf(5));
+    }
+
+    @Test
+    void anObserverThatNoFollowerTakesGoesToTheLeader() {
+        stage.boot(1, 2, 3);
+        long leader = stage.leaderOf(1, 2, 3).sid();
+        List.of(1L, 2L, 3L).stream()
+                .filter(sid -> sid != leader)
+                .forEach(sid -> network().block(4, sid));
+        stage.boot(4);
+        stage.leaderOf(4);
+        assertThat(masterOf(4)).isEqualTo(leader);
+    }
+
+    @Test
+    void observersBehindAMasterGoAlongIntoTheNextEpoch() {
+        stage = Stage.of(
+                Members.majority(3, 3), 0, Variant.OBSERVER_MASTERS, new ZabOptions(200, 2_000, 1_000, 500, 20, false));
+        ensemble();
+        SimPeer observer = stage.peer(4);
+        Probe probe = stage.session(observer);
+        for (int i = 0; i < 50; i++) {
+            stage.done(probe.create("/n" + i));
+        }
+        assertThat(observer.currentEpochOnDisk())
+                .isEqualTo(Zxid.epoch(observer.tree().lastZxid()))
+                .isEqualTo(3);
+    }
+
+    private SimPeer observerWithoutALog() {
+        stage = Stage.of(Members.majority(3, 1), 1, new Variant(new ObserverOptions(false, false), 0));
+        stage.boot(1, 2, 3, 4);
+        stage.leaderOf(1, 2, 3, 4);
+        SimPeer observer = stage.peer(4);
+        stage.done(stage.session(observer).create("/a"));
+        stage.pass(100);
+        assertThat(observer.durable().zxid).isLessThan(observer.tree().lastZxid());
+        return observer;
+    }
+
+    @Test
+    void anObserverWithoutALogWritesItsTreeBeforeItVotes() {
+        SimPeer observer = observerWithoutALog();
+        Reconfig promotion = new Reconfig(Members.line(4, true), null, null, -1);
+        stage.done(stage.session(stage.peer(1)).send(OpCode.RECONFIG, promotion, List.of(new AuthId("super", ""))));
+        stage.await("it follows", () -> observer.replicaRole() instanceof Following);
+
+        stage.powerOff(4, Loss.NOTHING_SURVIVES);
+        stage.boot(4);
+        assertThat(stage.has(observer, "/a")).isTrue();
+    }
+
+    /** Somebody may make it a voter by editing its file: with the newest epoch and an old history it could win. */
+    @Test
+    void anObserverWithoutALogClaimsNoLaterEpochOnItsDisk() {
+        SimPeer observer = observerWithoutALog();
+        long epoch = observer.currentEpochOnDisk();
+        stage.leaderOf(4).kill("for another epoch");
+        stage.await(
+                "it observes the next leader",
+                () -> observer.replicaRole() instanceof Observing now && now.epoch() > epoch);
+        assertThat(observer.currentEpochOnDisk()).isEqualTo(epoch);
+    }
+}

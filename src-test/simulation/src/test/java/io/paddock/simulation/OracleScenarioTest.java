@@ -1,0 +1,62 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.zab.ObserverOptions;
+import org.junit.jupiter.api.Test;
+
+/** Two voters and an observer, and an oracle that says yes to server 1. */
+class OracleScenarioTest {
+
+    private final Stage stage = Stage.of(Members.majority(2, 1), 0, new Variant(ObserverOptions.DEFAULTS, 1));
+
+    private Probe firstLeadsAlone() {
+        stage.boot(1);
+        return stage.session(stage.leaderOf(1));
+    }
+
+    @Test
+    void ofTwoThatAreApartOnlyTheOneWithTheOracleGoesOn() {
+        stage.boot(1, 2, 3);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(2);
+        Probe atSecond = stage.session(stage.peer(2));
+        stage.isolate(2);
+        Probe.Request lost = atSecond.create("/lost");
+        stage.await("the first leads", stage.peer(1)::leads);
+        stage.leaderOf(1, 3);
+        stage.done(stage.session(stage.peer(3)).create("/alone"));
+        assertThat(lost.answered()).isFalse();
+        assertThat(stage.peer(2).serves()).isFalse();
+
+        stage.mend();
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(1);
+        assertThat(stage.has(stage.peer(2), "/alone")).isTrue();
+        assertThat(stage.has(stage.peer(2), "/lost")).isFalse();
+    }
+
+    @Test
+    void theOracleHasNoSayWhileTheOtherVoterIsThere() {
+        Probe probe = firstLeadsAlone();
+        stage.boot(2);
+        stage.leaderOf(1, 2);
+        stage.peer(2).storage().hangUntil(stage.nowMs() + 10_000);
+        Probe.Request write = probe.create("/a");
+        Probe.Request sync = probe.sync();
+        stage.pass(500);
+        assertThat(write.answered()).isFalse();
+
+        stage.peer(2).kill("its disk hangs");
+        stage.done(write);
+        stage.await("the sync", sync::answered);
+    }
+
+    /** Were the oracle to change its mind, the other would begin an epoch without knowing of these. */
+    @Test
+    void whoLeadsAloneTakesNoEpochThatTheOtherCouldTake() {
+        for (long epoch = 2; epoch <= 6; epoch += 2) {
+            firstLeadsAlone();
+            assertThat(stage.peer(1).currentEpochOnDisk()).isEqualTo(epoch);
+            stage.peer(1).kill("to begin again");
+        }
+    }
+}

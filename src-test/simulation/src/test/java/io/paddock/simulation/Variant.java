@@ -1,0 +1,30 @@
+package io.paddock.simulation;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Oracle;
+import io.paddock.server.zab.ObserverOptions;
+import java.util.List;
+
+/**
+ * What an ensemble is configured with beyond the usual.
+ *
+ * @param favourite the one of two voters to whom the oracle says yes, always: then nothing may be lost; 0 without an oracle
+ */
+record Variant(ObserverOptions observers, long favourite) {
+
+    static final Variant USUAL = new Variant(ObserverOptions.DEFAULTS, 0);
+    static final Variant OBSERVER_MASTERS = new Variant(new ObserverOptions(true, true), 0);
+
+    static Variant of(Luck luck, boolean pair) {
+        return new Variant(new ObserverOptions(luck.chance(0.5), luck.chance(0.7)), pair ? luck.below(3) : 0);
+    }
+
+    Oracle oracle(long sid) {
+        return favourite == 0 ? Oracle.NONE : new Oracle(sid, () -> sid == favourite);
+    }
+
+    /** Those of the members without whom nothing may be decided. */
+    Ensemble deciders(Ensemble members) {
+        return favourite == 0 ? members : Ensemble.majority(members.version(), List.of(members.peer(favourite)));
+    }
+}
