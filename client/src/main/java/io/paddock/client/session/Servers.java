@@ -17,6 +17,12 @@ final class Servers {
     /** Of the first round: enough that the clients of a lost server do not come all at once. */
     private static final long FIRST_PAUSE_MS_MAX = 200;
 
+    /** Behind a connection that has lasted: its end was mostly planned, and the next server is ready or lets the client wait. */
+    private static final long PROMPT_PAUSE_MS_MAX = 10;
+
+    /** One that ends sooner may do so each time. */
+    private static final long LASTING_MS = 1_000;
+
     private final RandomGenerator luck;
     private final long pauseMsMax;
     /** That somebody has named, and not the ensemble. */
@@ -87,5 +93,10 @@ final class Servers {
         int rounds = failedInARow++ / order.size();
         long bound = Math.min(pauseMsMax, FIRST_PAUSE_MS_MAX << Math.min(rounds, 16));
         return luck.nextLong(bound + 1);
+    }
+
+    /** The same behind a connection that has served for so long. */
+    long pauseAfterMs(long lastedMs) {
+        return lastedMs < LASTING_MS ? pauseMs() : luck.nextLong(PROMPT_PAUSE_MS_MAX + 1);
     }
 }

@@ -87,6 +87,7 @@ final class Session {
 
     private boolean abandoned;
     private Link link;
+    private long connectedMs;
 
     /** True from when a connection was left for another server until the attempt there has ended. */
     private boolean moving;
@@ -394,6 +395,7 @@ final class Session {
         silence.onConnected(nowMs());
         moving = false;
         servers.onConnected();
+        connectedMs = nowMs();
         loggedIn = options.sasl() != null;
         ticker.set(identity.timeoutMs());
         LOG.info(
@@ -465,7 +467,8 @@ final class Session {
             }
         }
         if (!expireIfTooLate()) {
-            retry = loop.eventLoop().schedule(this::attempt, servers.pauseMs(), TimeUnit.MILLISECONDS);
+            long pauseMs = wasOpen ? servers.pauseAfterMs(nowMs() - connectedMs) : servers.pauseMs();
+            retry = loop.eventLoop().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
         }
         callbacks.publish();
     }

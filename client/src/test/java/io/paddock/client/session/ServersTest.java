@@ -75,4 +75,16 @@ class ServersTest {
         servers.prefer(THREE.get(2));
         assertThat(servers.next()).isEqualTo(THREE.get(2));
     }
+
+    @Test
+    void onlyAConnectionThatHasLastedIsReplacedPromptly() {
+        long afterLong = 0;
+        long afterShort = 0;
+        for (int seed = 0; seed < 100; seed++) {
+            afterLong = Math.max(afterLong, new Servers(THREE, new SplittableRandom(seed), 5000).pauseAfterMs(60_000));
+            afterShort = Math.max(afterShort, new Servers(THREE, new SplittableRandom(seed), 5000).pauseAfterMs(5));
+        }
+        assertThat(afterLong).isBetween(1L, 10L);
+        assertThat(afterShort).isBetween(150L, 200L);
+    }
 }

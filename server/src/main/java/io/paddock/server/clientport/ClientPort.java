@@ -51,6 +51,10 @@ public final class ClientPort {
     private static final int CLOSE_MS_MAX = 2_000;
     private static final int DRAIN_POLL_MS = 5;
 
+    /** A hand-over that takes longer has gone wrong, and clients had better try another server. */
+    private static final int HOLD_MS_MAX = 500;
+
+
     /** A loop without connections wakes for every so many pieces of the stream: until then it keeps them in memory. */
     private static final int UNTOLD_MAX = 16;
 
@@ -158,6 +162,7 @@ public final class ClientPort {
         for (Loop loop : loopList) {
             execute(loop, () -> loop.services.use(shards.apply(loop.services.meter())));
         }
+        accept(true);
     }
 
     /** Takes up what an operator has changed; each shard does on its loop, before it is given another connection. */
@@ -178,8 +183,17 @@ public final class ClientPort {
         }
     }
 
-    /** As {@link #stopServing}, behind all that the replica has applied by now. */
+    private void accept(boolean whether) {
+        List.copyOf(bound).forEach(channel -> channel.config().setAutoRead(whether));
+    }
+
+    /**
+     * As {@link #stopServing}, behind all that the replica has applied by now, where the next term is expected in a moment. Until then new
+     * connections wait in the system's backlog: a client that is turned away pauses for much longer.
+     */
     public void finishServing() {
+        accept(false);
+        execute(loopList.get(0), () -> group.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
         for (Loop loop : loopList) {
             execute(loop, () -> {
                 loop.services.guarded(SessionShard::onApplied);
