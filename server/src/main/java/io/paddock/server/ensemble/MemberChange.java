@@ -7,11 +7,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** What the members are after a request to change them (client protocol, section 3.8, reconfig). */
 public final class MemberChange {
 
-    private static final String SERVER = "server.";
+    /** Hosts that mean another machine on each machine. */
+    private static final Pattern OWN_MACHINE = Pattern.compile("localhost|127\\..*|0\\.0\\.0\\.0|[0:]+1?");
 
     private MemberChange() {}
 
@@ -54,19 +56,24 @@ public final class MemberChange {
         }
         for (String entry : entries(request.joining())) {
             Peer peer = joining(entry);
+            requireOwnClientAddress(peer, peers.values());
             peers.put(peer.sid(), peer);
         }
         return Ensemble.majority(0, peers.values());
     }
 
+    /** The {@code server.} before its number may be left out. */
     private static Peer joining(String entry) {
         int equals = entry.indexOf('=');
-        if (equals < 0 || !entry.startsWith(SERVER)) {
+        if (equals < 0) {
             throw new IllegalArgumentException(
                     "\"" + entry + "\" is no member: server.<id>=<host>:<port>:<port>[:<role>];[<host>:]<port>");
         }
         Peer peer = EnsembleText.peer(
-                number(entry.substring(SERVER.length(), equals).strip(), entry),
+                number(
+                        entry.substring(entry.lastIndexOf('.', equals) + 1, equals)
+                                .strip(),
+                        entry),
                 entry.substring(equals + 1).strip());
         if (peer.client() == null && peer.secureClient() == null) {
             throw new IllegalArgumentException(
@@ -102,6 +109,19 @@ public final class MemberChange {
             for (Peer.Address at : peer.addresses()) {
                 require(owners, at.host() + ":" + at.quorumPort(), peer.sid());
                 require(owners, at.host() + ":" + at.electionPort(), peer.sid());
+            }
+        }
+    }
+
+    private static void requireOwnClientAddress(Peer joining, Collection<Peer> peers) {
+        Peer.ClientAddress at = joining.client();
+        if (at == null || OWN_MACHINE.matcher(at.host()).matches()) {
+            return;
+        }
+        for (Peer other : peers) {
+            if (other.sid() != joining.sid() && at.equals(other.client())) {
+                throw new IllegalArgumentException("servers " + other.sid() + " and " + joining.sid()
+                        + " have the same address for clients, " + at.host() + ":" + at.port());
             }
         }
     }

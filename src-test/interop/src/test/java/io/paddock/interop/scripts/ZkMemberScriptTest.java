@@ -204,6 +204,17 @@ class ZkMemberScriptTest {
             Outcome nothing = member(here, "--config", folderOfOther, "join");
             assertThat(nothing.exitCode()).isEqualTo(1);
             assertThat(nothing.err()).contains("where clients connect to the ensemble is missing", "Usage: ");
+            Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+            Outcome unknown = here.run(
+                    Map.of("CLIENT_JVMFLAGS", "-Djdk.net.hosts.file=" + hosts),
+                    here.script("zkMember.sh"),
+                    "--config",
+                    folderOfOther,
+                    "begin",
+                    "--host",
+                    "nowhere");
+            assertThat(unknown.exitCode()).isEqualTo(1);
+            assertThat(unknown.err()).contains("--host nowhere: this name does not resolve");
             assertThat(other.file()).hasContent(before);
             assertThat(other.data()).doesNotExist();
         }

@@ -48,7 +48,12 @@ public final class Failures {
     /** The suspicion is what may have broken the connection; null for none. */
     static void report(Output output, ClientException failure, String suspicion) {
         boolean lost = failure.is(ErrorCode.CONNECTION_LOSS);
-        String hint = lost && suspicion != null ? suspicion : ErrorTexts.hint(failure);
+        reportWithHint(output, failure, lost && suspicion != null ? suspicion : ErrorTexts.hint(failure));
+    }
+
+    /** For a command that knows better what to try. The hint may be null. */
+    public static void reportWithHint(Output output, ClientException failure, String hint) {
+        boolean lost = failure.is(ErrorCode.CONNECTION_LOSS);
         output.failure(
                 new Failure(ErrorTexts.name(failure), failure.code(), failure.path(), ErrorTexts.text(failure), hint));
         if (hint == null) {

@@ -87,11 +87,21 @@ public final class MemberMain {
         }
         Long known = arguments.id() != null ? arguments.id() : file.id();
         long id = known == null ? 1 : known;
-        String host = arguments.host() != null ? arguments.host() : ownName();
+        String host = arguments.host() != null ? resolvable(arguments.host()) : ownName();
         ClientPorts clients = file.clients(null);
         file.write(id, List.of(line(id, "participant", host, arguments) + clients.inLine(false)), clients);
         out.println("Server " + id + " begins an ensemble. Others find it as " + host
                 + " (--host <name> says another name)");
+    }
+
+    /** The server could not listen there, and nobody would find it. */
+    private static String resolvable(String host) throws IOException {
+        try {
+            InetAddress.getByName(host);
+            return host;
+        } catch (UnknownHostException e) {
+            throw new IOException("--host " + host + ": this name does not resolve. Correct it, or give an address", e);
+        }
     }
 
     /** By which others may find this machine. */
@@ -187,7 +197,11 @@ public final class MemberMain {
     }
 
     private static String line(long id, String role, JoinArguments arguments) throws IOException {
-        return line(id, role, arguments.host() != null ? arguments.host() : ownAddress(arguments.servers()), arguments);
+        return line(
+                id,
+                role,
+                arguments.host() != null ? resolvable(arguments.host()) : ownAddress(arguments.servers()),
+                arguments);
     }
 
     private static String line(long id, String role, String host, JoinArguments arguments) {
@@ -294,6 +308,8 @@ public final class MemberMain {
                 boolean late = e.is(ErrorCode.NEW_CONFIG_NO_QUORUM) || e.is(ErrorCode.RECONFIG_IN_PROGRESS);
                 if (e.is(ErrorCode.RECONFIG_DISABLED)) {
                     throw new IOException("the ensemble does not allow it: set reconfigEnabled=true on all members", e);
+                } else if (e.is(ErrorCode.BAD_ARGUMENTS)) {
+                    throw new IOException("the ensemble refuses. " + RefusedChange.why(server, change), e);
                 } else if (!late || System.nanoTime() - endNanos > 0) {
                     throw new IOException(
                             "the ensemble refuses: " + e.getMessage() + ". The log of its leader says why", e);

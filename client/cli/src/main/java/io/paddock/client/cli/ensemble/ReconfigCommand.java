@@ -2,11 +2,14 @@ package io.paddock.client.cli.ensemble;
 
 import io.paddock.client.NodeData;
 import io.paddock.client.Reconfiguration;
+import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
+import io.paddock.client.cli.command.Failures;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.UsageFailure;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +45,16 @@ public final class ReconfigCommand implements Command {
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Reconfiguration change = change(in);
-        NodeData config = in.blocking().reconfig(change);
+        NodeData config;
+        try {
+            config = in.blocking().reconfig(change);
+        } catch (RefusedException refused) {
+            if (!refused.is(ErrorCode.BAD_ARGUMENTS)) {
+                throw refused;
+            }
+            Failures.reportWithHint(in.output(), refused, RefusedChange.why(in.blocking(), change));
+            throw new CommandFailure(null);
+        }
         in.output().show(new ConfigView(config, "Committed new configuration:\n", false, in.has("s")));
     }
 

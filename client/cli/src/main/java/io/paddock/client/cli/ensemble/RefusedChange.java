@@ -1,0 +1,118 @@
+package io.paddock.client.cli.ensemble;
+
+import io.paddock.client.BlockingClient;
+import io.paddock.client.ClientException;
+import io.paddock.client.Reconfiguration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Why an ensemble has called a change of its members bad. The protocol has one number for all reasons, so the usual ones are looked for
+ * again here, for the servers of any make.
+ */
+final class RefusedChange {
+
+    private static final String UNKNOWN = "The log of the leader says why.";
+
+    private static final Pattern MEMBER = Pattern.compile("(?:server\\.)?(\\d+)\\s*=\\s*(.+)");
+    private static final Pattern ADDRESS =
+            Pattern.compile("(\\[[^]]+]|[^:]+):(\\d+):(\\d+)(?i::participant|:observer)?");
+    private static final Pattern OBSERVER = Pattern.compile("(?i):observer(?:$|[;|])");
+
+    private RefusedChange() {}
+
+    /** A sentence. */
+    static String why(BlockingClient ensemble, Reconfiguration change) throws InterruptedException {
+        try {
+            return why(ensemble.getConfig().text(), change);
+        } catch (ClientException unreadable) {
+            return UNKNOWN;
+        }
+    }
+
+    static String why(String members, Reconfiguration change) {
+        Map<String, String> after = new TreeMap<>();
+        String bad = put(after, entries(change.members() == null ? members : change.members()));
+        entries(change.leaving()).forEach(after::remove);
+        bad = bad != null ? bad : put(after, entries(change.joining()));
+        if (bad != null) {
+            return "\"" + bad + "\" is no member: expected server.<id>=<host>:<port>:<port>[:<role>];<client port>.";
+        }
+        if (change.members() == null && members.lines().anyMatch(line -> line.startsWith("group"))) {
+            return "Members of groups are not added or removed one by one: give all members.";
+        }
+        for (String joining : entries(change.joining())) {
+            if (!joining.contains(";")) {
+                return "\"" + joining + "\" does not say where clients connect: add ;<port>.";
+            }
+        }
+        String shared = sharedAddress(after);
+        return shared != null ? shared : tooFew(after);
+    }
+
+    /** Returns the first that is no member; null if all are. */
+    private static String put(Map<String, String> members, List<String> lines) {
+        for (String line : lines) {
+            Matcher member = MEMBER.matcher(line);
+            if (member.matches() && !addresses(member.group(2)).isEmpty()) {
+                members.put(member.group(1), member.group(2));
+            } else if (Stream.of("version", "group", "weight").noneMatch(line::startsWith)) {
+                return line;
+            }
+        }
+        return null;
+    }
+
+    private static String sharedAddress(Map<String, String> members) {
+        Map<String, String> owners = new HashMap<>();
+        for (Map.Entry<String, String> member : members.entrySet()) {
+            for (String address : addresses(member.getValue())) {
+                String other = owners.put(address, member.getKey());
+                if (other != null) {
+                    return "Server " + member.getKey() + " cannot have " + address + ": server " + other
+                            + " has it already.";
+                }
+            }
+        }
+        return null;
+    }
+
+    private static String tooFew(Map<String, String> members) {
+        long voters = members.values().stream()
+                .filter(line -> !OBSERVER.matcher(line).find())
+                .count();
+        if (voters == 0) {
+            return "No voter would be left.";
+        }
+        return voters == 1 ? "One voter would be left, which needs standaloneEnabled=false on all members." : UNKNOWN;
+    }
+
+    /** Where other members connect; empty if one of them is malformed. */
+    private static List<String> addresses(String line) {
+        List<String> all = new ArrayList<>();
+        for (String each : line.split(";", -1)[0].split("\\|", -1)) {
+            Matcher address = ADDRESS.matcher(each.strip());
+            if (!address.matches()) {
+                return List.of();
+            }
+            all.add(address.group(1) + ":" + address.group(2));
+            all.add(address.group(1) + ":" + address.group(3));
+        }
+        return all;
+    }
+
+    private static List<String> entries(String list) {
+        return list == null
+                ? List.of()
+                : Stream.of(list.split("[,\n]", -1))
+                        .map(String::strip)
+                        .filter(entry -> !entry.isEmpty())
+                        .toList();
+    }
+}
