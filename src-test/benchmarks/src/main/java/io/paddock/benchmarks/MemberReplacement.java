@@ -1,125 +1,182 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Work;
 import io.paddock.client.Client;
-import io.paddock.client.ClientException;
 import io.paddock.client.NewNode;
 import io.paddock.client.Reconfiguration;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The three members of an ensemble are replaced one after the other, the leader too, while clients write at a steady pace: how long they
- * wait, in an ensemble of Paddock's and in one of Apache ZooKeeper's. Argument: writes per second (1000).
+ * How long writes wait while an ensemble changes, in one of Paddock's and in one of Apache ZooKeeper's: its three members are replaced
+ * one after the other, then its leader hands over again and again. For Paddock also while epochs end.
+ *
+ * <p>Argument: writes per second during the replacement. Without it, half of what Apache's ensemble does for 50 clients with one request
+ * each.
  */
 public final class MemberReplacement {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final int HAND_OVERS = 7;
+    private static final int EPOCHS = 10;
 
-    private MemberReplacement() {}
+    /** Often enough to see a pause to the millisecond. */
+    private static final int PROBES_PER_SECOND = 1_000;
+
+    private static final Aim BRIEF = Aim.atMost(50);
+
+    private final Path directory;
+    private final List<String> archive;
+    private final Readings readings = new Readings();
+    private int perSecond;
+
+    private MemberReplacement(Path directory, int perSecond) throws IOException {
+        this.directory = directory;
+        this.perSecond = perSecond;
+        this.archive = ClassArchive.make(Options.parse(new String[0], directory.resolve("archive")));
+    }
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        int perSecond = args.length > 0 ? Integer.parseInt(args[0]) : 1_000;
-        Samples calm = new Samples();
-        Samples meanwhile = new Samples();
-        Samples gap = new Samples();
-        Samples lost = new Samples();
         Path directory = Files.createTempDirectory("replaced");
         try {
-            for (Contender contender : Contender.REAL) {
-                Installation installation =
-                        contender == Contender.APACHE ? Installation.apache() : Installation.paddock();
-                try (TestEnsemble ensemble = ensemble(directory.resolve(contender.name()), installation)) {
-                    ensemble.start(LIMIT);
-                    try (Client client = Client.open(ensemble.connectString())) {
-                        client.blocking().create(NewNode.persistent("/paced"));
-                        pause(); // The virtual machines warm up.
-                        try (PacedWrites writes = new PacedWrites(client, perSecond)) {
-                            pause();
-                            pause();
-                            writes.take();
-                            pause();
-                            calm.add(contender, writes.take().p99Millis());
-                            replaceAll(ensemble, installation, client);
-                            PacedWrites.Result result = writes.take();
-                            meanwhile.add(contender, result.p99Millis());
-                            gap.add(contender, result.longestGapMillis());
-                            lost.add(contender, (double) result.failed());
-                        }
-                    }
-                }
-            }
+            new MemberReplacement(directory, args.length > 0 ? Integer.parseInt(args[0]) : 0).run();
         } finally {
             Directories.remove(directory);
         }
+    }
+
+    private void run() throws IOException, InterruptedException {
+        for (Contender contender : Contender.REAL) {
+            try (TestEnsemble ensemble = ensemble(contender, setup -> {});
+                    Client client = start(ensemble)) {
+                warmUp(ensemble);
+                replaceAll(contender, ensemble, client);
+                handOver(contender, ensemble, client);
+            }
+        }
+        endEpochs();
         FigureTable table = new FigureTable();
-        String name = "3 members replaced, " + perSecond + " writes/s";
-        table.add(calm.figure(name, "p99 before, ms", null));
-        table.add(meanwhile.figure(name, "p99 meanwhile, ms", null));
-        table.add(gap.figure(name, "longest without a write, ms", null));
-        table.add(lost.figure(name, "writes that had to be repeated", null));
+        readings.figures("three voters").forEach(table::add);
         System.out.println(table.markdown());
     }
 
-    private static TestEnsemble ensemble(Path directory, Installation installation) throws IOException {
-        Files.createDirectories(directory);
+    private TestEnsemble ensemble(Contender contender, Consumer<ServerSetup> more) throws IOException {
+        boolean ours = contender == Contender.PADDOCK;
+        List<String> jvm = new ArrayList<>(ours ? archive : List.of());
+        jvm.add("-Xmx512m");
         return TestEnsemble.of(
-                directory,
-                List.of(installation, installation, installation),
+                Files.createTempDirectory(directory, contender.name()),
+                Collections.nCopies(3, ours ? Installation.paddock() : Installation.apache()),
                 0,
-                setup -> setup.jvm("-Xmx256m", "-XX:+UseSerialGC")
+                setup -> more.accept(setup.jvm(jvm.toArray(String[]::new))
                         .config("reconfigEnabled", "true")
                         .config("skipACL", "yes")
-                        .keepConfiguration());
+                        .keepConfiguration()));
     }
 
-    private static void replaceAll(TestEnsemble ensemble, Installation installation, Client client)
-            throws IOException, InterruptedException {
-        TreeSet<Long> members = new TreeSet<>(ensemble.sids());
-        for (long old : List.copyOf(members)) {
-            long fresh = ensemble.addJoiner(installation);
-            ensemble.server(fresh).begin();
-            ensemble.awaitServing(fresh, LIMIT);
-            members.add(fresh);
-            members.remove(old);
-            client.updateServers(members.stream()
-                    .map(sid -> ensemble.server(sid).connectString())
-                    .collect(Collectors.joining(",")));
-            Reconfiguration change = Reconfiguration.incremental(
-                    List.of(ensemble.memberLine(fresh, "participant")), List.of(Long.toString(old)));
-            change(client, change);
-            pause();
-            ensemble.server(old).kill();
-            pause();
+    private static Client start(TestEnsemble ensemble) throws IOException, InterruptedException {
+        ensemble.start(LIMIT);
+        Client client = Client.open(ensemble.connectString());
+        client.blocking().create(NewNode.persistent(PacedWrites.PATH));
+        return client;
+    }
+
+    private void warmUp(TestEnsemble ensemble) throws IOException {
+        Work writes = connection -> Frames.setData(PacedWrites.PATH, new byte[100]);
+        try (Loader loader = Loader.connect(ensemble.server(ensemble.leader()).port(), 50)) {
+            loader.run(writes, 1, TimeUnit.SECONDS.toNanos(10));
+            double most = loader.run(writes, 1, TimeUnit.SECONDS.toNanos(2)).perSecond();
+            perSecond = perSecond == 0 ? (int) (most / 2) : perSecond;
         }
     }
 
-    /** It may not have caught up yet, and the connection may end with the change. */
-    private static void change(Client client, Reconfiguration change) throws InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            try {
-                client.blocking().reconfig(change);
-                return;
-            } catch (ClientException notYet) {
-                if (System.nanoTime() - end > 0) {
-                    throw notYet;
-                }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+    private void replaceAll(Contender contender, TestEnsemble ensemble, Client client)
+            throws IOException, InterruptedException {
+        try (PacedWrites writes = new PacedWrites(client, perSecond)) {
+            writes.goOnFor(2);
+            writes.take();
+            writes.goOnFor(2);
+            readings.add(contender, "writes/s", perSecond, null);
+            readings.add(contender, "p99 before, ms", writes.take().p99Millis(), null);
+            TreeSet<Long> members = new TreeSet<>(ensemble.sids());
+            for (long old : List.copyOf(members)) {
+                long fresh = ensemble.addJoiner(ensemble.server(old).installation());
+                ensemble.server(fresh).begin();
+                ensemble.awaitServing(fresh, LIMIT);
+                members.add(fresh);
+                members.remove(old);
+                client.updateServers(members.stream()
+                        .map(sid -> ensemble.server(sid).connectString())
+                        .collect(Collectors.joining(",")));
+                writes.goOnFor(2);
+                change(client, List.of(ensemble.memberLine(fresh, "participant")), List.of(Long.toString(old)));
+                writes.goOnFor(1.5);
+                ensemble.server(old).kill();
+            }
+            PacedWrites.Result result = writes.take();
+            readings.add(contender, "all replaced: p99, ms", result.p99Millis(), null);
+            readings.add(contender, "all replaced: longest without a write, ms", result.longestGapMillis(), null);
+            readings.add(contender, "all replaced: writes whose connection ended", (double) result.failed(), null);
+        }
+    }
+
+    /** The leader takes itself out, and comes back as a follower. */
+    private void handOver(Contender contender, TestEnsemble ensemble, Client client) throws IOException {
+        try (PacedWrites writes = new PacedWrites(client, PROBES_PER_SECOND)) {
+            for (int i = 0; i < HAND_OVERS; i++) {
+                writes.goOnFor(1);
+                long leader = ensemble.leader();
+                writes.take();
+                change(client, List.of(), List.of(Long.toString(leader)));
+                writes.goOnFor(0.5);
+                Eventually.eventually(
+                        LIMIT, () -> client.blocking().setData(PacedWrites.PATH, new byte[1], Client.ANY_VERSION));
+                readings.add(
+                        contender,
+                        "hand-over: without a write, ms",
+                        writes.take().longestGapMillis(),
+                        BRIEF);
+                ensemble.awaitServing(LIMIT);
+                change(client, List.of(ensemble.memberLine(leader, "participant")), List.of());
             }
         }
     }
 
-    private static void pause() {
-        LockSupport.parkNanos(CALM_NANOS);
+    /** An epoch lasts a second here. */
+    private void endEpochs() throws IOException, InterruptedException {
+        try (TestEnsemble ensemble = ensemble(
+                        Contender.PADDOCK,
+                        setup -> setup.property("paddock.epochNumbers", Integer.toString(PROBES_PER_SECOND)));
+                Client client = start(ensemble);
+                PacedWrites writes = new PacedWrites(client, PROBES_PER_SECOND)) {
+            writes.goOnFor(4);
+            writes.take();
+            writes.goOnFor(EPOCHS);
+            readings.add(
+                    Contender.PADDOCK,
+                    EPOCHS + " epochs end: longest without a write, ms",
+                    writes.take().longestGapMillis(),
+                    BRIEF);
+        }
+    }
+
+    /** Who joins may not have caught up yet, and the connection may end with the change. */
+    private static void change(Client client, List<String> joining, List<String> leaving) {
+        Eventually.eventually(LIMIT, () -> client.blocking().reconfig(Reconfiguration.incremental(joining, leaving)));
     }
 }

@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
  */
 final class PacedWrites implements AutoCloseable {
 
-    private static final String PATH = "/paced";
+    static final String PATH = "/paced";
     private static final byte[] DATA = new byte[100];
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
@@ -58,6 +58,11 @@ final class PacedWrites implements AutoCloseable {
         latencies.recordValue(Math.min(now - dueNanos, LATENCY_NANOS_MAX));
         longestGapNanos = Math.max(longestGapNanos, now - lastNanos);
         lastNanos = now;
+    }
+
+    /** Lets the writes go on for so long. */
+    void goOnFor(double seconds) {
+        LockSupport.parkNanos((long) (seconds * 1e9));
     }
 
     synchronized Result take() {
