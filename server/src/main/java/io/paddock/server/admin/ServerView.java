@@ -106,6 +106,11 @@ public interface ServerView {
         return Map.of();
     }
 
+    /** Sends this observer to that follower. Returns false if it cannot observe there. */
+    default boolean tryObserveThrough(long master) {
+        return false;
+    }
+
     /** Ends the connection of a learner, which may come again. */
     default void endLearner(long sid) {
         throw new UnsupportedOperationException("this server has no learners");

@@ -145,7 +145,7 @@ public final class ManagedServer implements AutoCloseable {
         BeanPath place = ofMember == null ? root : role(mode);
         try {
             clients.addTo(all, place.child(CLIENTS));
-            if (mode == Mode.LEADER) {
+            if (mode == Mode.LEADER || mode == Mode.FOLLOWER) {
                 ofMember.addLearnersTo(all, place.child(LEARNERS));
             }
         } catch (IllegalStateException busy) {

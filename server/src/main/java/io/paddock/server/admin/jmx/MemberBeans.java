@@ -22,7 +22,7 @@ import javax.management.ObjectName;
 /** What a member tells of its ensemble and of its part in it (operations, section 12). For any thread. */
 final class MemberBeans {
 
-    /** What a follower shows that no observers follow. */
+    /** What a follower shows for the limits of an observer master: it has none of these. */
     private static final int NO_OBSERVER_MASTER = -1;
 
     private final ServerConfig config;
@@ -162,7 +162,7 @@ final class MemberBeans {
                         .collect(Collectors.joining());
     }
 
-    /** Adds the connections of those who follow or observe this leader. */
+    /** Adds the connections of those who follow or observe this server. */
     void addLearnersTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath place) {
         server.learners().forEach((sid, remote) -> {
             String address = text(remote.getAddress().getHostAddress(), remote.getPort());
@@ -183,18 +183,43 @@ final class MemberBeans {
 
     /** Adds what only an observer tells. */
     Bean observing(Bean bean) {
-        return learning(bean).text("LearnerMaster", this::leaderAddress);
+        return learning(bean)
+                .text("LearnerMaster", this::masterAddress)
+                .writable("LearnerMaster", this::observeThrough);
+    }
+
+    private void observeThrough(Object wanted) {
+        for (Peer peer : server.members(ensemble).peers()) {
+            boolean meant = Long.toString(peer.sid()).equals(wanted)
+                    || peer.addresses().stream()
+                            .anyMatch(at -> at.host().equals(wanted)
+                                    || text(at.host(), ensemble.observers().masterPort())
+                                            .equals(wanted));
+            if (meant && server.tryObserveThrough(peer.sid())) {
+                return;
+            }
+        }
+        throw new IllegalArgumentException(
+                "\"" + wanted + "\" is no observer master: expected the number or the host of a follower,"
+                        + " in an ensemble with observerMasterPort");
     }
 
     private Bean learning(Bean bean) {
-        return bean.text("QuorumAddress", this::leaderAddress)
+        return bean.text("QuorumAddress", this::masterAddress)
                 .int32("PendingRevalidationCount", server::pendingRevalidations);
     }
 
-    private String leaderAddress() {
+    private String masterAddress() {
         EnsembleView now = server.ensemble();
-        Peer leader = now == null ? null : server.members(ensemble).peer(now.leader());
-        return leader == null ? "" : addresses(leader, Peer.Address::quorumPort);
+        Peer master = now == null ? null : server.members(ensemble).peer(now.master());
+        if (master == null) {
+            return "";
+        }
+        return addresses(
+                master,
+                at -> now.master() == now.leader()
+                        ? at.quorumPort()
+                        : ensemble.observers().masterPort());
     }
 
     /** How many learners are brought up to date at a time: the limits of the original, where nobody has set them. */

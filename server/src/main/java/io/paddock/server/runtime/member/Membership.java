@@ -184,6 +184,11 @@ final class Membership implements RunMode, PeerWorld {
     }
 
     @Override
+    public boolean tryObserveThrough(long master) {
+        return questions.tryObserveThrough(master);
+    }
+
+    @Override
     public long electionMs() {
         return times.electionMs();
     }

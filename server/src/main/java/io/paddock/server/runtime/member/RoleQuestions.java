@@ -7,6 +7,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Followership;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -68,6 +69,15 @@ final class RoleQuestions {
                     return role instanceof InSync learner ? EnsembleViews.ofLearner(ensemble.get(), learner) : null;
                 },
                 null);
+    }
+
+    /** False also if this server is too busy to say. */
+    boolean tryObserveThrough(long master) {
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        replicaThread.post(
+                () -> sent.complete(!sent.isDone() && replicaThread.replica().tryObserveThrough(master)));
+        return sent.completeOnTimeout(false, ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private <T> T ask(Function<EnsembleRole, T> question, T otherwise) {

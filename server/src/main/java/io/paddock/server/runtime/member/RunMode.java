@@ -100,6 +100,11 @@ public interface RunMode {
     /** Ends the connection of a learner, which may come again. Any thread. */
     default void endLearner(long sid) {}
 
+    /** Sends this observer to that follower. Returns false if it cannot observe there. Any thread. */
+    default boolean tryObserveThrough(long master) {
+        return false;
+    }
+
     /** How long the last election took; 0 if there was none. Any thread. */
     default long electionMs() {
         return 0;

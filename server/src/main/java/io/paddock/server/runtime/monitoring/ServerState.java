@@ -245,6 +245,11 @@ final class ServerState implements ServerView {
     }
 
     @Override
+    public boolean tryObserveThrough(long master) {
+        return runMode.tryObserveThrough(master);
+    }
+
+    @Override
     public int pendingRevalidations() {
         return replica(Replica::pendingRevalidations);
     }

@@ -1,19 +1,27 @@
 package io.paddock.interop.jmx;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.network.Network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import javax.management.Attribute;
 import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The MBeans of a leader, a follower and an observer, beside those of Apache's in the same role. */
@@ -38,6 +46,42 @@ class MemberBeansTest {
             assertThat(shapesByRole(ensemble)).containsExactlyEntriesOf(apaches);
             aLeaderThatIsLeftAloneIsShownAsLooking(ensemble);
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // Each voter needs a loopback address of its own.
+    void anOperatorSendsAnObserverToAnotherMaster() throws IOException {
+        String port = Integer.toString(FreePorts.one());
+        try (TestEnsemble ensemble = TestEnsemble.in(
+                Network.LOOPBACK_APART,
+                directory,
+                Collections.nCopies(4, Installation.paddock()),
+                1,
+                setup -> setup.config("observerMasterPort", port))) {
+            ensemble.start(LIMIT);
+            long leader = ensemble.leader();
+            for (long follower :
+                    LongStream.rangeClosed(1, 3).filter(sid -> sid != leader).toArray()) {
+                Eventually.eventually(LIMIT, () -> sendObserver(ensemble, "127.0.0." + follower));
+                Eventually.eventually(
+                        LIMIT,
+                        () -> assertThat(ensemble.server(4).ask("peer")).contains("Observer master: " + follower));
+                assertThat(ensemble.server(follower).ask("peer")).contains("Server 4: observer, serves");
+            }
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThatThrownBy(() -> sendObserver(ensemble, Long.toString(leader)))
+                            .hasMessageContaining("is no observer master"));
+        }
+    }
+
+    private static void sendObserver(TestEnsemble ensemble, String master) throws IOException, JMException {
+        ObjectName observer =
+                new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id4,name1=replica.4,name2=Observer");
+        ShownBean.ask(ensemble.server(4), beans -> {
+            beans.setAttribute(observer, new Attribute("LearnerMaster", master));
+            return null;
+        });
     }
 
     /** Each shape by the role of its server and its own name, in which the numbers of servers are those of roles. */
