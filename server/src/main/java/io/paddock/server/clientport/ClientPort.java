@@ -54,7 +54,6 @@ public final class ClientPort {
     /** A hand-over that takes longer has gone wrong, and clients had better try another server. */
     private static final int HOLD_MS_MAX = 500;
 
-
     /** A loop without connections wakes for every so many pieces of the stream: until then it keeps them in memory. */
     private static final int UNTOLD_MAX = 16;
 
