@@ -20,6 +20,9 @@ final class Servers {
     /** Behind a connection that has lasted: its end was mostly planned, and the next server is ready or lets the client wait. */
     private static final long PROMPT_PAUSE_MS_MAX = 10;
 
+    /** Servers hear of a hand-over one after the other, so the next ones may still take the client and then drop it. */
+    private static final int PROMPT_ATTEMPTS = 3;
+
     /** One that ends sooner may do so each time. */
     private static final long LASTING_MS = 1_000;
 
@@ -31,6 +34,7 @@ final class Servers {
     private List<Server> order;
     private int position;
     private int failedInARow;
+    private int promptAttempts;
 
     /** The longest pause is given in ms. */
     Servers(List<Server> servers, RandomGenerator luck, long pauseMsMax) {
@@ -90,6 +94,10 @@ final class Servers {
 
     /** After a failed attempt, or a lost connection: how long to wait before the next, in ms. */
     long pauseMs() {
+        if (promptAttempts > 0) {
+            promptAttempts--;
+            return luck.nextLong(PROMPT_PAUSE_MS_MAX + 1);
+        }
         int rounds = failedInARow++ / order.size();
         long bound = Math.min(pauseMsMax, FIRST_PAUSE_MS_MAX << Math.min(rounds, 16));
         return luck.nextLong(bound + 1);
@@ -97,6 +105,9 @@ final class Servers {
 
     /** The same behind a connection that has served for so long. */
     long pauseAfterMs(long lastedMs) {
-        return lastedMs < LASTING_MS ? pauseMs() : luck.nextLong(PROMPT_PAUSE_MS_MAX + 1);
+        if (lastedMs >= LASTING_MS) {
+            promptAttempts = PROMPT_ATTEMPTS;
+        }
+        return pauseMs();
     }
 }

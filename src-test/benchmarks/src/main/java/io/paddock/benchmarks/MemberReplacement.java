@@ -66,6 +66,7 @@ public final class MemberReplacement {
                     Client client = start(ensemble)) {
                 warmUp(ensemble);
                 replaceAll(contender, ensemble, client);
+                warmUp(ensemble); // The members are new.
                 handOver(contender, ensemble, client);
             }
         }
@@ -139,7 +140,7 @@ public final class MemberReplacement {
     private void handOver(Contender contender, TestEnsemble ensemble, Client client) throws IOException {
         try (PacedWrites writes = new PacedWrites(client, PROBES_PER_SECOND)) {
             for (int i = 0; i < HAND_OVERS; i++) {
-                writes.goOnFor(1);
+                writes.goOnFor(1.5);
                 long leader = ensemble.leader();
                 writes.take();
                 change(client, List.of(), List.of(Long.toString(leader)));
