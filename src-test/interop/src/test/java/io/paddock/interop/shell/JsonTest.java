@@ -2,10 +2,12 @@ package io.paddock.interop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -150,5 +152,22 @@ class JsonTest {
 
     private ShellOutcome run(String... lines) throws IOException {
         return ShellKind.PADDOCK.run(folder, List.of(lines), "--json", "-q", "-server", server.connectString());
+    }
+
+    @Test
+    void aRefusedChangeOfMembersIsOneErrorWithItsReason() throws IOException {
+        server.close();
+        List<Integer> ports = FreePorts.some(2);
+        ServerSetup member = ServerSetup.of(Installation.paddock(), folder.resolve("member"))
+                .config("server.1", "127.0.0.1:" + ports.get(0) + ":" + ports.get(1))
+                .config("standaloneEnabled", "false")
+                .config("reconfigEnabled", "true")
+                .config("skipACL", "yes");
+        Files.writeString(Files.createDirectories(member.dataDir()).resolve("myid"), "1");
+        server = member.start();
+        assertThat(run("reconfig -remove 1").err().lines())
+                .singleElement()
+                .asString()
+                .contains("BadArguments", "No voter would be left");
     }
 }

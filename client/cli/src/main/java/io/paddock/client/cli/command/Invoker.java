@@ -51,7 +51,9 @@ public final class Invoker {
         } catch (UsageFailure e) {
             Failures.report(chosen, "Usage", e.getMessage(), e.hint());
         } catch (CommandFailure e) {
-            Failures.report(chosen, "Failed", e.getMessage(), e.hint());
+            if (e.getMessage() != null) {
+                Failures.report(chosen, "Failed", e.getMessage(), e.hint());
+            }
         } catch (IllegalArgumentException e) {
             // What the client refuses to send.
             Failures.report(chosen, "Failed", e.getMessage(), null);
