@@ -1,5 +1,7 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.Loader;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.server.embedded.Configuration;
@@ -27,7 +29,8 @@ public final class ManyObservers {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int VOTERS = 3;
-    private static final int SECONDS = 8;
+    private static final int SECONDS = 6;
+    private static final Duration WARM = Duration.ofSeconds(20);
 
     private final int count;
     private final int perSecond;
@@ -69,6 +72,7 @@ public final class ManyObservers {
                 ensemble.server(sid).begin();
             }
             ensemble.awaitServing(LIMIT);
+            warmUp(ensemble.server(ensemble.leader()));
             for (long sid = VOTERS + 1; sid <= VOTERS + count; sid++) {
                 observers.add(observer(ensemble, sid));
             }
@@ -79,6 +83,15 @@ public final class ManyObservers {
         } finally {
             observers.forEach(EmbeddedServer::kill);
             Directories.remove(directory);
+        }
+    }
+
+    /** At the pace that so many observers allow, the compilers would be what is measured. */
+    private static void warmUp(ServerProcess leader) throws IOException, InterruptedException {
+        try (Client client = Client.open(leader.connectString());
+                Loader loader = Loader.connect(leader.port(), 4)) {
+            client.blocking().create(NewNode.persistent(PacedWrites.PATH));
+            loader.run(connection -> Frames.setData(PacedWrites.PATH, new byte[100]), 1, WARM.toNanos());
         }
     }
 
@@ -94,7 +107,7 @@ public final class ManyObservers {
         ServerProcess leader = ensemble.server(ensemble.leader());
         ProcessHandle process = ProcessHandle.of(leader.pid()).orElseThrow();
         try (Client client = Client.open(leader.connectString())) {
-            client.blocking().create(NewNode.persistent(PacedWrites.PATH));
+
             try (PacedWrites writes = new PacedWrites(client, perSecond)) {
                 writes.goOnFor(SECONDS);
                 writes.take();
