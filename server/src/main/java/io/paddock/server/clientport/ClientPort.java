@@ -192,7 +192,8 @@ public final class ClientPort {
      */
     public void finishServing() {
         accept(false);
-        execute(loopList.get(0), () -> group.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
+        Loop timer = loopList.get(0);
+        execute(timer, () -> timer.executor.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
         for (Loop loop : loopList) {
             execute(loop, () -> {
                 loop.services.guarded(SessionShard::onApplied);

@@ -36,6 +36,11 @@ public final class MemberChange {
                     + next.voters().size() + " would vote, and there must be " + votersMin + " or more");
         }
         requireOwnAddresses(next.peers());
+        for (Peer peer : next.peers()) {
+            if (!peer.equals(ensemble.peer(peer.sid()))) {
+                requireOwnClientAddress(peer, next.peers());
+            }
+        }
         return next.withVersion(version);
     }
 
@@ -56,7 +61,6 @@ public final class MemberChange {
         }
         for (String entry : entries(request.joining())) {
             Peer peer = joining(entry);
-            requireOwnClientAddress(peer, peers.values());
             peers.put(peer.sid(), peer);
         }
         return Ensemble.majority(0, peers.values());

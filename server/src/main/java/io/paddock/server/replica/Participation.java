@@ -381,10 +381,12 @@ final class Participation {
                 election.onReachable(looking.silent(), false, nowMs, world); // Its vote is not waited for.
             }
         } else if (next.serves()) {
-            masters.onFound();
             failures = 0;
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);
+        }
+        if (next instanceof Looking && failures == 0) {
+            masters.beginAnew();
         }
         transitions.transition(last, next);
     }

@@ -195,6 +195,8 @@ public final class History {
     /** The history ends at that zxid from now on. */
     void truncate(long zxid, EnsembleEffects effects) {
         assert unapplied.isEmpty() : "what this step has committed is being cut off";
+        skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
+
         while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
             outstanding.removeLast();
         }

@@ -357,6 +357,7 @@ public final class Leading implements EnsembleRole {
             return resign("voters " + lookElsewhere + " look for another leader", false, effects);
         }
         if (next != null) {
+            next.onTick(effects);
             tryGoOn(nowMs, effects);
         }
         if (next != null && next.takesTooLong(nowMs)) {

@@ -49,8 +49,8 @@ public final class MasterSearch {
         return new Master(followers.get(Math.floorMod(turn++, followers.size())), leader);
     }
 
-    /** This peer serves: the next search begins anew. */
-    public void onFound() {
+    /** The last attempt has not failed. */
+    public void beginAnew() {
         attempts = 0;
     }
 

@@ -108,6 +108,13 @@ final class NextEpoch {
         return false;
     }
 
+    /** The oracle may stand in for a promise that will not come. */
+    void onTick(EnsembleEffects effects) {
+        if (step == Step.ASKING) {
+            tryWrite(effects);
+        }
+    }
+
     private void tryWrite(EnsembleEffects effects) {
         if (isQuorumOf(promised)) {
             step = Step.WRITING;

@@ -164,9 +164,6 @@ public final class Synchronizing implements EnsembleRole {
         if (zxid > history.end()) {
             throw new ProtocolViolation("TRUNC to " + Zxid.toHex(zxid) + " is beyond " + Zxid.toHex(history.end()));
         }
-        if (zxid < history.end() && history.skipsLog()) {
-            throw new ProtocolViolation("TRUNC to " + Zxid.toHex(zxid) + " for an observer that has no log to cut");
-        }
         if (zxid < history.end()) {
             history.truncate(zxid, effects);
             self.configuration().onLogEnds(zxid, effects);

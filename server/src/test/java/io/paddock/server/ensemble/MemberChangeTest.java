@@ -16,7 +16,13 @@ class MemberChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server.3=c.example:1:2;3", "3=c.example:1:2;3", " 3 = c:1:2;c:3, 1=a:1:2;a:3"})
+    @ValueSource(
+            strings = {
+                "server.3=c.example:1:2;3",
+                "3=c.example:1:2;3",
+                " 3 = c:1:2;c:3, 1=a:1:2;a:3",
+                "3=c:1:2;a:3,1=a:1:2;a:4"
+            })
     void aJoinerIsNamedWithOrWithoutTheWordServer(String joining) {
         assertThat(with(joining).voters()).containsExactly(1L, 2L, 3L);
     }

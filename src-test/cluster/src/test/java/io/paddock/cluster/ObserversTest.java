@@ -58,7 +58,9 @@ class ObserversTest {
                 directory,
                 servers,
                 2,
-                setup -> setup.config("observerMasterPort", port).property("paddock.newEnsembleWaitMs", "0"))) {
+                setup -> setup.config("observerMasterPort", port)
+                        .config("tickTime", "10000") // Observers wait two of them for a follower.
+                        .property("paddock.newEnsembleWaitMs", "0"))) {
             start(ensemble, 1, 3);
             assertThat(ensemble.leader()).isEqualTo(3);
             start(ensemble, 4, 5);

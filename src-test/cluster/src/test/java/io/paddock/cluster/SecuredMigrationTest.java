@@ -1,5 +1,12 @@
 package io.paddock.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.Reconfiguration;
+import io.paddock.client.WatchEvent;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
@@ -10,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +80,54 @@ class SecuredMigrationTest {
                     }
                 }
                 MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            }
+        }
+    }
+
+    @Test
+    void anObserverBehindAFollowerGetsAVoteAndLosesItWhileOneOfApachesLooksOn() throws Exception {
+        makeFiles();
+        config.putAll(Map.of(
+                "observerMasterPort",
+                Integer.toString(FreePorts.one()),
+                "reconfigEnabled",
+                "true",
+                "skipACL",
+                "yes",
+                "syncEnabled",
+                "false",
+                "localSessionsEnabled",
+                "true",
+                "localSessionsUpgradingEnabled",
+                "true",
+                "tickTime",
+                "2000"));
+        Installation paddock = Installation.paddock();
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory, List.of(paddock, paddock, paddock, Installation.apache()), 2, this::secure)) {
+            ensemble.start(LIMIT);
+            try (Scribe scribe = new Scribe(ensemble.server(3).connectString(), "/a");
+                    Client atApache = Client.open(ensemble.server(4).connectString());
+                    Client atVoter = Client.open(ensemble.server(1).connectString())) {
+                for (String role : List.of("participant", "observer")) {
+                    CompletableFuture<WatchEvent> changed = new CompletableFuture<>();
+                    atVoter.blocking().getConfig(changed::complete);
+                    String line = ensemble.memberLine(3, role);
+                    assertThat(atApache.blocking()
+                                    .reconfig(Reconfiguration.incremental(List.of(line), List.of()))
+                                    .text())
+                            .contains(line);
+                    assertThat(changed).succeedsWithin(LIMIT);
+                    Eventually.eventually(
+                            LIMIT,
+                            () -> assertThat(ensemble.mode(3)).isEqualTo(role.replace("participant", "follower")));
+                    scribe.awaitMore(20, LIMIT);
+                }
+                List<String> written = scribe.finish();
+                atApache.blocking().sync("/");
+                assertThat(atApache.blocking().getChildren("/").names())
+                        .map(name -> "/" + name)
+                        .containsAll(written);
             }
         }
     }

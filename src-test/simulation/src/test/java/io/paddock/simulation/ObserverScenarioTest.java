@@ -139,6 +139,19 @@ class ObserverScenarioTest {
                 .isEqualTo(3);
     }
 
+    @Test
+    void anObserverThatWasRestoredSlowlyStaysWithTheFollowers() {
+        stage = Stage.of(Members.majority(2, 1), 0, Variant.OBSERVER_MASTERS);
+        stage.boot(1, 2);
+        SimPeer leader = stage.leaderOf(1, 2);
+        stage.peer(3).wipe();
+        stage.boot(3);
+        stage.await("it is restored", stage.peer(3)::restores);
+        stage.peer(3).storage().hangUntil(stage.nowMs() + 800);
+        stage.leaderOf(3);
+        assertThat(masterOf(3)).isNotEqualTo(leader.sid());
+    }
+
     private SimPeer observerWithoutALog() {
         stage = Stage.of(Members.majority(3, 1), 1, new Variant(new ObserverOptions(false, false), 0));
         stage.boot(1, 2, 3, 4);

@@ -108,6 +108,12 @@ public final class HistoryKeeper {
 
     /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
     public String disown(String reason) {
+        if (!config.ensemble().ensemble().decidesWithout(config.serverId())) {
+            return declare(
+                    () -> quarantine.declare(reason),
+                    "To get the data of the others, move those of this server away and start it again. If it has the"
+                            + " right ones, stop the others, and remove " + quarantine.marker() + " before it starts.");
+        }
         return declare(
                 () -> quarantine.declare(reason),
                 "The next start moves the data of this server aside and gets those of the others. If this server has the"
