@@ -59,6 +59,7 @@ public final class HistoryFiles {
         if (base == null) {
             return false;
         }
+        spareCopies(beyond);
         Place place = find(zxid, base.zxid());
         if (place == null && base.zxid() != zxid) {
             return false;
@@ -83,7 +84,9 @@ public final class HistoryFiles {
         List<Path> newer = new ArrayList<>();
         for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
             if (snapshot.zxid() >= received.zxid() && !snapshot.path().equals(now)) {
-                newer.add(snapshot.path());
+                if (!RenamedCopy.provesBehindItsName(disk, snapshot)) {
+                    newer.add(snapshot.path());
+                }
             }
         }
         clear(snapDirectory, newer);
@@ -92,6 +95,15 @@ public final class HistoryFiles {
             logs.add(0, log.path());
         }
         clear(logDirectory, logs);
+    }
+
+    /** Recovery passes over them, so they bring nothing back. */
+    private void spareCopies(List<SnapshotFile> toRemove) throws IOException {
+        for (SnapshotFile snapshot : List.copyOf(toRemove)) {
+            if (RenamedCopy.provesBehindItsName(disk, snapshot)) {
+                toRemove.remove(snapshot);
+            }
+        }
     }
 
     /** Whether {@link #replace} gives this name to a folder. */

@@ -2,6 +2,7 @@ package io.paddock.server.storage;
 
 import io.paddock.common.Zxid;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
@@ -24,14 +25,37 @@ final class RenamedCopy {
 
     /** Whether the state is older than its name. A snapshot may show more than its name says, and never less. */
     static boolean isBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
-        long last = lastZxid(disk, snapshot);
+        return isBehind(lastZxid(disk, snapshot), snapshot);
+    }
+
+    /** As {@link #isBehindItsName}, also of a packed file, which may have to be read to its end: for who is about to remove it. */
+    static boolean provesBehindItsName(Disk disk, SnapshotFile snapshot) throws IOException {
+        return isBehind(lastZxidEvenIfPacked(disk, snapshot), snapshot);
+    }
+
+    private static boolean isBehind(long last, SnapshotFile snapshot) {
         return last == FOLDER || (last >= 0 && last < snapshot.zxid());
     }
 
-    /** Whether no server would have given this name: it is not even of the same epoch. */
+    /** Whether no server would have given this name: it is not even of the same epoch. May read a packed file to its end. */
     static boolean isOf(Disk disk, SnapshotFile snapshot) throws IOException {
+        long last = lastZxidEvenIfPacked(disk, snapshot);
+        return isBehind(last, snapshot) || (last >= 0 && Zxid.epoch(last) != Zxid.epoch(snapshot.zxid()));
+    }
+
+    /** A name with a letter in its number is no date: that spares reading most of what a server has written. */
+    private static long lastZxidEvenIfPacked(Disk disk, SnapshotFile snapshot) throws IOException {
         long last = lastZxid(disk, snapshot);
-        return isBehindItsName(disk, snapshot) || (last >= 0 && Zxid.epoch(last) != Zxid.epoch(snapshot.zxid()));
+        if (last != UNKNOWN || !Long.toHexString(snapshot.zxid()).chars().allMatch(Character::isDigit)) {
+            return last;
+        }
+        try (InputStream in = snapshot.open(disk)) {
+            last = SnapshotReader.pass(in, SnapshotSink.NOTHING).lastProcessedZxid();
+            // Older releases do not write it down: their znodes tell at least of a later epoch.
+            return last >= 0 ? last : SnapshotReader.facts(disk, snapshot).newestZxid();
+        } catch (IOException damaged) {
+            return isFolder(disk, snapshot.path()) ? FOLDER : UNKNOWN;
+        }
     }
 
     /** Whether the log begins with another transaction than its name says. One that cannot be read is no copy, but damaged. */

@@ -134,11 +134,12 @@ public final class SnapshotReader {
      */
     public record Facts(long newestZxid, long newestTimeMs) {}
 
-    /** Reads the file to its end, and throws if it could not be loaded. Holds one znode at a time. */
+    /** Reads the file to its end, and throws as {@link #check} does. Holds one znode at a time. */
     public static Facts facts(Disk disk, SnapshotFile snapshot) throws IOException {
         FactsSink sink = new FactsSink(snapshot.zxid());
         try (InputStream in = snapshot.open(disk)) {
             Trailer trailer = pass(in, sink);
+            refuseCopy(trailer.lastProcessedZxid, snapshot);
             return new Facts(Math.max(sink.newestZxid, trailer.lastProcessedZxid), sink.newestTimeMs);
         }
     }
@@ -146,10 +147,13 @@ public final class SnapshotReader {
     /** Reads the file to its end and compares the seals; throws if it could not be loaded, or is a copy with another name. */
     static void check(Disk disk, SnapshotFile snapshot) throws IOException {
         try (InputStream in = snapshot.open(disk)) {
-            long last = pass(in, SnapshotSink.NOTHING).lastProcessedZxid;
-            if (isBehind(last, snapshot.zxid())) {
-                throw new DamagedSnapshot("it is a copy of the state at " + Zxid.toHex(last));
-            }
+            refuseCopy(pass(in, SnapshotSink.NOTHING).lastProcessedZxid, snapshot);
+        }
+    }
+
+    private static void refuseCopy(long last, SnapshotFile snapshot) throws DamagedSnapshot {
+        if (isBehind(last, snapshot.zxid())) {
+            throw new DamagedSnapshot("it is a copy of the state at " + Zxid.toHex(last));
         }
     }
 

@@ -27,6 +27,9 @@ class RenamedCopyTest {
         assertThat(recover().statistics().snapshot()).isEqualTo("snapshot.9");
         assertThat(SnapshotFile.strays(disk, FILES)).containsExactly("snapshot.20261221");
         assertThat(disk.list(FILES)).hasSize(5);
+        assertThatThrownBy(() -> SnapshotReader.facts(disk, SnapshotFile.named(FILES, "snapshot.20261222.gz")))
+                .as("nor does a backup begin with it")
+                .hasMessageContaining("a copy of the state at 0x7");
     }
 
     @Test
@@ -59,6 +62,38 @@ class RenamedCopyTest {
         assertThat(new Retention(disk, FILES, FILES).purge(3))
                 .extracting(file -> file.getFileName().toString())
                 .containsExactly("snapshot.100000014", "log.10000000b");
+    }
+
+    @Test
+    void packedCopiesStayWhenOldFilesAreRemoved() throws IOException {
+        snapshot(7, Compression.GZ);
+        snapshot(0x100000001L, Compression.SNAPPY);
+        for (int i = 2; i <= 5; i++) {
+            snapshot(0x100000000L + i, Compression.GZ);
+        }
+        copy("snapshot.7.gz", "snapshot.20261220.gz");
+        copy("snapshot.100000001.snappy", "snapshot.20261221.snappy");
+        copy("snapshot.100000002.gz", "snapshot.20261222.gz");
+
+        assertThat(new Retention(disk, FILES, FILES).purge(3))
+                .extracting(file -> file.getFileName().toString())
+                .containsExactlyInAnyOrder("snapshot.7.gz", "snapshot.100000001.snappy", "snapshot.100000002.gz");
+    }
+
+    @Test
+    void packedCopiesStayWhenALeaderCutsOrReplacesTheHistory() throws IOException {
+        snapshot(5, Compression.GZ);
+        snapshot(7, Compression.GZ);
+        copy("snapshot.7.gz", "snapshot.20261222.gz");
+        HistoryFiles history = new HistoryFiles(disk, FILES, FILES);
+
+        assertThat(history.truncate(5)).isTrue();
+        assertThat(recover().lastZxid()).isEqualTo(5);
+        try (TreeCapture received = Tree.empty(1).capture()) {
+            history.replace(received, new SnapshotOptions(Compression.NONE, true, true), () -> {});
+        }
+
+        assertThat(disk.list(FILES)).containsExactlyInAnyOrder("snapshot.0", "snapshot.20261222.gz");
     }
 
     @Test
