@@ -6,29 +6,64 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 
 /**
  * What one life of a server sees of its disk: everything, until the disk fails or the server is killed. From then on nothing is written.
- * The next life has another of these on the same disk. Any thread.
+ * The next life has another of these on the same disk. Also for tests of an application that embeds a server. Any thread.
  */
-final class FragileDisk implements Disk {
+public final class FragileDisk implements Disk {
+
+    /** What changes a disk. */
+    public enum Change {
+        CREATE,
+        EDIT,
+        WRITE,
+        TRUNCATE,
+        FORCE,
+        RENAME,
+        DELETE,
+        CREATE_DIRECTORY,
+        FORCE_DIRECTORY
+    }
+
+    private record Failure(String message, BiPredicate<Change, Path> refuses) {}
 
     private final Disk disk;
+    private final AtomicInteger refusals = new AtomicInteger();
     /** Null while it works. */
-    private volatile String failure;
+    private volatile Failure failure;
 
-    FragileDisk(Disk disk) {
+    public FragileDisk(Disk disk) {
         this.disk = disk;
     }
 
-    /** @param message of every exception from now on */
-    void fail(String message) {
-        failure = message;
+    /** Refuses every change from now on, with that message. */
+    public void fail(String message) {
+        fail(message, (change, path) -> true);
     }
 
-    private void needSound() throws IOException {
-        if (failure != null) {
-            throw new IOException(failure);
+    /** Fails from now on, but only for some changes of some files or directories. */
+    public void fail(String message, BiPredicate<Change, Path> refuses) {
+        failure = new Failure(message, refuses);
+    }
+
+    /** Works again. */
+    public void repair() {
+        failure = null;
+    }
+
+    /** How often something was refused. */
+    public int refusals() {
+        return refusals.get();
+    }
+
+    private void needSound(Change change, Path path) throws IOException {
+        Failure now = failure;
+        if (now != null && now.refuses.test(change, path)) {
+            refusals.incrementAndGet();
+            throw new IOException(now.message);
         }
     }
 
@@ -39,19 +74,19 @@ final class FragileDisk implements Disk {
 
     @Override
     public DiskFile read(Path file) throws IOException {
-        return new OpenFile(disk.read(file));
+        return new OpenFile(file, disk.read(file));
     }
 
     @Override
     public DiskFile edit(Path file) throws IOException {
-        needSound();
-        return new OpenFile(disk.edit(file));
+        needSound(Change.EDIT, file);
+        return new OpenFile(file, disk.edit(file));
     }
 
     @Override
     public DiskFile create(Path file) throws IOException {
-        needSound();
-        return new OpenFile(disk.create(file));
+        needSound(Change.CREATE, file);
+        return new OpenFile(file, disk.create(file));
     }
 
     @Override
@@ -71,32 +106,34 @@ final class FragileDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        needSound();
+        needSound(Change.RENAME, from);
         disk.rename(from, to);
     }
 
     @Override
     public void delete(Path file) throws IOException {
-        needSound();
+        needSound(Change.DELETE, file);
         disk.delete(file);
     }
 
     @Override
     public void createDirectories(Path directory) throws IOException {
-        needSound();
+        needSound(Change.CREATE_DIRECTORY, directory);
         disk.createDirectories(directory);
     }
 
     @Override
     public void forceDirectory(Path directory) throws IOException {
-        needSound();
+        needSound(Change.FORCE_DIRECTORY, directory);
         disk.forceDirectory(directory);
     }
 
     private final class OpenFile implements DiskFile {
+        private final Path path;
         private final DiskFile file;
 
-        OpenFile(DiskFile file) {
+        OpenFile(Path path, DiskFile file) {
+            this.path = path;
             this.file = file;
         }
 
@@ -112,19 +149,19 @@ final class FragileDisk implements Disk {
 
         @Override
         public void write(long position, ByteBuffer from) throws IOException {
-            needSound();
+            needSound(Change.WRITE, path);
             file.write(position, from);
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            needSound();
+            needSound(Change.TRUNCATE, path);
             file.truncate(size);
         }
 
         @Override
         public void force() throws IOException {
-            needSound();
+            needSound(Change.FORCE, path);
             file.force();
         }
 

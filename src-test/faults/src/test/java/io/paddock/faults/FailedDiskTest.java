@@ -2,11 +2,13 @@ package io.paddock.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.faults.FailingDisk.Fault;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
 import io.paddock.server.runtime.machine.Machine;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.StorageFailure;
+import io.paddock.testing.FragileDisk;
+import io.paddock.testing.FragileDisk.Change;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
@@ -23,6 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * A disk that reports errors, under the whole server in this process (hazard H41): nothing that was not forced is
  * acknowledged, the server says that it is over, once, and nothing is tried a second time, even if the disk works again.
+ *
+ * <p>It is an embedded server: a {@code TestServer} cuts all connections when its disk fails, which would hide a late answer.
  */
 class FailedDiskTest {
 
@@ -31,24 +35,24 @@ class FailedDiskTest {
     @TempDir
     private Path directory;
 
-    private final FailingDisk disk = new FailingDisk();
+    private final FragileDisk disk = new FragileDisk(new FileDisk());
     private final BlockingQueue<Failure> failures = new LinkedBlockingQueue<>();
 
     @ParameterizedTest
     @EnumSource(
-            value = Fault.class,
+            value = Change.class,
             names = {"WRITE", "FORCE"})
-    void aFailedWriteOrForceIsTheEnd(Fault fault) throws Exception {
+    void aFailedWriteOrForceIsTheEnd(Change fault) throws Exception {
         EmbeddedServer server = start();
         RawClient.Session session;
         try (RawClient client = connect(server)) {
             session = client.session();
             long acknowledged =
                     client.call(Op.CREATE, Requests.create("/a", null, 0)).zxid();
-            disk.refuse(fault);
+            refuse(fault);
             client.send(Op.CREATE, Requests.create("/b", null, 0));
             assertOver("up to 0x" + Long.toHexString(acknowledged) + " are on disk");
-            disk.refuse(Fault.NONE);
+            disk.repair();
             client.send(Op.CREATE, Requests.create("/c", null, 0));
             server.close();
             client.awaitEnd();
@@ -66,7 +70,7 @@ class FailedDiskTest {
             assertThat(client.call(Op.EXISTS, Requests.read("/a", false)).err()).isZero();
             assertThat(client.call(Op.EXISTS, Requests.read("/b", false)).err())
                     .as("was it written before it was not forced? Nobody was told either way")
-                    .isIn(fault == Fault.WRITE ? List.of(-101) : List.of(0, -101));
+                    .isIn(fault == Change.WRITE ? List.of(-101) : List.of(0, -101));
             assertThat(client.call(Op.EXISTS, Requests.read("/c", false)).err()).isEqualTo(-101);
         }
         next.close();
@@ -74,18 +78,18 @@ class FailedDiskTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Fault.class,
+            value = Change.class,
             names = {"CREATE", "WRITE", "FORCE", "FORCE_DIRECTORY"})
-    void aLogThatCannotBeBegunIsTheEndToo(Fault fault) throws Exception {
+    void aLogThatCannotBeBegunIsTheEndToo(Change fault) throws Exception {
         EmbeddedServer server = start();
-        disk.refuse(fault);
+        refuse(fault);
         try (RawClient client = RawClient.open(server.clientAddress().getPort())) {
             client.send(Requests.connectNew(RawClient.TIMEOUT_MS));
             assertOver("up to 0x0 are on disk");
             server.close();
             client.awaitEnd();
         }
-        disk.refuse(Fault.NONE);
+        disk.repair();
         EmbeddedServer next = start();
         try (RawClient client = connect(next)) {
             assertThat(client.call(Op.CREATE, Requests.create("/a", null, 0)).zxid())
@@ -93,6 +97,15 @@ class FailedDiskTest {
                     .isEqualTo(2);
         }
         next.close();
+    }
+
+    /** Where it concerns a transaction log. */
+    private void refuse(Change refused) {
+        disk.fail(
+                "Input/output error",
+                (change, path) -> change == refused
+                        && (change == Change.FORCE_DIRECTORY
+                                || path.getFileName().toString().startsWith("log.")));
     }
 
     private void assertOver(String known) throws InterruptedException {

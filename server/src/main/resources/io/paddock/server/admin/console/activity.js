@@ -1,5 +1,5 @@
 /** Who asks for what: the busiest clients and paths of the last minute, and the requests that took long. */
-import { el, ago, brief, bytes, milliseconds } from './dom.js';
+import { el, ago, brief, bytes, milliseconds, redraw } from './dom.js';
 import { ask, every } from './server.js';
 
 const MEASURES = { requests: 'Requests', bytes: 'Bytes', time: 'Time' };
@@ -29,7 +29,7 @@ export class Activity {
 
   #choose(by) {
     this.#by = by;
-    this.#choice.replaceChildren(...Object.entries(MEASURES).map(([name, title]) => el('button', {
+    redraw(this.#choice, ...Object.entries(MEASURES).map(([name, title]) => el('button', {
       type: 'button', 'aria-pressed': name === by,
       onclick: () => {
         this.#choose(name);
@@ -48,7 +48,7 @@ export class Activity {
     this.#fill(this.#paths, 'Paths', activity.paths ?? [], ({ path, with_descendants: below }) => [
       el('a', { href: `#tree:${encodeURI(path)}` }, path), below && el('small', {}, ' and below')]);
     const slow = activity.slow_requests ?? [];
-    this.#slow.replaceChildren(el('h2', {}, 'Slow requests'), slow.length === 0
+    redraw(this.#slow, el('h2', {}, 'Slow requests'), slow.length === 0
       ? el('p', { className: 'empty' }, 'None so far.')
       : el('div', { className: 'wide' }, el('table', {},
         el('thead', {}, el('tr', {}, ['When', 'Took', 'What', 'Who'].map(name => el('th', {}, name)))),
@@ -65,7 +65,7 @@ export class Activity {
       time: group => `${milliseconds(group.ms_per_second)}/s`,
     }[this.#by];
     const most = Math.max(...groups.map(group => group.share), 0.01);
-    card.replaceChildren(el('h2', {}, title), groups.length === 0
+    redraw(card, el('h2', {}, title), groups.length === 0
       ? el('p', { className: 'empty' }, 'Nobody has asked for anything.')
       : el('ol', { className: 'bars' }, groups.map(group => {
         const bar = el('span', { className: 'bar' });

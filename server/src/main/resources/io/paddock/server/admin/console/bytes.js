@@ -6,6 +6,8 @@ import { VirtualList } from './list.js';
 const COLOURED_MAX = 200_000;
 const TOKENS = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|(true|false|null)|[^"\d\-tfn]+|./g;
 const BYTES_PER_LINE = 16;
+/** Or the blanks of what is deeply nested would grow with the square of its length. */
+const INDENTS_MAX = 40;
 
 export function decode(base64) {
   return Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
@@ -38,14 +40,16 @@ export function jsonOf(text) {
 function layOut(text) {
   let depth = 0;
   let result = '';
-  const line = () => `\n${'  '.repeat(depth)}`;
-  for (const [part] of text.matchAll(/"(?:[^"\\]|\\.)*"|[[\]{}:,]|[^\s"[\]{}:,]+/g)) {
-    if (part === '{' || part === '[') {
+  const line = () => `\n${'  '.repeat(Math.min(depth, INDENTS_MAX))}`;
+  for (const [part, empty] of text.matchAll(/(\[\s*]|\{\s*})|"(?:[^"\\]|\\.)*"|[[\]{}:,]|[^\s"[\]{}:,]+/g)) {
+    if (empty !== undefined) {
+      result += empty[0] + empty.at(-1);
+    } else if (part === '{' || part === '[') {
       depth++;
       result += part + line();
     } else if (part === '}' || part === ']') {
       depth--;
-      result = /[[{]\s*$/.test(result) ? result.trimEnd() + part : result + line() + part;
+      result += line() + part;
     } else {
       result += part === ',' ? `,${line()}` : part === ':' ? ': ' : part;
     }

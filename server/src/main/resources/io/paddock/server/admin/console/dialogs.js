@@ -96,16 +96,23 @@ const BATCH = 200;
 
 /** Deletes a znode with all below it, after a question that says how much that is. */
 export async function askDelete(path) {
-  const below = (await ask('descendants', { path })).count;
+  let below = (await ask('descendants', { path })).count;
+  const warning = () => `${below === 0 ? 'It has no children.' : `${counted(below, 'znode', 'znodes')} below it will be deleted, too.`} This cannot be undone.`;
+  const order = () => (below === 0 ? 'Delete' : `Delete ${counted(below + 1, 'znode', 'znodes')}`);
+  const extent = el('p', {}, warning());
   return question({
     title: 'Delete this znode?',
     danger: true,
-    body: [el('p', { className: 'path' }, path),
-      el('p', {}, below === 0 ? 'It has no children.' : `${counted(below, 'znode', 'znodes')} below it will be deleted, too.`,
-        ' This cannot be undone.')],
-    doIt: below === 0 ? 'Delete' : `Delete ${counted(below + 1, 'znode', 'znodes')}`,
+    body: [el('p', { className: 'path' }, path), extent],
+    doIt: order(),
     act: async (form, tell, left) => {
       const all = await deepestFirst(path, left);
+      if (all.length > below + 1) {
+        below = all.length - 1;
+        extent.textContent = warning();
+        form.querySelector('[type=submit]').textContent = order();
+        throw new Error('More znodes have come since you were asked. Nothing was deleted.');
+      }
       for (let from = 0; from < all.length && !left(); from += BATCH) {
         await ask('delete', {}, all.slice(from, from + BATCH).join('\n'));
         tell(`${from} of ${counted(all.length, 'znode', 'znodes')} deleted`);
@@ -114,13 +121,16 @@ export async function askDelete(path) {
   });
 }
 
-async function deepestFirst(path, left) {
-  const paths = [];
+async function deepestFirst(path, left, paths = []) {
   for (let from = 0, all = 1; from < all && !left();) {
     const answer = await ask('children', { path, from, count: 500 });
     for (const { name, children } of answer.rows) {
       const child = `${path === '/' ? '' : path}/${name}`;
-      paths.push(...(children > 0 ? await deepestFirst(child, left) : [child]));
+      if (children > 0) {
+        await deepestFirst(child, left, paths);
+      } else {
+        paths.push(child);
+      }
     }
     from += 500;
     all = answer.all;

@@ -18,6 +18,15 @@ export function el(name, properties = {}, ...children) {
   return element;
 }
 
+/** Gives the box new children. The focus goes to the control that says the same: who uses the keyboard keeps their place. */
+export function redraw(box, ...children) {
+  const focused = box.contains(document.activeElement) ? document.activeElement : null;
+  box.replaceChildren(...children);
+  if (focused !== null) {
+    [...box.querySelectorAll(focused.localName)].find(one => one.textContent === focused.textContent)?.focus({ preventScroll: true });
+  }
+}
+
 const whole = new Intl.NumberFormat('en');
 const short = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
 

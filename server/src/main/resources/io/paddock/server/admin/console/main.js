@@ -29,6 +29,7 @@ class TreeView {
       event.preventDefault();
       const path = this.#where.value.trim();
       go(path.startsWith('/') ? path : `/${path}`);
+      this.#list.focus();
     },
   }, this.#where), this.#list), this.#details);
 
@@ -68,8 +69,16 @@ const views = {
 };
 let shown = null;
 
+function place() {
+  try {
+    return decodeURI(location.hash);
+  } catch {
+    return location.hash; // Typed by hand, with a % that means itself.
+  }
+}
+
 function route() {
-  const [, name = 'tree', detail = ''] = /^#(\w+)(?::(.*))?$/s.exec(decodeURI(location.hash)) ?? [];
+  const [, name = 'tree', detail = ''] = /^#(\w+)(?::(.*))?$/s.exec(place()) ?? [];
   const next = views[name] ?? views.tree;
   shown?.leave();
   if (next !== shown) {
@@ -126,6 +135,7 @@ document.addEventListener('keydown', event => {
   if (event.key === '/' && !event.target.closest('input, textarea, dialog')) {
     event.preventDefault();
     location.hash = '#tree';
+    route(); // Now: a field that is not in the page takes no focus.
     views.tree.search();
   }
 });

@@ -1,5 +1,5 @@
 /** One znode: its data, who may do what with it, and its stat. It follows the changes of others. */
-import { el, ago, bytes, count, counted, moment } from './dom.js';
+import { el, ago, bytes, count, counted, moment, redraw } from './dom.js';
 import { bytesView, decode, jsonOf, jsonView, textOf, textView } from './bytes.js';
 import { askAcl, askCreate, askDelete, askLogin } from './dialogs.js';
 import { ask, news, session } from './server.js';
@@ -64,7 +64,7 @@ export class Node {
     } catch (refusal) {
       if (path === this.#path && refusal.code !== 'ENDED') {
         this.#editing = false;
-        this.#box.replaceChildren(this.#head(), el('p', { className: 'empty' }, refusal.message),
+        redraw(this.#box, this.#head(), el('p', { className: 'empty' }, refusal.message),
           refusal.code === 'NO_AUTH' && session.who.length === 0 ? el('p', {}, el('button', { type: 'button', onclick: askLogin }, 'Log in')) : '');
       }
     }
@@ -85,11 +85,12 @@ export class Node {
     return el('div', { className: 'way' },
       el('a', { className: 'back', href: '#tree', 'aria-label': 'Back to the tree' }, '‹'),
       el('h1', {}, parts.length === 0 ? '/' : way.flat()),
-      el('button', { className: 'plain', type: 'button', title: 'Copy the path', onclick: event => this.#copy(event.target) }, 'Copy'));
+      // Browsers give pages a clipboard only over HTTPS, or from this machine.
+      navigator.clipboard && el('button', { className: 'plain', type: 'button', title: 'Copy the path', onclick: event => this.#copy(event.target) }, 'Copy'));
   }
 
   async #copy(button) {
-    await navigator.clipboard?.writeText(this.#path);
+    await navigator.clipboard.writeText(this.#path);
     button.textContent = 'Copied';
     setTimeout(() => {
       button.textContent = 'Copy';
@@ -102,7 +103,7 @@ export class Node {
       counted(stat.children, 'child', 'children'), bytes(stat.bytes), `version ${stat.version}`,
       stat.mtime === 0 ? null : `changed ${ago(stat.mtime)} ago`,
     ].filter(fact => fact !== null);
-    this.#box.replaceChildren(
+    redraw(this.#box,
       this.#head(),
       el('p', { className: 'facts' }, facts.join(' · '),
         stat.owner !== null && el('a', { className: 'badge', href: `#sessions:${stat.owner}` }, `ephemeral of ${stat.owner}`),
@@ -148,7 +149,7 @@ export class Node {
       type: 'button', disabled: view === null, 'aria-pressed': name === chosen,
       onclick: () => {
         this.#form = name;
-        card.replaceWith(this.#data(false));
+        this.#draw(false);
       },
     }, name));
     card.append(el('h2', {}, 'Data', el('span', { className: 'choice', role: 'group', 'aria-label': 'Show as' }, choice)));
@@ -186,13 +187,18 @@ export class Node {
     const path = this.#path;
     const area = el('textarea', { value: text, spellcheck: false, 'aria-label': 'Data' });
     const problem = el('p', { className: 'problem', role: 'alert' });
+    // A text area knows one kind of line end only.
+    const [lineEnd = '\n', other] = new Set(text.match(/\r\n?|\n/g));
+    if (other !== undefined) {
+      problem.textContent = 'The lines end in different ways. Saving ends them all like the first.';
+    }
     const end = () => {
       this.#editing = false;
       this.#load();
     };
     const save = async () => {
       try {
-        await ask('data', { path, version }, area.value);
+        await ask('data', { path, version }, area.value.replaceAll('\n', lineEnd));
         end();
       } catch (refusal) {
         problem.textContent = refusal.message;

@@ -1,5 +1,5 @@
 /** Sessions whose clients are connected to this server, with what they hold. */
-import { el, ago, count, counted, milliseconds, wholeMilliseconds } from './dom.js';
+import { el, ago, count, counted, milliseconds, wholeMilliseconds, redraw } from './dom.js';
 import { ask, every } from './server.js';
 
 export class Sessions {
@@ -43,7 +43,7 @@ export class Sessions {
     if (held !== null && rows.every(row => row.id !== this.#open) && held.ephemeralCount > 0) {
       lines.push(el('tr', {}, el('th', { colSpan: 7 }, `${held.id} is connected to another server, or comes back soon.`)), this.#details(held));
     }
-    this.#table.replaceChildren(...lines);
+    redraw(this.#table, ...lines);
   }
 
   #row(row) {

@@ -47,19 +47,23 @@ final class Browser implements AutoCloseable {
                 .filter(one -> Files.isExecutable(Path.of(one)))
                 .findFirst()
                 .orElseThrow();
-        process = new ProcessBuilder(
-                        program,
-                        "--headless=new",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-dev-shm-usage",
-                        "--disable-background-networking",
-                        "--disable-component-update",
-                        "--disable-sync",
-                        "--no-first-run",
-                        "--remote-debugging-port=0",
-                        "--user-data-dir=" + profile,
-                        "about:blank")
+        List<String> command = new ArrayList<>(List.of(
+                program,
+                "--headless=new",
+                "--disable-quic",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--no-first-run",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + profile,
+                "about:blank"));
+        if (System.getProperty("user.name").equals("root")) {
+            command.add(1, "--no-sandbox"); // For root it does not start with one.
+        }
+        process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(profile.resolveSibling("browser.log").toFile())
                 .start();

@@ -38,7 +38,7 @@ class ConsoleInBrowserTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        server = new ConsoleServer(directory);
+        server = new ConsoleServer();
         client = server.client();
         browser = new Browser(directory.resolve("profile"));
         browser.size(1200, 800);
@@ -136,15 +136,7 @@ class ConsoleInBrowserTest {
         create("/edit/below", "");
         go("/edit");
         sees(DETAILS, "before");
-        if (browser.value("document.getElementById('login').textContent").equals("Log in")) {
-            click("button", "Log in to edit");
-            browser.value("document.querySelector('dialog [name=user]').focus()");
-            browser.type("ann");
-            browser.value("document.querySelector('dialog [name=password]').focus()");
-            browser.type("secret");
-            browser.press("Enter");
-            sees("document.getElementById('login').textContent", "ann");
-        }
+        logIn();
         click("button", "Edit data");
         browser.value("document.querySelector('.card.data textarea').select()");
         browser.type("after");
@@ -177,5 +169,71 @@ class ConsoleInBrowserTest {
         browser.value("location.hash = '#sessions'");
         sees(page, "0x" + Long.toHexString(client.session().id()));
         go("/");
+    }
+
+    private static void logIn() {
+        if (browser.value("document.getElementById('login').textContent").equals("Log in")) {
+            click("button", "Log in to edit");
+            browser.value("document.querySelector('dialog [name=user]').focus()");
+            browser.type("ann");
+            browser.value("document.querySelector('dialog [name=password]').focus()");
+            browser.type("secret");
+            browser.press("Enter");
+            sees("document.getElementById('login').textContent", "ann");
+        }
+    }
+
+    @Test
+    void editingKeepsTheLineEndsOfWindows() throws IOException {
+        create("/windows", "one\r\ntwo\r\n");
+        go("/windows");
+        sees(DETAILS, "two");
+        logIn();
+        click("button", "Edit data");
+        click("button", "Save");
+        sees(DETAILS, "version 1");
+
+        assertThat(client.call(Op.GET_DATA, Requests.read("/windows", false))
+                        .in()
+                        .string())
+                .isEqualTo("one\r\ntwo\r\n");
+    }
+
+    @Test
+    void noMoreIsDeletedThanTheQuestionSaid() throws IOException {
+        create("/growing", "seed");
+        go("/growing");
+        sees(DETAILS, "seed");
+        logIn();
+        click("button.danger", "Delete");
+        sees("document.querySelector('dialog').innerText", "It has no children.");
+        create("/growing/late", "");
+        click("dialog button", "Delete");
+
+        sees("document.querySelector('dialog').innerText", "Nothing was deleted.");
+        assertThat(client.call(Op.EXISTS, Requests.read("/growing/late", false)).err())
+                .isZero();
+        click("dialog button", "Delete 2 znodes");
+        sees("String(document.querySelector('dialog'))", "null");
+    }
+
+    @Test
+    void theKeyboardKeepsItsPlaceWhileAZnodeChanges() throws IOException {
+        create("/100%", "earlier");
+        go("/100%");
+        sees(DETAILS, "earlier");
+        browser.value("document.querySelector('.choice button').focus()");
+        client.call(Op.SET_DATA, Requests.setData("/100%", "later".getBytes(StandardCharsets.UTF_8), -1));
+        sees(DETAILS, "later");
+
+        assertThat(browser.value("document.activeElement.textContent")).isEqualTo("Text");
+    }
+
+    @Test
+    void longJsonDoesNotStopThePage() throws IOException {
+        create("/catalogue", "[" + "{\"a\":[1]},".repeat(20_000) + "{\"end\":[ ]}]");
+        go("/catalogue");
+
+        sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
     }
 }

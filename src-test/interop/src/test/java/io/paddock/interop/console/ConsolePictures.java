@@ -2,11 +2,17 @@ package io.paddock.interop.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.paddock.testing.TestEnsemble;
+import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,18 +43,27 @@ class ConsolePictures {
     @Test
     void takeThem() throws Exception {
         Files.createDirectories(pictures);
-        List<ConsoleServer> servers = ConsoleServer.ensemble(directory, 3);
-        RawClient client = Eventually.eventually(LIMIT, () -> {
-            RawClient session = servers.get(2).client();
-            assertThat(session.session()).isNotNull();
-            return session;
+        int port = FreePorts.one(); // Who comes first has it; the others go on without an AdminServer.
+        TestEnsemble ensemble = TestEnsemble.of(
+                3,
+                0,
+                new TestSetup()
+                        .realTime()
+                        .set("admin.enableServer", "true")
+                        .set("admin.serverPort", Integer.toString(port)));
+        String url = "http://127.0.0.1:" + port;
+        long shown = Eventually.eventually(LIMIT, () -> {
+            try (InputStream conf = URI.create(url + "/commands/conf").toURL().openStream()) {
+                return new ObjectMapper().readTree(conf).get("server_id").asLong();
+            }
         });
+        RawClient client = RawClient.session(ensemble.server(shown).port());
         fill(client);
         Thread traffic = new Thread(() -> ask(client), "traffic");
         traffic.start();
         browser = new Browser(directory.resolve("profile"));
         browser.size(1240, 780);
-        browser.open(servers.get(2).url() + "#tree:/services/checkout");
+        browser.open(url + "/console/#tree:/services/checkout");
         sees("checkout");
         browser.value("document.querySelector('.twist').click()");
         for (boolean dark : new boolean[] {false, true}) {
@@ -88,9 +103,7 @@ class ConsolePictures {
         System.out.println("complaints: " + browser.complaints());
         browser.close();
         client.close();
-        for (ConsoleServer server : servers) {
-            server.close();
-        }
+        ensemble.close();
     }
 
     private void sees(String text) {

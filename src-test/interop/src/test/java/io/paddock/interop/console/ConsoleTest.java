@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -19,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,14 +26,11 @@ class ConsoleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    @TempDir
-    private static Path directory;
-
     private static ConsoleServer server;
 
     @BeforeAll
     static void startServer() throws IOException {
-        server = new ConsoleServer(directory, "slowRequestThresholdMs=0");
+        server = new ConsoleServer("slowRequestThresholdMs=0");
     }
 
     @AfterAll

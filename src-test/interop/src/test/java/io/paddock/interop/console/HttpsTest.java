@@ -43,7 +43,6 @@ class HttpsTest {
     private ConsoleServer server(String... keys) throws IOException, GeneralSecurityException {
         Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
         return new ConsoleServer(
-                directory,
                 "ssl.quorum.keyStore.location=" + own,
                 "ssl.quorum.keyStore.password=" + TestAuthority.PASSWORD,
                 "ssl.quorum.trustStore.location=" + trusted,
