@@ -33,13 +33,13 @@ for stream in 0 1 2; do
     terminals+=$stream
   fi
 done
-# Java refuses to start with two of them.
-collector=-XX:+UseSerialGC
+# Only with this one does Java 17 take its modules ready-made from its archive. It refuses to start with two of them.
+collector=-XX:+UseG1GC
 case "$CLIENT_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
   *-XX:+Use*GC*) collector= ;;
 esac
 set -f # The flags are words, not patterns.
 # Made for a short life: the flight recorder events of Netty alone would take a tenth of a second.
 exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dpaddock.shell.terminals=$terminals" -XX:TieredStopAtLevel=1 $collector -XX:-UsePerfData \
-  -Dio.netty.jfr.enabled=false -Djdk.console=java.base \
+  -XX:CompileThresholdScaling=10 -Dio.netty.jfr.enabled=false -Djdk.console=java.base \
   $native_access "${archive_flags[@]}" -cp "$CLASSPATH" $CLIENT_JVMFLAGS $JVMFLAGS io.paddock.client.cli.Main "$@"

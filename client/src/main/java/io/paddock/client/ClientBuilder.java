@@ -37,6 +37,7 @@ public final class ClientBuilder {
     private int requestBytesMax = SERVER_REQUEST_BYTES_MAX;
     private int replyBytesMax = 16 << 20;
     private ClientLoop loop;
+    private boolean shortLived;
     private ChannelSetup channelSetup = ChannelSetup.PLAIN;
     private SaslLogin sasl;
     private boolean followsMembers;
@@ -172,6 +173,15 @@ public final class ClientBuilder {
     }
 
     /**
+     * For a process that asks a few things and ends: the client spares it the start of Netty, and takes three threads of its own
+     * instead of the shared one. Without effect beside {@link #tls}, {@link #channelSetup}, {@link #allowReadOnly} or {@link #loop}.
+     */
+    public ClientBuilder shortLived() {
+        shortLived = true;
+        return this;
+    }
+
+    /**
      * Speaks TLS with every server; default: plain TCP.
      *
      * @throws TlsProblem if a store cannot be used; the message says which, and what to do
@@ -212,10 +222,20 @@ public final class ClientBuilder {
                 outstandingMax,
                 requestBytesMax,
                 replyBytesMax,
-                loop,
+                chosenLoop(),
                 channelSetup,
                 sasl,
                 List.copyOf(requestListeners));
+    }
+
+    /** Null for the shared one. */
+    private ClientLoop chosenLoop() {
+        boolean needsNetty = readOnlyAllowed || channelSetup != ChannelSetup.PLAIN;
+        if (loop != null && loop.isLight() && needsNetty) {
+            throw new IllegalArgumentException(
+                    "TLS and read-only servers need a loop of ClientLoop.open(), not a light one");
+        }
+        return loop == null && shortLived && !needsNetty ? ClientLoop.openLight() : loop;
     }
 
     private static Duration requirePositive(Duration value, String what) {

@@ -94,8 +94,7 @@ final class Link implements FrameListener {
         session.loop()
                 .resolver()
                 .resolve(server.host(), server.port())
-                .whenComplete(
-                        (address, failure) -> session.loop().eventLoop().execute(() -> connect(address, failure)));
+                .whenComplete((address, failure) -> session.loop().executor().execute(() -> connect(address, failure)));
     }
 
     private void connect(InetSocketAddress address, Throwable failure) {
@@ -307,7 +306,7 @@ final class Link implements FrameListener {
             }
         };
         login = new LinkLogin(
-                with, line, session.loop().connectingPool(), session.loop().eventLoop());
+                with, line, session.loop().connectingPool(), session.loop().executor());
         login.begin(channel.remoteAddress());
     }
 

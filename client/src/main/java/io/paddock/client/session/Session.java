@@ -117,7 +117,7 @@ final class Session {
         this.listeners = new CopyOnWriteArrayList<>(options.listeners());
         this.identity = new SessionIdentity(options);
         this.silence = new Silence(identity);
-        this.ticker = new Ticker(loop.eventLoop(), this::onTick);
+        this.ticker = new Ticker(loop.executor(), this::onTick);
         this.connectionWaiters = new ConnectionWaiters(callbacks);
         this.waiting = new WaitingCalls(options.connectionWait().toMillis());
         this.end = new SessionEnd(loop, loopIsShared, callbacks, this::endWithLoop);
@@ -173,7 +173,7 @@ final class Session {
     void submit(Call<?> call) {
         if (outbox.push(call)) {
             try {
-                loop.eventLoop().execute(this::acceptAll);
+                loop.executor().execute(this::acceptAll);
             } catch (RejectedExecutionException e) {
                 failAllHere();
             }
@@ -253,7 +253,7 @@ final class Session {
 
     private void execute(Runnable task) {
         try {
-            loop.eventLoop().execute(task);
+            loop.executor().execute(task);
         } catch (RejectedExecutionException e) {
             runHere(task);
         }
@@ -468,7 +468,7 @@ final class Session {
         }
         if (!expireIfTooLate()) {
             long pauseMs = wasOpen ? servers.pauseAfterMs(nowMs() - connectedMs) : servers.pauseMs();
-            retry = loop.eventLoop().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
+            retry = loop.executor().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
         }
         callbacks.publish();
     }
@@ -586,7 +586,7 @@ final class Session {
         setState(SessionState.EXPIRED);
         setState(SessionState.CONNECTING);
         cancel(retry);
-        retry = loop.eventLoop().schedule(this::attempt, servers.pauseMs(), TimeUnit.MILLISECONDS);
+        retry = loop.executor().schedule(this::attempt, servers.pauseMs(), TimeUnit.MILLISECONDS);
         callbacks.publish();
     }
 
@@ -646,7 +646,7 @@ final class Session {
             finish(SessionState.CLOSED, "the client was closed");
         } else {
             pump(); // What waited for another server comes first.
-            loop.eventLoop()
+            loop.executor()
                     .schedule(
                             () -> {
                                 finish(SessionState.CLOSED, "the client was closed");

@@ -42,7 +42,7 @@ final class SessionEnd {
 
     /** Waits; not at all on the I/O thread, where that is done. Any other thread. */
     void await() throws InterruptedException {
-        if (loop.eventLoop().inEventLoop()) {
+        if (loop.isCurrent()) {
             return;
         }
         try {
@@ -72,8 +72,8 @@ final class SessionEnd {
             LOG.warn("A callback of the application does not end; the client ends without it.");
             leave();
             loop.remove(onLoopClosed);
-        } else if (!loop.eventLoop().isShuttingDown()) {
-            loop.eventLoop().schedule(this::watch, LOOK_MS, TimeUnit.MILLISECONDS);
+        } else if (!loop.isEnding()) {
+            loop.executor().schedule(this::watch, LOOK_MS, TimeUnit.MILLISECONDS);
         }
     }
 }

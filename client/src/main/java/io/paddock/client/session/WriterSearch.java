@@ -48,7 +48,7 @@ final class WriterSearch {
     }
 
     private void pause(long pauseMs) {
-        next = loop.eventLoop().schedule(() -> ask(servers.next(), pauseMs), pauseMs, TimeUnit.MILLISECONDS);
+        next = loop.executor().schedule(() -> ask(servers.next(), pauseMs), pauseMs, TimeUnit.MILLISECONDS);
     }
 
     private void ask(Server server, long pauseMs) {
@@ -57,8 +57,8 @@ final class WriterSearch {
                 .thenCompose(address ->
                         ModeQuestion.takesWrites(loop, address, server.host(), options.channelSetup(), ANSWER_MS))
                 .whenComplete((takesWrites, failure) -> {
-                    if (!loop.eventLoop().isShuttingDown()) {
-                        loop.eventLoop().execute(() -> onAnswer(server, failure == null && takesWrites, pauseMs));
+                    if (!loop.isEnding()) {
+                        loop.executor().execute(() -> onAnswer(server, failure == null && takesWrites, pauseMs));
                     }
                 });
     }

@@ -1,21 +1,13 @@
 package io.paddock.client.transport;
 
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -27,37 +19,62 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClientLoop implements AutoCloseable {
 
-    private static final int IDLE_S = 5;
+    static final int IDLE_S = 5;
 
-    private final MultiThreadIoEventLoopGroup group;
-    private final Class<? extends Channel> channelType;
+    private final IoThread thread;
     private final ThreadPoolExecutor workers =
             pool("paddock-client-callback", Math.max(4, Runtime.getRuntime().availableProcessors()));
 
     /** Apart from the callbacks: those may block, and a lost connection must be replaced all the same. */
     private final Executor connecting = pool("paddock-client-resolve", 2);
 
-    private final Resolver resolver = new Resolver(connecting);
+    private final Resolver resolver;
 
     /** What ends with the loop. Owned by the I/O thread, as is the next one. */
     private final Set<Runnable> users = new LinkedHashSet<>();
 
     private boolean closed;
 
-    private ClientLoop(IoHandlerFactory factory, Class<? extends Channel> channelType) {
-        this.group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("paddock-client-io", true), factory);
-        this.channelType = channelType;
+    private ClientLoop(IoThread thread) {
+        this.thread = thread;
+        this.resolver = new Resolver(connecting, !isLight());
     }
 
     /** On Linux with epoll, elsewhere with NIO. */
     public static ClientLoop open() {
-        return Epoll.isAvailable()
-                ? new ClientLoop(EpollIoHandler.newFactory(), EpollSocketChannel.class)
-                : new ClientLoop(NioIoHandler.newFactory(), NioSocketChannel.class);
+        return new ClientLoop(new NettyThread());
     }
 
+    /**
+     * For a process that asks a few things and ends: it spares the start of Netty, and takes two more threads for each connection
+     * instead. Not for clients with TLS, or that allow read-only servers. It need not be closed: its thread ends when it is idle.
+     */
+    public static ClientLoop openLight() {
+        return new ClientLoop(new LightThread());
+    }
+
+    /** Whether it is of {@link #openLight}. */
+    public boolean isLight() {
+        return thread instanceof LightThread;
+    }
+
+    /** Throws {@link IllegalStateException} if it {@link #isLight}. */
     public EventLoop eventLoop() {
-        return group.next();
+        return netty().executor();
+    }
+
+    /** Runs tasks on the I/O thread. */
+    public ScheduledExecutorService executor() {
+        return thread.executor();
+    }
+
+    /** Whether the caller is the I/O thread. */
+    public boolean isCurrent() {
+        return thread.isCurrent();
+    }
+
+    public boolean isEnding() {
+        return thread.isEnding();
     }
 
     /** Where callbacks run if the application names no executor: daemon threads that end when they are idle. */
@@ -74,8 +91,15 @@ public final class ClientLoop implements AutoCloseable {
         return connecting;
     }
 
-    Class<? extends Channel> channelType() {
-        return channelType;
+    IoThread thread() {
+        return thread;
+    }
+
+    NettyThread netty() {
+        if (thread instanceof NettyThread netty) {
+            return netty;
+        }
+        throw new IllegalStateException("A light loop has no event loop of Netty: take one of ClientLoop.open()");
     }
 
     /** Runs this before the loop ends, at once if that has begun; until it is {@link #remove}d. On the I/O thread. */
@@ -96,25 +120,20 @@ public final class ClientLoop implements AutoCloseable {
     @Override
     public void close() {
         try {
-            eventLoop().execute(() -> {
+            executor().execute(() -> {
                 closed = true;
                 List.copyOf(users).forEach(Runnable::run);
             });
         } catch (RejectedExecutionException e) {
             // It was closed before.
         }
-        group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+        thread.end();
     }
 
     /** The queue holds at most one task per client or attempt to connect. */
     private static ThreadPoolExecutor pool(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                new DefaultThreadFactory(name, true));
+                threads, threads, IDLE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new DaemonThreads(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -1,19 +1,10 @@
 package io.paddock.client.transport;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.WriteBufferWaterMark;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.regex.Pattern;
 
 /**
  * One connection to a server: frames in, frames out. Nothing is allocated for an announced length; a frame is collected as
@@ -21,7 +12,7 @@ import java.util.regex.Pattern;
  *
  * <p>Owned by the I/O thread.
  */
-public final class FrameChannel extends ChannelInboundHandlerAdapter {
+public final class FrameChannel {
 
     private static final int INITIAL_BYTES = 8 << 10;
     private static final int KEPT_BYTES = 256 << 10;
@@ -31,17 +22,17 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
 
     private static final int LENGTH_BYTES = 4;
 
-    /** What Netty puts before the error of a native call. */
-    private static final Pattern NATIVE_CALL = Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
+    /** With more than this waiting to be sent it is not writable. */
+    static final int UNSENT_BYTES_HIGH = 1 << 20;
 
-    /** The listener is told {@code onWritable} when what waits to be sent falls below the first of these. */
-    private static final WriteBufferWaterMark WRITE_MARKS = new WriteBufferWaterMark(512 << 10, 1 << 20);
+    /** The listener is told {@code onWritable} when that has fallen below this. */
+    static final int UNSENT_BYTES_LOW = 512 << 10;
 
     private final FrameListener listener;
     private final int frameBytesMax;
     private final WireInput input = new WireInput(new byte[0]);
 
-    private Channel channel;
+    private Pipe pipe;
     private byte[] bytes = new byte[INITIAL_BYTES];
     private int start;
     private int end;
@@ -50,7 +41,6 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
     private final String silence;
 
     private boolean heard;
-    private String failure = "the server closed the connection";
     private boolean closed;
 
     private FrameChannel(FrameListener listener, int frameBytesMax, boolean plain) {
@@ -68,26 +58,8 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
             int frameBytesMax,
             FrameListener listener) {
         FrameChannel frames = new FrameChannel(listener, frameBytesMax, setup == ChannelSetup.PLAIN);
-        Bootstrap bootstrap = new Bootstrap()
-                .group(loop.eventLoop())
-                .channel(loop.channelType())
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_MARKS)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0) // The session has its own.
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel made) {
-                        setup.install(made.pipeline(), host, address.getPort());
-                        made.pipeline().addLast(frames);
-                    }
-                });
-        var connecting = bootstrap.connect(address);
-        frames.channel = connecting.channel();
-        connecting.addListener((ChannelFutureListener) done -> {
-            if (!done.isSuccess()) {
-                frames.fail(reason(done.cause()));
-            }
-        });
+        frames.pipe = loop.thread().pipe(frames, host, setup);
+        frames.pipe.connect(address);
         return frames;
     }
 
@@ -96,28 +68,25 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
      * may hear {@code onWritable} meanwhile and send more.
      */
     public void send(WireOutput output) {
-        ByteBuf buffer = channel.alloc().buffer(output.size());
-        buffer.writeBytes(output.array(), 0, output.size());
-        output.clear(); // First: who sends more from within must not find it full and send it twice.
-        channel.writeAndFlush(buffer, channel.voidPromise());
+        pipe.send(output);
     }
 
     /** False while so much waits to be sent that more should wait elsewhere. */
     public boolean isWritable() {
-        return channel.isWritable();
+        return pipe.isWritable();
     }
 
     /** Stops or resumes reading from the socket. */
     public void setReading(boolean reading) {
-        channel.config().setAutoRead(reading);
+        pipe.setReading(reading);
     }
 
     public boolean isReading() {
-        return channel.config().isAutoRead();
+        return pipe.isReading();
     }
 
     public InetSocketAddress remoteAddress() {
-        return (InetSocketAddress) channel.remoteAddress();
+        return pipe.remoteAddress();
     }
 
     /** Closes the connection; the listener hears no more than {@code onClosed}. */
@@ -125,62 +94,42 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
         fail(why);
     }
 
-    @Override
-    public void channelActive(ChannelHandlerContext ctx) {
+    void onActive() {
         if (!closed) {
             listener.onActive(this);
         }
     }
 
-    @Override
-    public void channelRead(ChannelHandlerContext ctx, Object message) {
-        ByteBuf arrived = (ByteBuf) message;
+    /** Borrows the bytes for the call. */
+    void onBytes(ByteBuffer arrived) {
         heard = true;
-        try {
-            while (arrived.isReadable() && !closed) {
-                int skipped = Math.min(toSkip, arrived.readableBytes());
-                arrived.skipBytes(skipped);
-                toSkip -= skipped;
-                take(arrived);
-                handOver();
-            }
-        } finally {
-            arrived.release();
+        if (!closed) {
+            int skipped = Math.min(toSkip, arrived.remaining());
+            arrived.position(arrived.position() + skipped);
+            toSkip -= skipped;
+            take(arrived);
+            handOver();
         }
     }
 
-    @Override
-    public void channelReadComplete(ChannelHandlerContext ctx) {
+    void onBurstEnd() {
         if (!closed) {
             listener.onBurstEnd();
         }
     }
 
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (!closed && channel.isWritable()) {
+    void onWritable() {
+        if (!closed) {
             listener.onWritable();
         }
     }
 
-    @Override
-    public void channelInactive(ChannelHandlerContext ctx) {
-        fail(heard ? failure : failure + silence);
+    void onEnd() {
+        fail("the server closed the connection" + (heard ? "" : silence));
     }
 
-    @Override
-    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        fail(reason(cause));
-    }
-
-    /** In the words of the system, without those of the call that met it. */
-    private static String reason(Throwable cause) {
-        String message = cause.getMessage();
-        return message == null ? cause.toString() : NATIVE_CALL.matcher(message).replaceFirst("");
-    }
-
-    private void take(ByteBuf arrived) {
-        int count = arrived.readableBytes();
+    private void take(ByteBuffer arrived) {
+        int count = arrived.remaining();
         if (bytes.length - end < count) {
             if (end - start + count > bytes.length) {
                 bytes = Arrays.copyOfRange(bytes, start, start + Math.max(2 * bytes.length, end - start + count));
@@ -190,7 +139,7 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
             end -= start;
             start = 0;
         }
-        arrived.readBytes(bytes, end, count);
+        arrived.get(bytes, end, count);
         end += count;
     }
 
@@ -232,8 +181,7 @@ public final class FrameChannel extends ChannelInboundHandlerAdapter {
             return;
         }
         closed = true;
-        failure = why;
-        channel.close();
+        pipe.close();
         listener.onClosed(why);
     }
 }

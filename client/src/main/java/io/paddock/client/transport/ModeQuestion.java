@@ -1,6 +1,5 @@
 package io.paddock.client.transport;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -33,9 +32,8 @@ public final class ModeQuestion extends ChannelInboundHandlerAdapter {
     public static CompletableFuture<Boolean> takesWrites(
             ClientLoop loop, InetSocketAddress address, String host, ChannelSetup setup, long limitMs) {
         ModeQuestion question = new ModeQuestion();
-        var connecting = new Bootstrap()
-                .group(loop.eventLoop())
-                .channel(loop.channelType())
+        var connecting = loop.netty()
+                .bootstrap()
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) limitMs)
                 .handler(new ChannelInitializer<>() {
                     @Override

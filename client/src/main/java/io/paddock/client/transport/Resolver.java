@@ -12,15 +12,22 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class Resolver {
 
     private final Executor executor;
+    private final boolean literalsAtOnce;
 
     /** Looking up a name can take long: it is done on this executor. */
     public Resolver(Executor executor) {
+        this(executor, true);
+    }
+
+    /** @param literalsAtOnce addresses do not wait behind names; to tell them apart takes a good part of Netty's start */
+    Resolver(Executor executor, boolean literalsAtOnce) {
         this.executor = executor;
+        this.literalsAtOnce = literalsAtOnce;
     }
 
     /** One of the addresses, at random; fails with an {@link UnknownHostException} inside. */
     public CompletableFuture<InetSocketAddress> resolve(String host, int port) {
-        byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);
+        byte[] literal = literalsAtOnce ? NetUtil.createByteArrayFromIpAddressString(host) : null;
         if (literal != null) {
             try {
                 return CompletableFuture.completedFuture(

@@ -87,6 +87,8 @@ public final class Main {
     private static void prepareProcess(StartOptions options) {
         if (options.command().isEmpty()) {
             NameMemory.shorten(); // One command is over before a name can move, and this costs a seventh of its time.
+        } else {
+            HeadStart.begin();
         }
         // For one connection the sockets of Java are as good, and there sooner.
         if (System.getProperty(NO_NATIVE_SOCKETS) == null) {
@@ -148,6 +150,9 @@ public final class Main {
         Output output = new Output(sink, options.format(), style(), options.quiet() || wantsJson());
         Connection connection = new Connection(settings, output);
         Shell shell = new Shell(Commands.table(), connection, output, new Invoker(connection, output, screen));
+        if (!options.command().isEmpty()) {
+            connection.expectOneCommand();
+        }
         if (!connect(connection, wantsJson() ? output.as(Format.JSON) : output)) {
             return 1;
         }

@@ -99,10 +99,26 @@ class ZkCliScriptTest {
     void whatTheNetworkLibraryHasToSayIsForTheLog() throws IOException {
         Map<String, String> complaint = Map.of("CLIENT_JVMFLAGS", "-Dio.netty.machineId=none");
         String servers = "127.0.0.1:" + server.port();
-        Outcome quiet = paddock.run(complaint, paddock.script("zkCli.sh"), "-q", "-server", servers, "ls", "/");
+        // Without -r one command does not use that library.
+        Outcome quiet = paddock.run(complaint, paddock.script("zkCli.sh"), "-q", "-r", "-server", servers, "ls", "/");
         assertThat(quiet).isEqualTo(new Outcome(0, "[zookeeper]\n", ""));
-        Outcome verbose = paddock.run(complaint, paddock.script("zkCli.sh"), "-v", "-server", servers, "ls", "/");
+        Outcome verbose = paddock.run(complaint, paddock.script("zkCli.sh"), "-v", "-r", "-server", servers, "ls", "/");
         assertThat(verbose.err()).contains("io.netty.machineId");
+    }
+
+    /** Its start takes longer than all the rest. */
+    @Test
+    void oneCommandDoesWithoutTheNetworkLibrary() throws IOException {
+        Outcome loaded = paddock.run(
+                Map.of("CLIENT_JVMFLAGS", "-verbose:class"),
+                paddock.script("zkCli.sh"),
+                "-server",
+                "127.0.0.1:" + server.port(),
+                "ls",
+                "/");
+        assertThat(loaded.out())
+                .contains("[zookeeper]", "SocketPipe")
+                .doesNotContain("io.netty.util.internal.PlatformDependent");
     }
 
     @Test

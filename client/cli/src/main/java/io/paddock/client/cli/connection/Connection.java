@@ -32,6 +32,8 @@ public final class Connection {
     private volatile Client client;
 
     private volatile String connectString;
+    private boolean oneCommand;
+
     private ShellWatches watches;
     private boolean ephemeralsMade;
 
@@ -51,6 +53,9 @@ public final class Connection {
         ClientBuilder builder = builder(servers)
                 .connectionWait(Duration.ofMillis(Math.min(settings.timeoutMs(), REQUEST_WAIT_MS_MAX)))
                 .requestBytesMax(Integer.MAX_VALUE); // Commands explain a server that hangs up, whatever its limit is.
+        if (oneCommand) {
+            builder.shortLived();
+        }
         close();
         connectString = servers;
         ephemeralsMade = false;
@@ -58,6 +63,11 @@ public final class Connection {
         client = builder.listener(news::onSession).open();
         Client opened = client;
         watches = new ShellWatches(events, opened::state);
+    }
+
+    /** Before {@link #open}: the process ends after one command, so what counts is how soon that begins. */
+    public void expectOneCommand() {
+        oneCommand = true;
     }
 
     private ClientBuilder builder(String servers) {

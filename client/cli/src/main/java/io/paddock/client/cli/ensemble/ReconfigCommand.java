@@ -15,14 +15,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** {@code reconfig}. */
 public final class ReconfigCommand implements Command {
 
     /** Groups and weights say who is a quorum: they go with the members. */
-    private static final Pattern MEMBER_LINE = Pattern.compile("(server|group|weight)\\.");
+    private static final List<String> MEMBER_KEYS = List.of("server.", "group.", "weight.");
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "reconfig",
@@ -98,7 +98,7 @@ public final class ReconfigCommand implements Command {
                     TextFile.read(Path.of(file), StandardCharsets.ISO_8859_1)
                             .lines()
                             .map(String::strip)
-                            .filter(line -> MEMBER_LINE.matcher(line).lookingAt())
+                            .filter(line -> MEMBER_KEYS.stream().anyMatch(line::startsWith))
                             .toList());
         } catch (NoSuchFileException e) {
             throw new CommandFailure("Error processing " + file + file + " (No such file or directory)");

@@ -7,6 +7,7 @@ import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The names of the children on one line, or with {@code column} one below the other. */
@@ -31,6 +32,8 @@ record ChildrenView(String path, Children children, boolean column, boolean with
     }
 
     private List<String> sorted() {
-        return children.names().stream().sorted().toList();
+        List<String> names = new ArrayList<>(children.names());
+        names.sort(null);
+        return names;
     }
 }

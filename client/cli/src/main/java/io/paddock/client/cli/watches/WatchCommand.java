@@ -32,9 +32,9 @@ public final class WatchCommand implements Command {
             .ours()
             .needs(1);
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
-
     private record Change(Instant time, WatchEvent event) implements View {
+
+        private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
         @Override
         public String text(Style style) {

@@ -1,0 +1,59 @@
+package io.paddock.client.transport;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** An I/O thread that needs nothing but Java, whose connections are {@link SocketPipe}s. Usable by any thread. */
+final class LightThread implements IoThread {
+
+    private final ScheduledThreadPoolExecutor executor;
+
+    /** Written by whoever brings a task while there is none, read by any thread. */
+    private volatile Thread thread;
+
+    LightThread() {
+        executor = new ScheduledThreadPoolExecutor(1, work -> {
+            Thread made = new DaemonThreads(NAME).newThread(work);
+            thread = made;
+            return made;
+        });
+        executor.setKeepAliveTime(ClientLoop.IDLE_S, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @Override
+    public ScheduledExecutorService executor() {
+        return executor;
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return Thread.currentThread().equals(thread);
+    }
+
+    @Override
+    public boolean isEnding() {
+        return executor.isShutdown();
+    }
+
+    @Override
+    public Pipe pipe(FrameChannel frames, String host, ChannelSetup setup) {
+        if (setup != ChannelSetup.PLAIN) {
+            throw new IllegalStateException("a light loop has plain connections only");
+        }
+        return new SocketPipe(executor, frames);
+    }
+
+    @Override
+    public void end() {
+        try {
+            executor.execute(executor::shutdown); // As a task: those before it may have more for this thread.
+        } catch (RejectedExecutionException e) {
+            // It has ended before.
+        }
+    }
+}

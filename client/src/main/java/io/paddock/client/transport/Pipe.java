@@ -1,0 +1,24 @@
+package io.paddock.client.transport;
+
+import io.paddock.common.wire.WireOutput;
+import java.net.InetSocketAddress;
+
+/** The bytes of one connection. It tells its {@link FrameChannel} what happens. Owned by the I/O thread. */
+interface Pipe {
+
+    /** Begins to connect. */
+    void connect(InetSocketAddress address);
+
+    /** Empties the output before it tells anybody anything: who sends more from within must not send this twice. */
+    void send(WireOutput output);
+
+    boolean isWritable();
+
+    void setReading(boolean reading);
+
+    boolean isReading();
+
+    InetSocketAddress remoteAddress();
+
+    void close();
+}

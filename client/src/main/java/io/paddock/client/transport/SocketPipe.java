@@ -1,0 +1,156 @@
+package io.paddock.client.transport;
+
+import io.paddock.common.wire.WireOutput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+
+/**
+ * A blocking socket, with one thread that reads it and one that writes it: the I/O thread never waits for the server, so it notices
+ * when that is silent.
+ *
+ * <p>Owned by the I/O thread; the two others touch only what is final.
+ */
+final class SocketPipe implements Pipe {
+
+    private static final int READ_BYTES = 64 << 10;
+
+    private final Executor owner;
+    private final FrameChannel frames;
+    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(new DaemonThreads("paddock-client-write"));
+
+    /** Lets the reader fill its one buffer again. */
+    private final Semaphore nextRead = new Semaphore(0);
+
+    private boolean reading = true;
+    private boolean readerWaits;
+    private long unsentBytes;
+    private boolean writable = true;
+
+    SocketPipe(Executor owner, FrameChannel frames) {
+        this.owner = owner;
+        this.frames = frames;
+    }
+
+    @Override
+    public void connect(InetSocketAddress address) {
+        new DaemonThreads("paddock-client-read").newThread(() -> read(address)).start();
+    }
+
+    private void read(InetSocketAddress address) {
+        try {
+            socket.setTcpNoDelay(true);
+            socket.connect(address);
+            tell(frames::onActive);
+            InputStream in = socket.getInputStream();
+            byte[] bytes = new byte[READ_BYTES];
+            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+                ByteBuffer arrived = ByteBuffer.wrap(bytes, 0, count);
+                tell(() -> onRead(arrived));
+                nextRead.acquireUninterruptibly();
+            }
+            tell(frames::onEnd);
+        } catch (IOException e) {
+            tell(() -> fail(e));
+        }
+    }
+
+    private void onRead(ByteBuffer arrived) {
+        frames.onBytes(arrived);
+        frames.onBurstEnd();
+        readerWaits = true;
+        setReading(reading);
+    }
+
+    @Override
+    public void setReading(boolean wanted) {
+        reading = wanted;
+        if (reading && readerWaits) {
+            readerWaits = false;
+            nextRead.release();
+        }
+    }
+
+    @Override
+    public boolean isReading() {
+        return reading;
+    }
+
+    @Override
+    public void send(WireOutput output) {
+        byte[] bytes = Arrays.copyOf(output.array(), output.size());
+        output.clear();
+        unsentBytes += bytes.length;
+        writable &= unsentBytes <= FrameChannel.UNSENT_BYTES_HIGH;
+        if (!writer.isShutdown()) {
+            writer.execute(() -> write(bytes));
+        }
+    }
+
+    private void write(byte[] bytes) {
+        try {
+            socket.getOutputStream().write(bytes);
+            tell(() -> onWritten(bytes.length));
+        } catch (IOException e) {
+            tell(() -> fail(e));
+        }
+    }
+
+    private void onWritten(int bytes) {
+        unsentBytes -= bytes;
+        if (!writable && unsentBytes < FrameChannel.UNSENT_BYTES_LOW) {
+            writable = true;
+            frames.onWritable();
+        }
+    }
+
+    @Override
+    public boolean isWritable() {
+        return writable;
+    }
+
+    @Override
+    public InetSocketAddress remoteAddress() {
+        return (InetSocketAddress) socket.getRemoteSocketAddress();
+    }
+
+    private void tell(Runnable news) {
+        try {
+            owner.execute(() -> {
+                try {
+                    news.run();
+                } catch (RuntimeException | Error e) {
+                    fail(e); // The executor would keep it to itself, and the connection would stand still.
+                }
+            });
+        } catch (RejectedExecutionException ended) {
+            close();
+        }
+    }
+
+    private void fail(Throwable cause) {
+        frames.close(cause.getMessage() == null ? cause.toString() : cause.getMessage());
+    }
+
+    /** Any thread. */
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // It is of no use any more, either way.
+        }
+        writer.shutdown();
+        nextRead.release();
+    }
+}
