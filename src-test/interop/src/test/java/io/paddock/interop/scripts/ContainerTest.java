@@ -108,6 +108,11 @@ class ContainerTest extends WithOneServer {
     }
 
     @Test
+    void commandsBesideTheEntrypointFindItsConfiguration() {
+        assertThat(step("Containerfile")).content().contains(" ZOO_CONF_DIR=/conf ", " ZOOCFGDIR=/conf ");
+    }
+
+    @Test
     void aMemberOfANumberedSetIsNumberedFromOne() throws IOException {
         configuration("ZOO_MY_ID", "ordinal", "HOSTNAME", "paddock-2");
         assertThat(paddock.base().resolve("data/myid")).hasContent("3");
