@@ -11,6 +11,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
+import org.slf4j.LoggerFactory;
 
 /**
  * How a client proves by SASL who it is, on each of its connections: by a password (DIGEST-MD5), or by Kerberos (GSSAPI). What permissions
@@ -122,6 +123,12 @@ public final class SaslLogin {
         if (login == null) {
             login = JaasLogin.open(section);
             renewalMs = login.renewalMs();
+        } else {
+            try {
+                keepFresh(); // Nobody has, if no client was open for a while.
+            } catch (LoginException refused) {
+                LoggerFactory.getLogger(SaslLogin.class).warn("The old ticket is tried. {}", refused.getMessage());
+            }
         }
         return login;
     }

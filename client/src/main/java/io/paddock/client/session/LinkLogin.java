@@ -41,6 +41,9 @@ final class LinkLogin {
     /** Made and used by one waiting thread after the other; each hands it back through the I/O thread. */
     private SaslInitiator talk;
 
+    /** The server has taken a step: it knows the mechanism. */
+    private boolean challenged;
+
     /**
      * @param waiting carries out steps
      * @param owner the I/O thread
@@ -63,8 +66,11 @@ final class LinkLogin {
     void onReply(int code, byte[] token) {
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code() || code == ErrorCode.AUTH_FAILED.code()) {
             boolean byPassword = talk.mechanism().equals("DIGEST-MD5");
+            String ofPassword = challenged
+                    ? "does not know the user, or has another password"
+                    : "takes no passwords, perhaps only Kerberos";
             line.refused("the server refused the login by " + talk.mechanism() + " with " + login + ": it "
-                    + (byPassword ? "does not know the user, or has another password" : "did not take the ticket")
+                    + (byPassword ? ofPassword : "did not take the ticket")
                     + ". Its log says more");
         } else if (code != 0) {
             line.refused("the server answered the login with error " + code);
@@ -74,6 +80,7 @@ final class LinkLogin {
             line.refused("the server did not take the login with " + login
                     + ": it has no SASL set up, or it lets those stay who fail (allowSaslFailedClients)");
         } else {
+            challenged = true;
             work(() -> talk.answer(token));
         }
     }
@@ -84,7 +91,8 @@ final class LinkLogin {
             try {
                 token = step.take();
             } catch (SaslException | RuntimeException refused) {
-                owner.execute(() -> line.refused("no login with " + login + ": " + SaslFailure.reason(refused)));
+                String why = SaslFailure.reason(refused).replace("No login with " + login + ": ", "");
+                owner.execute(() -> line.refused("no login with " + login + ": " + why));
                 return;
             }
             owner.execute(() -> onStep(token));

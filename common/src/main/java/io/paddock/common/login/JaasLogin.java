@@ -4,10 +4,13 @@ import java.security.Principal;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.Date;
+import java.util.Set;
+import java.util.regex.Pattern;
 import javax.security.auth.RefreshFailedException;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
+import javax.security.auth.kerberos.KeyTab;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import javax.security.sasl.SaslException;
@@ -20,6 +23,10 @@ public final class JaasLogin {
 
     /** A ticket is renewed when so much of its time is over. */
     private static final double RENEWAL_AGE = 0.8;
+
+    /** What Java's module says when it has neither key nor ticket, and would ask a person. */
+    private static final Pattern WOULD_ASK =
+            Pattern.compile("No CallbackHandler available|Unable to obtain (password|Princi?pal)");
 
     private final JaasSection section;
 
@@ -41,9 +48,27 @@ public final class JaasLogin {
         try {
             new LoginContext(section.name(), subject, null, section.configuration()).login();
         } catch (LoginException | SecurityException refused) {
-            throw new LoginException("No login with " + section.where() + ": " + refused.getMessage());
+            String why = String.valueOf(refused.getMessage());
+            throw noLogin(section, WOULD_ASK.matcher(why).lookingAt() ? section.missingKey() : why);
+        }
+        if (hasOnlyEmptyTables(subject)) {
+            throw noLogin(section, section.missingKey());
         }
         return subject;
+    }
+
+    private static LoginException noLogin(JaasSection section, String why) {
+        return new LoginException("No login with " + section.where() + ": " + why);
+    }
+
+    /** With {@code isInitiator=false} Java looks into the table only when the first client comes. */
+    private static boolean hasOnlyEmptyTables(Subject subject) {
+        Set<Object> secrets = subject.getPrivateCredentials();
+        return !secrets.isEmpty()
+                && secrets.stream()
+                        .allMatch(secret -> secret instanceof KeyTab table
+                                && table.getPrincipal() != null
+                                && table.getKeys(table.getPrincipal()).length == 0);
     }
 
     public JaasSection section() {

@@ -1,5 +1,6 @@
 package io.paddock.common.login;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -104,6 +105,19 @@ public final class JaasSection {
             });
         }
         return users;
+    }
+
+    /** Why Kerberos has nothing to log in with, and what to do, as a clause. */
+    String missingKey() {
+        for (AppConfigurationEntry module : modules) {
+            if (module.getOptions().get("keyTab") instanceof String table) {
+                return new File(table).canRead()
+                        ? "the key table " + table + " has no key of "
+                                + module.getOptions().get("principal") + "; klist -k lists its principals"
+                        : "the key table " + table + " is missing, or the user of this process may not read it";
+            }
+        }
+        return "there is no valid ticket, run kinit or use a key table (useKeyTab=true)";
     }
 
     /** What the login modules are asked through. */

@@ -32,6 +32,8 @@ public final class SaslFailure {
             return ": the KDC does not know the principal of the server, check its name and host";
         } else if (reason.contains("Failed to find any Kerberos tgt")) {
             return ": there is no ticket, run kinit or use a key table (useKeyTab=true)";
+        } else if (reason.contains("GSSHeader did not find") || reason.contains("Defective Token ID")) {
+            return ": this side logs in by Kerberos (GSSAPI) and the other does not, give both the same mechanism";
         }
         return "";
     }

@@ -30,4 +30,12 @@ class SaslFailureTest {
         assertThat(SaslFailure.shown("bob\n2026-12-21 ERROR it")).isEqualTo("'bob?2026-12-21 ERROR it'");
         assertThat(SaslFailure.shown("x".repeat(100_000))).hasSize(85).endsWith("...'");
     }
+
+    @Test
+    void whatKerberosMakesOfAnotherMechanismIsCalledThat() {
+        assertThat(SaslFailure.reason(new SaslException("GSSHeader did not find the right tag")))
+                .endsWith("the same mechanism");
+        assertThat(SaslFailure.reason(new SaslException("Kerberos GSS-API Mechanism Token:Defective Token ID!")))
+                .endsWith("the same mechanism");
+    }
 }

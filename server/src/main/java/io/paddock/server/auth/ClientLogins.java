@@ -25,6 +25,9 @@ public final class ClientLogins {
     private static final String DIGEST_REALM = "zk-sasl-md5";
     private static final String SUPER_USER = "super";
 
+    /** The tag with which its first token begins (RFC 2743, 3.1). */
+    private static final byte GSS_TOKEN = 0x60;
+
     private final SaslAcceptor acceptor;
     private final Identities identities;
     private final ErrorCode refusal;
@@ -93,7 +96,7 @@ public final class ClientLogins {
             throw new LoginException(
                     what + ", so no client could log in by SASL. Add the section, or name another one by"
                             + " sasl.serverconfig; to do without SASL take its keys out of the configuration");
-        } else if (config.schemeOn()) {
+        } else if (config.schemeOn() || config.configured()) {
             LOG.warn("{}: no client can log in by SASL", what);
         }
         return NONE;
@@ -133,6 +136,18 @@ public final class ClientLogins {
     /** For one connection. */
     public ClientLogin begin() {
         return new ClientLogin(acceptor, identities, refusal, failures);
+    }
+
+    /**
+     * True if this server takes passwords, whose steps are text, and this is a step of GSSAPI or PLAIN. Java answers any first step with its
+     * challenge, so the client gives up, or goes on as nobody, without a failure here.
+     */
+    public boolean isOfAnotherMechanism(byte[] token) {
+        return acceptor != null
+                && !acceptor.isKerberos()
+                && token != null
+                && token.length > 0
+                && (token[0] == GSS_TOKEN || token[0] == 0);
     }
 
     /** True if a client that fails may stay, unauthenticated. */

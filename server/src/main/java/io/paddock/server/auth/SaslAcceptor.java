@@ -34,6 +34,10 @@ public final class SaslAcceptor {
 
     /** True if a step may take long, as with Kerberos: not for event loops. */
     public boolean isSlow() {
+        return isKerberos();
+    }
+
+    boolean isKerberos() {
         return login.isKerberos();
     }
 

@@ -26,6 +26,7 @@ final class LoginDesk {
 
     private final ClientLogins logins;
     private final OccasionalWarning failures = new OccasionalWarning(LOG);
+    private final OccasionalWarning mechanisms = new OccasionalWarning(LOG);
     /** Null if no step takes long. */
     private final ThreadPoolExecutor threads;
 
@@ -75,6 +76,10 @@ final class LoginDesk {
                     + (logins.keepsFailed()
                             ? ". Maintaining client connection despite SASL authentication failure."
                             : ". Closing client connection due to SASL authentication failure."));
+        } else if (logins.isOfAnotherMechanism(token)) {
+            mechanisms.warn(
+                    "Client " + client
+                            + " tries to log in by GSSAPI or PLAIN, and this server takes DIGEST-MD5 alone. Set that mechanism there, with a user and a password");
         }
         return new LoginStep(step.err(), step.token(), step.identities());
     }

@@ -6,6 +6,7 @@ import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.AuthPackets;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.Decision;
+import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.config.TlsConfig;
@@ -48,20 +49,35 @@ public record Access(
         LongAdder failures = new LongAdder();
         return new Access(
                 new AccessRules(options),
-                new Packets(packets, failures),
+                new Packets(
+                        packets,
+                        failures,
+                        options.enforcedSchemes(),
+                        new OccasionalWarning(LOG),
+                        new OccasionalWarning(LOG)),
                 logins,
                 () -> failures.sum() + logins.failures(),
                 missingSchemes);
     }
 
     /** The auth room behind the interface that the session room knows. */
-    private record Packets(AuthPackets packets, LongAdder failures) implements Authenticator {
+    private record Packets(
+            AuthPackets packets,
+            LongAdder failures,
+            List<String> enforced,
+            OccasionalWarning refused,
+            OccasionalWarning unauthenticated)
+            implements Authenticator {
 
         @Override
         public Verdict authenticate(String scheme, byte[] auth, List<AuthId> identities) {
             Decision decision = packets.accept(scheme, auth, identities);
             if (decision.outcome() != Decision.Outcome.ACCEPTED) {
                 failures.increment();
+                // Who mixes up the words of addauth sends a password in its place.
+                String shown = scheme != null && scheme.matches("\\w{1,20}") ? "scheme " + scheme : "a scheme";
+                refused.warn("Client " + address(identities) + " failed to authenticate by " + shown
+                        + ": this server does not have it for addauth, or does not take what came with it");
             }
             return new Verdict(
                     decision.outcome() == Decision.Outcome.ACCEPTED,
@@ -71,7 +87,23 @@ public record Access(
 
         @Override
         public boolean maySendRequests(List<AuthId> identities) {
-            return packets.satisfiesEnforcement(identities);
+            boolean may = packets.satisfiesEnforcement(identities);
+            if (!may) {
+                unauthenticated.warn("Client authentication scheme(s) "
+                        + identities.stream().map(AuthId::scheme).distinct().toList()
+                        + " does not match with any of the expected authentication scheme " + enforced
+                        + ", closing session. Client "
+                        + address(identities) + " has to log in before its first request");
+            }
+            return may;
+        }
+
+        private static String address(List<AuthId> identities) {
+            return identities.stream()
+                    .filter(who -> who.scheme().equals("ip"))
+                    .map(AuthId::id)
+                    .findFirst()
+                    .orElse("without an address");
         }
 
         @Override

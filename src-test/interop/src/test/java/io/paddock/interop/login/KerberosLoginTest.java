@@ -1,16 +1,20 @@
 package io.paddock.interop.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.SaslLogin;
+import io.paddock.common.login.JaasLogin;
+import io.paddock.common.login.JaasSection;
 import io.paddock.interop.login.ClientKind.Session;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.kerby.kerberos.kerb.KrbException;
@@ -98,7 +102,7 @@ class KerberosLoginTest {
 
     /** After a failure a client would not try again for a minute: that its ticket ages once more shows that it is a new one. */
     @Test
-    void aTicketIsRenewedWhileItsClientIsConnected() throws Exception {
+    void aTicketIsRenewedWhileItsClientIsConnectedAndBeforeTheNextLogin() throws Exception {
         try (JaasFile file = JaasFile.write(directory.resolve("short.conf"), kdc.section("Short", "short"))) {
             kdc.ticketLife("3s");
             file.useHere();
@@ -110,6 +114,11 @@ class KerberosLoginTest {
                 Eventually.eventually(SOON, () -> assertThat(login.isStale()).isFalse());
                 Eventually.eventually(SOON, () -> assertThat(login.isStale()).isTrue());
             }
+            // Without a client nobody renews it: the next login has to.
+            Eventually.eventually(SOON, () -> assertThat(login.isStale()).isTrue());
+            kdc.ticketLife("10h");
+            login.begin(InetSocketAddress.createUnresolved("localhost", ours.port()));
+            assertThat(login.isStale()).isFalse();
         } finally {
             kdc.ticketLife("10h");
             jaas.useHere();
@@ -124,6 +133,35 @@ class KerberosLoginTest {
             ClientException failure = (ClientException)
                     client.exists("/").handle((stat, why) -> why).join();
             assertThat(failure).hasMessageContaining("the KDC does not know the principal of the server");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "none.keytab, true,  none.keytab is missing",
+        "none.keytab, false, none.keytab is missing",
+        "Bob.keytab,  false, Bob.keytab has no key of zookeeper/localhost"
+    })
+    void aKeyTableWithoutTheKeyIsNamedAtOnce(String table, boolean initiator, String complaint) throws Exception {
+        String section = """
+                Keyless { com.sun.security.auth.module.Krb5LoginModule required
+                    useKeyTab=true storeKey=true keyTab="%s" isInitiator=%s principal="zookeeper/localhost"; };
+                """.formatted(directory.resolve("kdc").resolve(table), initiator);
+        try (JaasFile file = JaasFile.write(directory.resolve("keyless.conf"), section)) {
+            file.useHere();
+            assertThatThrownBy(() -> JaasLogin.open(JaasSection.find("Keyless")))
+                    .hasMessageContaining(complaint);
+        } finally {
+            jaas.useHere();
+        }
+    }
+
+    @Test
+    void whoComesWithAPasswordIsToldThatNoneIsTaken() {
+        try (Client client = Client.builder(ours.connectString())
+                .sasl(SaslLogin.password("bob", "any"))
+                .open()) {
+            assertThatThrownBy(() -> client.blocking().exists("/")).hasMessageContaining("takes no passwords");
         }
     }
 }

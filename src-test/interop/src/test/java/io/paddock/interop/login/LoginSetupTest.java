@@ -56,4 +56,13 @@ class LoginSetupTest {
             assertThat(server.log()).contains("No JAAS file is named by -Djava.security.auth.login.config");
         }
     }
+
+    @Test
+    void aFileWithoutTheSectionIsWarnedOf() throws IOException {
+        try (ServerProcess server =
+                setup("Sever { com.example.Login required; };").start()) {
+            assertThat(server.log())
+                    .containsPattern("section named 'Server' was found .*: no client can log in by SASL");
+        }
+    }
 }

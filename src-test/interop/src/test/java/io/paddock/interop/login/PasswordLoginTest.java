@@ -194,7 +194,30 @@ class PasswordLoginTest {
                 ClientException failure = (ClientException)
                         stranger.exists("/").handle((stat, why) -> why).join();
                 assertThat(failure.error()).isEqualTo(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+                assertThat(server.log()).contains("scheme [sasl], closing session. Client 127.0.0.1 has to log in");
             }
+        }
+    }
+
+    @Test
+    void anotherMechanismIsNamedInTheLogWithoutItsSecret() throws IOException {
+        try (RawClient client = RawClient.session(ours.port())) {
+            client.call(OpCode.SASL.code(), Requests.sasl("\0bob\0bob-secret".getBytes(StandardCharsets.UTF_8)));
+            assertThat(ours.log())
+                    .contains("this server takes DIGEST-MD5 alone")
+                    .doesNotContain("bob-secret");
+        }
+    }
+
+    @Test
+    void anUnknownSchemeIsNamedInTheLogWithoutItsSecret() throws IOException {
+        try (Client client = Client.builder(ours.connectString())
+                .auth("ldap", "bob:bob-secret")
+                .open()) {
+            assertThat(client.exists("/").handle((stat, why) -> why).join()).isNotNull();
+            assertThat(ours.log())
+                    .contains("Client 127.0.0.1 failed to authenticate by scheme ldap")
+                    .doesNotContain("bob-secret");
         }
     }
 }

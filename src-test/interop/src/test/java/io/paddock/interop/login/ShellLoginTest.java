@@ -81,7 +81,7 @@ class ShellLoginTest {
         assertThat(shell(bob("wrong-secret"), "ls", "/"))
                 .contains("KeeperErrorCode = AuthFailed for /")
                 .contains("Authentication failed: the server refused the login by DIGEST-MD5 with section Client of")
-                .doesNotContain("secret");
+                .doesNotContain("secret", "addauth");
     }
 
     @Test

@@ -102,7 +102,9 @@ public final class ErrorTexts {
             case -114 -> "Write it as world:anyone:cdrwa; auth::cdrwa needs addauth before.";
             case -115 ->
                 "Authentication failed: " + failure.reason()
-                        + ". connect opens a new session; addauth then takes the right password.";
+                        + (failure.reason().contains(" login ")
+                                ? ". The JAAS file is read when the shell starts."
+                                : ". connect opens a new session; addauth then takes the right password.");
             case -119 -> "This server has no quorum and only answers questions; status shows which one it is.";
             case -120 -> "The server keeps this session for itself: it has none for ephemeral znodes.";
             case -121 -> "addWatch " + orWord(path) + " sets one.";
