@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Java's own judgement of certificates, and behind it a {@link PeerCheck} of whom they are for. Who shows a certificate of our own
@@ -20,6 +21,27 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         NotLetIn(String message) {
             super(message);
         }
+    }
+
+    /** Goes with Java's refusal, which does not say whose certificate it was. */
+    static final class Shown extends Exception {
+        private static final long serialVersionUID = 1;
+        private static final int NAME_MAX = 120;
+
+        Shown(X509Certificate certificate) {
+            super(name(certificate.getSubjectX500Principal()) + ", signed by "
+                    + name(certificate.getIssuerX500Principal()));
+        }
+
+        /** A stranger has chosen it. */
+        private static String name(X500Principal principal) {
+            String name = principal.getName().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+            return "'" + (name.length() > NAME_MAX ? name.substring(0, NAME_MAX) + "..." : name) + "'";
+        }
+    }
+
+    private interface Judgement {
+        void pass() throws CertificateException;
     }
 
     private static final PeerCheck NONE = (certificate, host) -> {};
@@ -38,6 +60,15 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         this.servers = servers == null ? NONE : servers;
     }
 
+    private static void judge(X509Certificate certificate, Judgement judgement) throws CertificateException {
+        try {
+            judgement.pass();
+        } catch (CertificateException refused) {
+            refused.addSuppressed(new Shown(certificate));
+            throw refused;
+        }
+    }
+
     private void check(PeerCheck check, X509Certificate certificate, String host) throws CertificateException {
         if (own.contains(certificate)) {
             return;
@@ -51,13 +82,13 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        java.checkClientTrusted(chain, type, engine);
+        judge(chain[0], () -> java.checkClientTrusted(chain, type, engine));
         check(clients, chain[0], engine.getPeerHost());
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        java.checkClientTrusted(chain, type, socket);
+        judge(chain[0], () -> java.checkClientTrusted(chain, type, socket));
         check(clients, chain[0], socket.getInetAddress().getHostAddress());
     }
 
@@ -68,13 +99,13 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        java.checkServerTrusted(chain, type, engine);
+        judge(chain[0], () -> java.checkServerTrusted(chain, type, engine));
         check(servers, chain[0], engine.getPeerHost());
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        java.checkServerTrusted(chain, type, socket);
+        judge(chain[0], () -> java.checkServerTrusted(chain, type, socket));
         check(servers, chain[0], socket.getInetAddress().getHostAddress());
     }
 

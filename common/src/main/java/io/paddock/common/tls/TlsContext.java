@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -40,6 +39,14 @@ public final class TlsContext {
      */
     private static final int RESUMED_S_MAX = 300;
 
+    /**
+     * What another engine than Java's needs to show the same and to judge alike.
+     *
+     * @param keys null without a key store
+     */
+    public record Managers(KeyManagerFactory keys, TrustManager trust) {}
+
+    private final Managers managers;
     private final TlsSettings settings;
     private final SSLContext context;
     private final List<X509Certificate> ownCertificates;
@@ -48,8 +55,13 @@ public final class TlsContext {
     private final String[] cipherSuites;
 
     private TlsContext(
-            TlsSettings settings, SSLContext context, List<X509Certificate> ownCertificates, boolean exactHost)
+            TlsSettings settings,
+            SSLContext context,
+            Managers managers,
+            List<X509Certificate> ownCertificates,
+            boolean exactHost)
             throws TlsProblem {
+        this.managers = managers;
         this.exactHost = exactHost;
         this.settings = settings;
         this.context = context;
@@ -86,7 +98,7 @@ public final class TlsContext {
     private static TlsContext load(TlsSettings settings, PeerCheck clients, PeerCheck servers, boolean exactHost)
             throws TlsProblem {
         if (settings.supplierClass() != null) {
-            return new TlsContext(settings, supplied(settings), List.of(), exactHost);
+            return new TlsContext(settings, supplied(settings), null, List.of(), exactHost);
         }
         StoreFile.Opened keys =
                 settings.keyStore() == null ? null : settings.keyStore().openKeys();
@@ -95,15 +107,13 @@ public final class TlsContext {
         try {
             List<X509Certificate> own = keys == null ? List.of() : certificates(keys.store());
             TrustManager[] managers = trustManagers(settings, trusted);
-            if (clients != null || servers != null) {
-                X509ExtendedTrustManager java = (X509ExtendedTrustManager) managers[0];
-                managers[0] = new CheckingTrustManager(java, own, clients, servers);
-            }
+            managers[0] = new CheckingTrustManager((X509ExtendedTrustManager) managers[0], own, clients, servers);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys == null ? null : keyManagers(keys), managers, null);
+            KeyManagerFactory shown = keys == null ? null : keyManagers(keys);
+            context.init(shown == null ? null : shown.getKeyManagers(), managers, null);
             context.getServerSessionContext().setSessionTimeout(RESUMED_S_MAX);
             context.getClientSessionContext().setSessionTimeout(RESUMED_S_MAX);
-            return new TlsContext(settings, context, own, exactHost);
+            return new TlsContext(settings, context, new Managers(shown, managers[0]), own, exactHost);
         } catch (GeneralSecurityException e) {
             throw new TlsProblem(
                     settings.prefix() + "keyStore.location",
@@ -128,7 +138,7 @@ public final class TlsContext {
                     problems);
         }
         if (problems.isEmpty()) {
-            attempt(() -> load(settings), problems);
+            attempt(() -> TrialHandshake.passed(load(settings)), problems);
         }
         return problems;
     }
@@ -159,10 +169,10 @@ public final class TlsContext {
         }
     }
 
-    private static KeyManager[] keyManagers(StoreFile.Opened keys) throws GeneralSecurityException {
+    private static KeyManagerFactory keyManagers(StoreFile.Opened keys) throws GeneralSecurityException {
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(keys.store(), keys.password().getPassword());
-        return factory.getKeyManagers();
+        return factory;
     }
 
     /** @param trusted null for the authorities of the platform */
@@ -230,6 +240,21 @@ public final class TlsContext {
     /** What this side shows of itself; empty without a key store. */
     public List<X509Certificate> ownCertificates() {
         return ownCertificates;
+    }
+
+    /** Null if a class has supplied the context. */
+    public Managers managers() {
+        return managers;
+    }
+
+    /** The versions that are spoken. */
+    public List<String> protocols() {
+        return List.of(protocols);
+    }
+
+    /** Those that are enabled, by Java's names. */
+    public List<String> cipherSuites() {
+        return List.of(cipherSuites);
     }
 
     /** For sockets that block. Protocols and suites are those of the platform. */

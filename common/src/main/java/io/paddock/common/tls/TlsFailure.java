@@ -9,6 +9,8 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Says why a connection has no TLS, in words for whoever can do something about it. Java says much of it in the cause of a
@@ -16,10 +18,28 @@ import java.util.Locale;
  */
 public final class TlsFailure {
 
-    private static final String ALERT = "Received fatal alert: ";
+    /** As Java and BoringSSL report an alert of the other side. */
+    private static final Pattern ALERT =
+            Pattern.compile("(?:Received fatal alert: |; Alert: |(?:TLSV1|SSLV3)_ALERT_)(\\w+)");
+
+    /** Newer releases of Java begin each message with the alert that they send. */
+    private static final Pattern SENT_ALERT = Pattern.compile("^\\([a-z_]+\\) ");
+
+    private static final Pattern NOTHING_SHARED = Pattern.compile(
+            "no cipher suites in common|is not enabled or supported|are not accepted by server|NO_SHARED_CIPHER|WRONG_CURVE|UNSUPPORTED_PROTOCOL");
 
     /** In Netty's words. */
     private static final String CLOSED = "closed while SSL/TLS handshake was in progress";
+
+    /** What Java 17 makes of an alert that is not encrypted yet, as OpenSSL sends it; BoringSSL complains of its length. */
+    private static final String PLAIN_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
+
+    private static final String SUITES = "Compare enabledProtocols and ciphersuites of both sides";
+    private static final String TRUST =
+            "Look whether ours is valid today, names this host, and is of an authority in the trust store there";
+
+    /** Either is without a full stop; the advice is null if there is none. */
+    private record Finding(String reason, String advice) {}
 
     private TlsFailure() {}
 
@@ -29,35 +49,80 @@ public final class TlsFailure {
      * @param peer what the other side is: {@code server}, {@code client} or {@code peer}
      */
     public static String reason(Throwable failure, String peer) {
-        String certificate = "the certificate of the " + peer;
+        return finding(failure, peer).reason;
+    }
+
+    /** The {@link #reason}, then which certificate was refused and what to do, as far as these are known. */
+    public static String explanation(Throwable failure, String peer) {
+        Finding finding = finding(failure, peer);
+        return finding.reason + shown(failure) + (finding.advice == null ? "" : ". " + finding.advice);
+    }
+
+    private static String shown(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            String message = String.valueOf(cause.getMessage());
-            if (cause instanceof CertificateExpiredException) {
-                return certificate + " or of its authority has expired (" + message + ")";
-            } else if (cause instanceof CertificateNotYetValidException) {
-                return certificate + " or of its authority is not valid yet (" + message
-                        + "): is the clock of one side wrong?";
-            } else if (cause instanceof CertPathValidatorException invalid && isAboutRevocation(invalid)) {
-                return invalid.getReason() == BasicReason.REVOKED
-                        ? certificate + " was revoked"
-                        : "nobody says whether " + certificate + " was revoked: " + message;
-            } else if (cause instanceof CheckingTrustManager.NotLetIn) {
-                return certificate + " does not let it in: " + message;
-            } else if (cause instanceof CertPathBuilderException) {
-                return certificate + " is of an authority that the trust store does not have";
-            } else if (cause instanceof CertificateException && isAboutNames(message)) {
-                return certificate + " does not name the host that was asked for: " + message;
-            } else if (message.startsWith(ALERT)) {
-                return ofAlert(message.substring(ALERT.length()).toLowerCase(Locale.ROOT), peer);
+            for (Throwable note : cause.getSuppressed()) {
+                if (note instanceof CheckingTrustManager.Shown) {
+                    return ". It showed " + note.getMessage();
+                }
+            }
+        }
+        return "";
+    }
+
+    private static Finding finding(Throwable failure, String peer) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            Finding judged = ofCertificate(cause, "the certificate of the " + peer);
+            Matcher alert = ALERT.matcher(message(cause));
+            if (judged != null) {
+                return judged;
+            } else if (alert.find()) {
+                return ofAlert(alert.group(1).toLowerCase(Locale.ROOT), "the " + peer);
             }
         }
         return ofMessages(failure, peer);
     }
 
+    private static String message(Throwable cause) {
+        return SENT_ALERT.matcher(String.valueOf(cause.getMessage())).replaceFirst("");
+    }
+
+    /** Null if this is no judgement of a certificate. */
+    private static Finding ofCertificate(Throwable cause, String certificate) {
+        String message = message(cause);
+        if (cause instanceof CertificateExpiredException) {
+            return new Finding(
+                    certificate + " or of its authority has expired (" + message + ")",
+                    "Renew it, or set the clock of this machine");
+        } else if (cause instanceof CertificateNotYetValidException) {
+            return new Finding(
+                    certificate + " or of its authority is not valid yet (" + message + ")",
+                    "Set the clock of this machine, or of the one that made it");
+        } else if (cause instanceof CertPathValidatorException invalid && isAboutRevocation(invalid)) {
+            return invalid.getReason() == BasicReason.REVOKED
+                    ? new Finding(certificate + " was revoked", "It needs a new one")
+                    : new Finding(
+                            "nobody says whether " + certificate + " was revoked: " + message,
+                            "With crl or ocsp, it has to name a list or responder that this machine reaches");
+        } else if (cause instanceof CheckingTrustManager.NotLetIn) {
+            return new Finding(
+                    certificate + " does not let it in: " + message, "It needs one with its host in subjectAltName");
+        } else if (cause instanceof CertPathBuilderException) {
+            return new Finding(
+                    certificate + " is of an authority that the trust store does not have",
+                    "If you trust that authority, add it to the file of trustStore.location");
+        } else if (cause instanceof CertificateException && isAboutNames(message)) {
+            return new Finding(
+                    certificate + " does not name the host that was asked for: " + message.replaceFirst("\\.$", ""),
+                    "Call it by a name that it has, or add this one to its subjectAltName");
+        }
+        return null;
+    }
+
     /** Whether the other side only closed the connection: somebody may have looked whether the port is open. */
     public static boolean isDeparture(Throwable failure) {
         return failure instanceof ClosedChannelException
-                || String.valueOf(failure.getMessage()).contains(CLOSED);
+                || String.valueOf(failure.getMessage()).contains(CLOSED)
+                || (failure.getCause() != null && isDeparture(failure.getCause()));
     }
 
     private static boolean isAboutRevocation(CertPathValidatorException invalid) {
@@ -69,35 +134,59 @@ public final class TlsFailure {
         return message.startsWith("No subject alternative") || message.startsWith("No name matching");
     }
 
-    private static String ofAlert(String alert, String peer) {
+    private static Finding ofAlert(String alert, String other) {
         String shown = " (alert " + alert + ")";
         return switch (alert) {
             case "bad_certificate", "certificate_required" ->
-                "the " + peer + " wants a certificate, and was shown none that it takes" + shown;
+                new Finding(
+                        other + " wants a certificate, and was shown none that it takes" + shown,
+                        "Set keyStore.location to one of an authority that it trusts");
             case "certificate_unknown", "unknown_ca", "certificate_expired", "certificate_revoked" ->
-                "the " + peer + " does not trust our certificate" + shown;
+                new Finding(other + " does not trust our certificate" + shown, TRUST);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
-                "the " + peer + " speaks no version of TLS with a cipher suite that is enabled here" + shown;
-            default -> "the " + peer + " ended the handshake" + shown;
+                new Finding(
+                        other + " speaks no version of TLS with a cipher suite that is enabled here" + shown,
+                        SUITES + "; in TLS 1.2 it may also miss a certificate");
+            case "internal_error" -> // All that Netty's native engine says of an unknown authority.
+                new Finding(
+                        other + " ended the handshake, perhaps because it does not trust our certificate" + shown,
+                        TRUST);
+            default -> new Finding(other + " ended the handshake" + shown, "Its log may say why");
         };
     }
 
-    private static String ofMessages(Throwable failure, String peer) {
+    private static Finding ofMessages(Throwable failure, String peer) {
         Throwable last = failure;
         while (last.getCause() != null) {
             last = last.getCause();
         }
-        String message = String.valueOf(last.getMessage());
-        if (message.startsWith("not an SSL/TLS record") || message.startsWith("Unsupported or unrecognized SSL")) {
-            return "the " + peer + " does not speak TLS";
-        } else if (message.startsWith("Empty ") && message.endsWith("certificate chain")) {
-            return "the " + peer + " showed no certificate";
+        String message = message(last);
+        String other = "the " + peer;
+        if (message.startsWith("not an SSL/TLS record")
+                || message.startsWith("Unsupported or unrecognized SSL")
+                || message.contains("WRONG_VERSION_NUMBER")
+                || message.contains("HTTP_REQUEST")) {
+            return new Finding(
+                    other + " does not speak TLS",
+                    "Switch it on there" + (peer.equals("client") ? " (in Java: zookeeper.client.secure=true)" : "")
+                            + ", or use another port");
+        } else if ((message.startsWith("Empty ") && message.endsWith("certificate chain"))
+                || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
+            return new Finding(
+                    other + " showed no certificate",
+                    "Give it a key store with one of an authority in the trust store here");
         } else if (isDeparture(last)) {
-            return "the " + peer + " closed the connection instead of a TLS handshake";
-        } else if (message.contains("no cipher suites in common") || message.contains("is not enabled or supported")) {
-            return "the " + peer + " speaks no version of TLS with a cipher suite that is enabled here (" + message
-                    + ")";
+            return new Finding(
+                    other + " closed the connection instead of a TLS handshake",
+                    "Look whether that port is one for TLS");
+        } else if (NOTHING_SHARED.matcher(message).find()) {
+            return new Finding(
+                    other + " speaks no version of TLS with a cipher suite that is enabled here (" + message + ")",
+                    SUITES);
+        } else if (message.startsWith(PLAIN_ALERT) || message.endsWith("BAD_PACKET_LENGTH")) {
+            return new Finding(
+                    other + " ended the handshake, probably because it does not trust our certificate", TRUST);
         }
-        return message;
+        return new Finding(message, null);
     }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.tls.AcceptingHandler;
 import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
 import io.paddock.server.tls.TlsGuard;
@@ -13,7 +14,6 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
@@ -30,10 +30,10 @@ public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login) {
         pipeline.addFirst(plainToo ? new FirstByte(() -> tls.serverHandler(client)) : tls.serverHandler(client));
     }
 
-    /** Whether the client waits for this server to calculate its handshake: many may have come at once. */
-    boolean isAwaited(ChannelHandlerContext context) {
-        SslHandler handler = context.pipeline().get(SslHandler.class);
-        return handler != null && handler.engine().getHandshakeStatus() == HandshakeStatus.NEED_TASK;
+    /** Whether the client waits for this server to calculate its handshake, or did within this time: many may have come at once. */
+    boolean isAwaited(ChannelHandlerContext context, long answerMs) {
+        AcceptingHandler handler = context.pipeline().get(AcceptingHandler.class);
+        return handler != null && handler.isAwaited(answerMs);
     }
 
     /** Adds who the client is by its certificate, if it has shown one. Behind the handshake. */

@@ -139,7 +139,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     }
 
     private void closeIfSessionless() {
-        if (tls != null && tls.isAwaited(context)) {
+        if (tls != null && tls.isAwaited(context, options.sessionlessMs() / 2)) {
             closeIfSessionlessLater();
             return;
         }

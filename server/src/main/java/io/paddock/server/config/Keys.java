@@ -164,6 +164,8 @@ final class Keys {
     /** The client port takes TLS, too. */
     static final Key CLIENT_UNIFICATION = property(Form.FLAG, "client.portUnification", "false");
 
+    static final Key TLS_ENGINE = property(Form.TEXT, "ssl.sslProvider", "JDK");
+
     /** By which clients are known that show a certificate. */
     static final Key TLS_SCHEME = property(Form.TEXT, "ssl.authProvider", "x509");
 

@@ -14,6 +14,7 @@ import io.paddock.common.tls.TlsSettings.ClientCertificate;
  * @param servers how it is spoken among servers; null if it is not
  * @param serversDial connections that this server makes to others speak it ({@code sslQuorum})
  * @param serverUnification connections of other servers are taken with it and without
+ * @param nativeEngine is asked for, for clients
  */
 public record TlsConfig(
         TlsSettings clients,
@@ -21,7 +22,8 @@ public record TlsConfig(
         AlternativeNameConfig clientName,
         TlsSettings servers,
         boolean serversDial,
-        boolean serverUnification) {
+        boolean serverUnification,
+        boolean nativeEngine) {
 
     private static final String SCHEME = "x509";
 
@@ -60,7 +62,20 @@ public record TlsConfig(
                 AlternativeNameConfig.read(settings),
                 servers,
                 serversDial,
-                serverUnification);
+                serverUnification,
+                wantsNativeEngine(settings));
+    }
+
+    private static boolean wantsNativeEngine(Settings settings) {
+        String name = settings.text(Keys.TLS_ENGINE);
+        boolean wanted = name.equalsIgnoreCase("OPENSSL") || name.equalsIgnoreCase("OPENSSL_REFCNT");
+        if (!wanted && !name.equalsIgnoreCase("JDK")) {
+            settings.warn(
+                    settings.find(Keys.TLS_ENGINE),
+                    "There is no engine " + name + ", so Java's encrypts",
+                    "JDK or OPENSSL");
+        }
+        return wanted;
     }
 
     /**

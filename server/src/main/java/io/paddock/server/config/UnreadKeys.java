@@ -150,7 +150,6 @@ final class UnreadKeys {
         String detection = "how long a thread waits for the first bytes; here none does";
         server("ssl.handshakeDetectionTimeoutMillis", "5000", detection);
         server("ssl.quorum.handshakeDetectionTimeoutMillis", "5000", detection);
-        server("ssl.sslProvider", "JDK", "the library that encrypts; here it is always Java's");
         String reload = "whether new certificates are taken up; here they always are";
         server("client.certReload", "false", reload);
         member(Scope.FILE, Form.FLAG, "sslQuorumReloadCertFiles", "false", reload);

@@ -41,7 +41,7 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
                 channel.pipeline().replace(untilThen, null, new TlsGuard(PEER));
                 ready.run();
             } else {
-                failed.accept(TlsFailure.reason(done.cause(), PEER));
+                failed.accept(TlsFailure.explanation(done.cause(), PEER));
             }
         });
         channel.pipeline().addLast(handler, untilThen);

@@ -1,6 +1,5 @@
 package io.paddock.server.tls;
 
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.tls.FileState;
@@ -21,6 +20,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,8 +53,14 @@ public final class LiveTls {
     /** Calculates handshakes. What waits for it is bounded by the number of connections. */
     private final Executor calculator;
 
+    private final HandshakeQueue queue;
+
     /** Written by the thread of {@link Renewal}, read by all. */
     private volatile TlsContext context;
+
+    private final boolean wantsNative;
+    /** Of {@link #context}, and written like it; null while Java's engine encrypts. */
+    private volatile NativeEngines nativeEngines;
 
     private List<FileState> inForce;
     /** At the last look, if that was not what is in force. */
@@ -63,24 +70,34 @@ public final class LiveTls {
     /** Looks until files that could not be used are tried again, unless they change before. */
     private int pause;
 
-    private LiveTls(String whom, TlsSettings settings, PeerCheck members) throws TlsProblem {
+    private LiveTls(String whom, TlsSettings settings, PeerCheck members, boolean wantsNative) throws TlsProblem {
+        this.wantsNative = wantsNative;
         this.whom = whom;
         this.settings = settings;
         this.members = members;
-        calculator = calculator("paddock-tls-" + whom, members != null || settings.asksOthers());
+        // A name service or an authority may be asked about certificates, and be slow.
+        boolean asking = members != null || settings.asksOthers();
+        int threads = asking ? ASKING_THREADS : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        calculator = calculator("paddock-tls-" + whom, threads);
+        queue = new HandshakeQueue(calculator, threads);
         inForce = FileState.of(settings.files());
-        context = load();
+        use(load());
         LOG.info("TLS for {}: {}", whom, description());
     }
 
     /** Reads the stores. */
     public static LiveTls forClients(TlsSettings settings) throws TlsProblem {
-        return new LiveTls("clients", settings, null);
+        return new LiveTls("clients", settings, null, false);
+    }
+
+    /** As {@link #forClients}, with the native engine if that can do what the settings say. */
+    public static LiveTls nativeForClients(TlsSettings settings) throws TlsProblem {
+        return new LiveTls("clients", settings, null, true);
     }
 
     /** Reads the stores. */
     public static LiveTls forOperators(TlsSettings settings) throws TlsProblem {
-        return new LiveTls("operators", settings, null);
+        return new LiveTls("operators", settings, null, false);
     }
 
     /**
@@ -89,12 +106,10 @@ public final class LiveTls {
      * @param members which of those who show a certificate are servers of this ensemble
      */
     public static LiveTls forServers(TlsSettings settings, PeerCheck members) throws TlsProblem {
-        return new LiveTls("servers", settings, members);
+        return new LiveTls("servers", settings, members, false);
     }
 
-    /** @param asking a name service or an authority may be asked about certificates, and be slow */
-    private static Executor calculator(String name, boolean asking) {
-        int threads = asking ? ASKING_THREADS : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    private static Executor calculator(String name, int threads) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads,
                 threads,
@@ -110,6 +125,19 @@ public final class LiveTls {
         return members == null ? TlsContext.load(settings) : TlsContext.load(settings, members);
     }
 
+    private void use(TlsContext next) {
+        context = next;
+        try {
+            nativeEngines = wantsNative ? NativeEngines.like(next) : null;
+        } catch (SSLException cannot) {
+            nativeEngines = null;
+            LOG.warn(
+                    "TLS for {}: Java's engine encrypts, and not that of ssl.sslProvider: {}",
+                    whom,
+                    cannot.getMessage());
+        }
+    }
+
     private String description() {
         List<X509Certificate> own = context.ownCertificates();
         if (own.isEmpty()) {
@@ -118,7 +146,7 @@ public final class LiveTls {
         X509Certificate first = own.get(0);
         return first.getSubjectX500Principal().getName() + " from "
                 + settings.keyStore().location() + ", valid until " + day(first) + "; "
-                + String.join(", ", settings.protocols());
+                + String.join(", ", settings.protocols()) + (nativeEngines == null ? "" : "; native engine");
     }
 
     private static String day(X509Certificate certificate) {
@@ -132,13 +160,9 @@ public final class LiveTls {
 
     /** Encrypts as a server, a connection from there. */
     public SslHandler serverHandler(InetSocketAddress client) {
-        return timed(new SslHandler(context.serverEngine(client), calculator) {
-            @Override
-            public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
-                ctx.pipeline().addBefore(ctx.name(), null, new HandshakeLimit(handshakeFuture()));
-                super.handlerAdded(ctx);
-            }
-        });
+        NativeEngines engines = nativeEngines;
+        SSLEngine engine = engines == null ? context.serverEngine(client) : engines.serverEngine(client);
+        return timed(new AcceptingHandler(engine, queue, engines != null));
     }
 
     /** Encrypts as a client of that host. */
@@ -166,6 +190,9 @@ public final class LiveTls {
 
     /** Takes up files that have changed and are at rest, if they can be used. If not, what is in force stays. */
     void refresh() {
+        if (nativeEngines != null) {
+            nativeEngines.expireTickets(System.nanoTime());
+        }
         List<FileState> now = FileState.of(settings.files());
         if (now.equals(inForce)) {
             changed = null;
@@ -187,7 +214,7 @@ public final class LiveTls {
                     ? "the certificate in " + settings.keyStore().location() + " is not valid today"
                     : null;
             if (problem == null) {
-                context = next;
+                use(next);
                 inForce = now;
                 LOG.info("TLS for {}: new files are in force for new connections: {}", whom, description());
                 warnOfExpiry();
@@ -223,6 +250,12 @@ public final class LiveTls {
                         whom,
                         store,
                         day(certificate));
+            } else if (certificate.getNotBefore().toInstant().isAfter(Instant.now())) {
+                LOG.error(
+                        "TLS for {}: the certificate in {} is not valid before {}. Set the clock of this machine, or put another one there",
+                        whom,
+                        store,
+                        certificate.getNotBefore().toInstant());
             } else if (left.compareTo(WARNING) < 0) {
                 LOG.warn(
                         "TLS for {}: the certificate in {} expires on {}, in {} days. Put a new one there: it is taken up"

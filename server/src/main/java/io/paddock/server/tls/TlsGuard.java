@@ -56,12 +56,12 @@ public final class TlsGuard extends ChannelInboundHandlerAdapter {
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     private void fail(ChannelHandlerContext ctx, Throwable cause) {
         if (onFailure == null) {
-            ctx.fireExceptionCaught(new IOException(TlsFailure.reason(cause, peer), cause));
+            ctx.fireExceptionCaught(new IOException(TlsFailure.explanation(cause, peer), cause));
             return;
         }
         if (!told && !TlsFailure.isDeparture(cause)) {
             told = true;
-            onFailure.accept(TlsFailure.reason(cause, peer));
+            onFailure.accept(TlsFailure.explanation(cause, peer));
         }
         ctx.close();
     }

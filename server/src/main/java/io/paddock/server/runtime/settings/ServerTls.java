@@ -9,6 +9,7 @@ import io.paddock.server.auth.CertificateName;
 import io.paddock.server.auth.Identities;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsConfig;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
@@ -35,9 +36,7 @@ public final class ServerTls implements AutoCloseable {
     private ServerTls(ServerConfig config, Metrics metrics) throws TlsProblem {
         this.config = config;
         List<LiveTls> all = new ArrayList<>();
-        clients = config.tls().clients() == null
-                ? null
-                : LiveTls.forClients(config.tls().clients());
+        clients = config.tls().clients() == null ? null : forClients(config.tls());
         if (clients != null) {
             all.add(clients);
         }
@@ -64,6 +63,10 @@ public final class ServerTls implements AutoCloseable {
                             .filter(days -> days != null)
                             .reduce(Long.MAX_VALUE, Math::min));
         }
+    }
+
+    private static LiveTls forClients(TlsConfig tls) throws TlsProblem {
+        return tls.nativeEngine() ? LiveTls.nativeForClients(tls.clients()) : LiveTls.forClients(tls.clients());
     }
 
     /** Reads the stores that the configuration names. */

@@ -218,4 +218,21 @@ class JudgementTest {
         server.put("ssl." + key, "yes");
         assertThatThrownBy(() -> context(server)).hasMessageContaining("ssl." + key + "; expected true or false");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "enabledProtocols, TLSv1.1, 1",
+        "enabledProtocols, TLSv1.2, 0",
+        "ciphersuites, TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, 1",
+        "ciphersuites, TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, 0",
+        "ciphersuites, TLS_AES_256_GCM_SHA384, 0"
+    })
+    void versionsAndSuitesWithWhichNobodyCouldConnectAreAProblem(String key, String value, int problems)
+            throws TlsProblem {
+        server.put("ssl." + key, value);
+        assertThat(TlsContext.problems(TlsSettings.read("ssl.", server::get, false)))
+                .hasSize(problems)
+                .allSatisfy(
+                        problem -> assertThat(problem).hasMessageContainingAll("Nobody could connect", "EC key", key));
+    }
 }

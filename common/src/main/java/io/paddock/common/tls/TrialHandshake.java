@@ -1,0 +1,49 @@
+package io.paddock.common.tls;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+/** Greets a server's context in memory. Versions, suites and key may each be known to Java, and go together for no client. */
+final class TrialHandshake {
+
+    private TrialHandshake() {}
+
+    /** Throws if a client that offers all that is enabled would be refused before any certificate is judged. */
+    static TlsContext passed(TlsContext context) throws TlsProblem {
+        TlsSettings settings = context.settings();
+        boolean usual = settings.cipherSuites().isEmpty() && context.protocols().contains("TLSv1.3");
+        if (usual || context.ownCertificates().isEmpty()) {
+            return context; // It takes a good part of a start.
+        }
+        try {
+            greet(context);
+            return context;
+        } catch (SSLException e) {
+            List<String> keys = context.ownCertificates().stream()
+                    .map(own -> own.getPublicKey().getAlgorithm())
+                    .toList();
+            throw new TlsProblem(
+                    settings.prefix() + (settings.cipherSuites().isEmpty() ? "enabledProtocols" : "ciphersuites"),
+                    "Nobody could connect by " + String.join(" or ", context.protocols()) + " with the "
+                            + String.join(" or ", keys) + " key in "
+                            + settings.keyStore().location() + ": " + e.getMessage(),
+                    "TLSv1.3 or TLSv1.2, and a cipher suite of that version for this kind of key");
+        }
+    }
+
+    private static void greet(TlsContext context) throws SSLException {
+        SSLEngine client = context.clientEngine("localhost", 0);
+        SSLEngine server = context.serverEngine(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        ByteBuffer wire = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+        client.wrap(ByteBuffer.allocate(0), wire);
+        server.unwrap(wire.flip(), ByteBuffer.allocate(server.getSession().getApplicationBufferSize()));
+        for (Runnable task = server.getDelegatedTask(); task != null; task = server.getDelegatedTask()) {
+            task.run();
+        }
+        server.wrap(ByteBuffer.allocate(0), wire.clear()); // Throws what a task has found.
+    }
+}
