@@ -49,6 +49,7 @@ final class Encryption {
     int configure(BenchedServer of, Contender contender) throws IOException {
         int port = FreePorts.one();
         of.config("secureClientPort", Integer.toString(port));
+        of.config("secureClientPortAddress", "127.0.0.1");
         server.forEach(of::config);
         if (contender == Contender.APACHE) { // Its other way to serve clients knows no TLS.
             of.config("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");

@@ -1,6 +1,7 @@
 package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Crowd;
+import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Regulars;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
@@ -16,14 +17,12 @@ import org.HdrHistogram.Histogram;
 final class TlsStorm implements Workload {
 
     private static final int CLIENTS = 5_000;
-    private static final int TO_WARM_UP = 1_000;
     private static final int REGULARS = 20;
 
-    private final TrafficServers servers;
+    /** So many at once overload no server: nothing that it calculates for them is in vain. */
+    private static final int GROUP = 100;
 
-    TlsStorm(TrafficServers servers) {
-        this.servers = servers;
-    }
+    private static final int GROUPS = 10;
 
     @Override
     public String name() {
@@ -32,36 +31,56 @@ final class TlsStorm implements Workload {
 
     @Override
     public List<Figure> measure(Options options) throws IOException {
-        Samples cpu = new Samples();
-        Samples seconds = new Samples();
-        Samples median = new Samples();
-        Samples p99 = new Samples();
-        Samples lost = new Samples();
-        Rounds.alternate(
-                1,
-                contender -> Crowd.come(servers.target(contender), TO_WARM_UP).close());
-        Rounds.alternate(options.rounds(), contender -> {
-            BenchedServer server = servers.get(contender);
-            Target target = servers.target(contender);
-            try (Regulars regulars = Regulars.of(target, REGULARS)) {
+        Readings readings = new Readings();
+        Encryption encryption = new Encryption(options.directory());
+        Rounds.alternate(options.realServers(), options.rounds(), contender -> {
+            Crowd crowd;
+            // One for each round: a server may go on calculating for clients that have left.
+            try (BenchedServer server = new BenchedServer(contender, options)) {
+                Target target = new Target(encryption.configure(server, contender), encryption.client());
+                server.start();
+                groups(target); // Not counted: the virtual machines warm up.
                 long cpuBefore = server.cpuNanos();
-                long start = System.nanoTime();
-                CompletableFuture<Crowd> coming = CompletableFuture.supplyAsync(() -> come(target));
-                Histogram latencies = regulars.askUntil(coming::isDone, Requests.getData());
-                seconds.add(contender, (System.nanoTime() - start) / 1e9);
-                cpu.add(contender, (server.cpuNanos() - cpuBefore) / 1e3 / CLIENTS);
-                median.add(contender, latencies.getValueAtPercentile(50) / 1e6);
-                p99.add(contender, latencies.getValueAtPercentile(99) / 1e6);
-                lost.add(contender, regulars.lost());
-                coming.join().close();
+                groups(target);
+                double cpuMs = (server.cpuNanos() - cpuBefore) / 1e6 / (GROUPS * GROUP);
+                readings.add(contender, "server CPU, ms/client, 100 at once", cpuMs, Aim.ratioAtMost(0.5));
+                crowd = storm(contender, server, target, readings);
             }
+            crowd.close();
         });
-        return List.of(
-                cpu.figure(name(), "server CPU, us/client", Aim.ratioAtMost(1)),
-                seconds.figure(name(), "until all are served, s", Aim.ratioAtMost(1)),
-                median.figure(name(), "median latency of others, ms", null),
-                p99.figure(name(), "p99 latency of others, ms", Aim.ratioAtMost(1)),
-                lost.figure(name(), "sessions of others lost", Aim.atMost(0)));
+        return readings.figures(name());
+    }
+
+    private static void groups(Target target) throws IOException {
+        for (int i = 0; i < GROUPS; i++) {
+            Crowd.come(target, GROUP).close();
+        }
+    }
+
+    private static Crowd storm(Contender contender, BenchedServer server, Target target, Readings readings)
+            throws IOException {
+        try (Regulars regulars = Regulars.of(target, REGULARS)) {
+            long cpuBefore = server.cpuNanos();
+            long start = System.nanoTime();
+            CompletableFuture<Crowd> coming = CompletableFuture.supplyAsync(() -> come(target));
+            Histogram latencies = regulars.askUntil(coming::isDone, connection -> Frames.getData("/zookeeper"));
+            double served = (double) (CLIENTS - coming.join().unserved());
+            readings.add(contender, "served within a minute", served, null);
+            readings.add(contender, "until then, s", (System.nanoTime() - start) / 1e9, Aim.ratioAtMost(1));
+            readings.add(
+                    contender,
+                    "server CPU, ms/client served",
+                    (server.cpuNanos() - cpuBefore) / 1e6 / Math.max(1, served),
+                    Aim.ratioAtMost(0.5));
+            readings.add(contender, "median latency of others, ms", latencies.getValueAtPercentile(50) / 1e6, null);
+            readings.add(
+                    contender,
+                    "p99 latency of others, ms",
+                    latencies.getValueAtPercentile(99) / 1e6,
+                    Aim.ratioAtMost(1));
+            readings.add(contender, "sessions of others lost", regulars.lost(), Aim.atMost(0));
+            return coming.join();
+        }
     }
 
     private static Crowd come(Target target) {

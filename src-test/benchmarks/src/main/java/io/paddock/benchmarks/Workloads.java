@@ -97,7 +97,7 @@ final class Workloads {
                 new Traffic(
                         encrypted, "tls-getData", Requests::getData, 50, 16, new Aims(Aim.ratioAtLeast(3), null, null)),
                 new Traffic(encrypted, "tls-setData", Requests::setData, 50, 16, NONE),
-                new TlsStorm(encrypted),
+                new TlsStorm(),
                 new StartTime(),
                 new WatchMemory(false),
                 new WatchMemory(true),

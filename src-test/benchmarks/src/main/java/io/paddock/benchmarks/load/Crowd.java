@@ -1,101 +1,151 @@
 package io.paddock.benchmarks.load;
 
-import java.io.EOFException;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.paddock.common.tls.TlsContext;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.ByteChannel;
-import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.io.InterruptedIOException;
+import java.net.InetAddress;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
-/** Very many clients that come at once, each with a session of its own. Owned by the thread that made it. */
+/**
+ * Very many clients with TLS that all connect at once, each for a session of its own. Who has none in time hangs up and tries again, as
+ * real clients do. They encrypt natively where they can: Java's engine would cost them as much as the server. Owned by one thread at a time.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Whatever fails ends in a closed connection, and another attempt.
 public final class Crowd implements AutoCloseable {
 
-    /** So many are on their way at the same time: a server has a queue of connections that it has not looked at. */
-    private static final int AT_ONCE = 40;
+    private static final int SESSION_TIMEOUT_MS = 30_000;
 
-    private static final int SESSION_TIMEOUT_MS = 40_000;
+    /** What a client with that session timeout gives each of three servers. */
+    private static final int ATTEMPT_S = 10;
 
-    /** A whole record of TLS, or an answer. */
-    private static final int BUFFER_BYTES = 32 << 10;
+    private static final int PAUSE_S = 1;
+    private static final int ALL_SERVED_S_MAX = 60;
 
-    private record Member(SocketChannel socket, ByteChannel channel) {
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final ChannelGroup served = new DefaultChannelGroup(loop.next());
+    private final CountDownLatch unserved;
+    private final Bootstrap bootstrap;
+    private volatile boolean over;
 
-        static Member come(Target target) throws IOException {
-            SocketChannel socket = target.connect();
-            try {
-                Member member = new Member(socket, target.over(socket));
-                member.channel.write(ByteBuffer.wrap(Frames.connect(SESSION_TIMEOUT_MS)));
-                ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
-                while (in.position() < Integer.BYTES || in.position() < Integer.BYTES + in.getInt(0)) {
-                    if (member.channel.read(in) < 0) {
-                        throw new EOFException("the server closed the connection of a new client");
+    private Crowd(Target target, int count) throws IOException {
+        TlsContext.Managers own = target.tls().managers();
+        SslContext tls = SslContextBuilder.forClient()
+                .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                .keyManager(new OpenSslCachingX509KeyManagerFactory(own.keys()))
+                .trustManager(own.trust())
+                .endpointIdentificationAlgorithm(null)
+                .build();
+        unserved = new CountDownLatch(count);
+        bootstrap = new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .remoteAddress(InetAddress.getLoopbackAddress(), target.port())
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        SslHandler handler = tls.newHandler(channel.alloc()); // Without a host it resumes nothing.
+                        handler.setHandshakeTimeoutMillis(0);
+                        channel.pipeline().addLast(handler, new Attempt());
                     }
-                }
-                if (member.channel instanceof EncryptedChannel encrypted) {
-                    encrypted.sleep();
-                }
-                return member;
-            } catch (IOException e) {
-                socket.close();
-                throw e;
-            }
-        }
-
-        Void leave() throws IOException {
-            try (socket) {
-                channel.write(ByteBuffer.wrap(Frames.closeSession()));
-                ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
-                while (channel.read(in) >= 0) {
-                    in.clear();
-                }
-            }
-            return null;
-        }
+                });
     }
 
-    private interface Part<T> {
-        T call() throws IOException;
-    }
-
-    private final List<Member> members;
-
-    private Crowd(List<Member> members) {
-        this.members = members;
-    }
-
-    /** Returns when all of them have a session. */
+    /** Returns when all of them have a session, or after a minute. */
     public static Crowd come(Target target, int count) throws IOException {
-        return new Crowd(together(Collections.nCopies(count, () -> Member.come(target))));
+        Crowd crowd = new Crowd(target, count);
+        for (int i = 0; i < count; i++) {
+            crowd.connect();
+        }
+        try {
+            crowd.unserved.await(ALL_SERVED_S_MAX, TimeUnit.SECONDS);
+            crowd.over = true;
+        } catch (InterruptedException e) {
+            crowd.close();
+            throw new InterruptedIOException("the crowd was still coming");
+        }
+        return crowd;
     }
 
-    private static <T> List<T> together(List<Part<T>> parts) throws IOException {
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-        try {
-            List<Future<T>> futures = new ArrayList<>();
-            parts.forEach(part -> futures.add(threads.submit(part::call)));
-            List<T> results = new ArrayList<>();
-            for (Future<T> future : futures) {
-                results.add(future.get());
-            }
-            return results;
-        } catch (ExecutionException | InterruptedException e) {
-            throw new IOException("a client of the crowd failed: " + e.getMessage(), e);
-        } finally {
-            threads.shutdownNow();
+    private void connect() {
+        if (!over) {
+            bootstrap.connect();
         }
+    }
+
+    /** One connection. Owned by the loop. */
+    private final class Attempt extends SimpleChannelInboundHandler<ByteBuf> {
+
+        private boolean answered;
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext ctx) {
+            loop.schedule(() -> giveUp(ctx), ATTEMPT_S, TimeUnit.SECONDS);
+        }
+
+        private void giveUp(ChannelHandlerContext ctx) {
+            if (!answered && ctx.channel().isOpen()) {
+                ctx.pipeline().firstContext().close(); // Without a word of TLS.
+            }
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext ctx) {
+            ctx.writeAndFlush(Unpooled.wrappedBuffer(Frames.connect(SESSION_TIMEOUT_MS)));
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext ctx, ByteBuf answer) {
+            if (!answered && !over) {
+                answered = true;
+                served.add(ctx.channel());
+                unserved.countDown();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ctx.close();
+        }
+
+        @Override
+        public void channelUnregistered(ChannelHandlerContext ctx) {
+            if (!answered && !over) {
+                loop.schedule(Crowd.this::connect, PAUSE_S, TimeUnit.SECONDS);
+            }
+        }
+    }
+
+    /** How many have got no session. */
+    public long unserved() {
+        return unserved.getCount();
     }
 
     /** Ends their sessions. */
     @Override
-    public void close() throws IOException {
-        List<Part<Void>> parts = new ArrayList<>();
-        members.forEach(member -> parts.add(member::leave));
-        together(parts);
+    public void close() {
+        over = true;
+        served.writeAndFlush(Unpooled.wrappedBuffer(Frames.closeSession()));
+        served.newCloseFuture().awaitUninterruptibly(ATTEMPT_S, TimeUnit.SECONDS);
+        loop.shutdownGracefully(0, ATTEMPT_S, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

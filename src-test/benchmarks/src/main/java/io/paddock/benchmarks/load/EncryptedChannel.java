@@ -20,13 +20,15 @@ final class EncryptedChannel implements ByteChannel {
 
     private final SocketChannel socket;
     private final SSLEngine engine;
-    private ByteBuffer received;
-    private ByteBuffer sent;
+    private final ByteBuffer received;
+    private final ByteBuffer sent;
 
     private EncryptedChannel(SocketChannel socket, SSLEngine engine) {
         this.socket = socket;
         this.engine = engine;
-        awake();
+        int record = engine.getSession().getPacketBufferSize();
+        received = ByteBuffer.allocate(RECORDS * record);
+        sent = ByteBuffer.allocate(record);
     }
 
     /** After the handshake. The socket is blocking. */
@@ -55,24 +57,9 @@ final class EncryptedChannel implements ByteChannel {
         }
     }
 
-    /** Gives its buffers back until it is used again: thousands wait at the same time. Nothing may be on its way. */
-    void sleep() {
-        received = null;
-        sent = null;
-    }
-
-    private void awake() {
-        if (received == null) {
-            int record = engine.getSession().getPacketBufferSize();
-            received = ByteBuffer.allocate(RECORDS * record);
-            sent = ByteBuffer.allocate(record);
-        }
-    }
-
     /** Reads the socket once. May have got nothing but a part of a record: 0. */
     @Override
     public int read(ByteBuffer to) throws IOException {
-        awake();
         if (socket.read(received) < 0) {
             return -1;
         }
@@ -91,7 +78,6 @@ final class EncryptedChannel implements ByteChannel {
 
     @Override
     public int write(ByteBuffer from) throws IOException {
-        awake();
         int before = from.position();
         do {
             sent.clear();
