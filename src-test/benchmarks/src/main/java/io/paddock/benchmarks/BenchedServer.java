@@ -231,7 +231,7 @@ final class BenchedServer implements AutoCloseable {
         return Long.parseLong(total.trim().split("\\s+")[2]);
     }
 
-    private String jcmd(String command) throws IOException {
+    String jcmd(String command) throws IOException {
         Process jcmd = new ProcessBuilder(
                         options.javaHome().resolve("bin/jcmd").toString(), Long.toString(pid()), command)
                 .redirectErrorStream(true)
