@@ -87,6 +87,10 @@ public final class TestServer implements AutoCloseable {
 
     /** Throws {@link IllegalArgumentException} with all that is wrong with the setup. */
     public static TestServer start(TestSetup setup) {
+        return FirstStart.beside(() -> started(setup));
+    }
+
+    private static TestServer started(TestSetup setup) {
         TestServer server = new TestServer(setup);
         try {
             server.run();

@@ -1,0 +1,32 @@
+package io.paddock.testing;
+
+import io.paddock.server.clientport.ClientPort;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** Loads the network library beside the rest of the first start in a process, which takes about as long. Any thread. */
+final class FirstStart {
+
+    private static final Thread LOADING = begin();
+
+    private FirstStart() {}
+
+    private static Thread begin() {
+        LoggerFactory.getILoggerFactory(); // Not by two threads at once: slf4j complains of that.
+        Thread thread = new Thread(ClientPort::prepare, "paddock-prepare");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** Runs a start; the loading is over when it returns. */
+    static <T> T beside(Supplier<T> start) {
+        T started = start.get();
+        try {
+            LOADING.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return started;
+    }
+}
