@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 /**
  * How long writes wait while an ensemble changes, in one of Paddock's and in one of Apache ZooKeeper's: its three members are replaced
  * one after the other, then its leader hands over again and again. For Paddock also while epochs end.
+ * And how long a new server takes from its start to its vote, with a million znodes to get.
  *
  * <p>Argument: writes per second during the replacement. Without it, half of what Apache's ensemble does for 50 clients with one request
  * each.
@@ -34,6 +35,7 @@ public final class MemberReplacement {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int HAND_OVERS = 7;
     private static final int EPOCHS = 10;
+    private static final int ZNODES = 1_000_000;
 
     /** Often enough to see a pause to the millisecond. */
     private static final int PROBES_PER_SECOND = 1_000;
@@ -41,6 +43,7 @@ public final class MemberReplacement {
     private static final Aim BRIEF = Aim.atMost(50);
 
     private final Path directory;
+    private final Options options;
     private final List<String> archive;
     private final Readings readings = new Readings();
     private int perSecond;
@@ -48,7 +51,8 @@ public final class MemberReplacement {
     private MemberReplacement(Path directory, int perSecond) throws IOException {
         this.directory = directory;
         this.perSecond = perSecond;
-        this.archive = ClassArchive.make(Options.parse(new String[0], directory.resolve("archive")));
+        this.options = Options.parse(new String[0], directory.resolve("prepared"));
+        this.archive = ClassArchive.make(options);
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -70,6 +74,9 @@ public final class MemberReplacement {
                 handOver(contender, ensemble, client);
             }
         }
+        for (Contender contender : Contender.REAL) {
+            joinLarge(contender);
+        }
         endEpochs();
         FigureTable table = new FigureTable();
         readings.figures("three voters").forEach(table::add);
@@ -79,7 +86,7 @@ public final class MemberReplacement {
     private TestEnsemble ensemble(Contender contender, Consumer<ServerSetup> more) throws IOException {
         boolean ours = contender == Contender.PADDOCK;
         List<String> jvm = new ArrayList<>(ours ? archive : List.of());
-        jvm.add("-Xmx512m");
+        jvm.add("-Xmx1g");
         return TestEnsemble.of(
                 Files.createTempDirectory(directory, contender.name()),
                 Collections.nCopies(3, ours ? Installation.paddock() : Installation.apache()),
@@ -154,6 +161,28 @@ public final class MemberReplacement {
                         BRIEF);
                 ensemble.awaitServing(LIMIT);
                 change(client, List.of(ensemble.memberLine(leader, "participant")), List.of());
+            }
+        }
+    }
+
+    private void joinLarge(Contender contender) throws IOException, InterruptedException {
+        try (TestEnsemble ensemble = ensemble(contender, setup -> {})) {
+            for (long sid : ensemble.sids()) {
+                Directories.copy(
+                        LargeData.asSnapshot(options, ZNODES),
+                        Files.createDirectories(ensemble.directoryOf(sid).resolve("data/version-2")));
+            }
+            try (Client client = start(ensemble)) {
+                long fresh = ensemble.addJoiner(ensemble.server(1).installation());
+                long startNanos = System.nanoTime();
+                ensemble.server(fresh).begin();
+                ensemble.awaitServing(fresh, LIMIT);
+                change(client, List.of(ensemble.memberLine(fresh, "participant")), List.of());
+                readings.add(
+                        contender,
+                        "a new member with 1,000,000 znodes votes, ms",
+                        (System.nanoTime() - startNanos) / 1e6,
+                        null);
             }
         }
     }
