@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  * one after the other, then its leader hands over again and again. For Paddock also while epochs end.
  * And how long a new server takes from its start to its vote, with a million znodes to get.
  *
- * <p>Argument: writes per second during the replacement. Without it, half of what Apache's ensemble does for 50 clients with one request
- * each.
+ * <p>Argument: writes per second during the replacement. Without it, half of what Apache's ensemble does for one client at a follower,
+ * with 50 requests on their way.
  */
 public final class MemberReplacement {
 
@@ -105,10 +105,14 @@ public final class MemberReplacement {
     }
 
     private void warmUp(TestEnsemble ensemble) throws IOException {
+        long follower = ensemble.sids().stream()
+                .filter(sid -> "follower".equals(ensemble.mode(sid)))
+                .findFirst()
+                .orElseThrow();
         Work writes = connection -> Frames.setData(PacedWrites.PATH, new byte[100]);
-        try (Loader loader = Loader.connect(ensemble.server(ensemble.leader()).port(), 50)) {
-            loader.run(writes, 1, TimeUnit.SECONDS.toNanos(10));
-            double most = loader.run(writes, 1, TimeUnit.SECONDS.toNanos(2)).perSecond();
+        try (Loader loader = Loader.connect(ensemble.server(follower).port(), 1)) {
+            loader.run(writes, 50, TimeUnit.SECONDS.toNanos(10));
+            double most = loader.run(writes, 50, TimeUnit.SECONDS.toNanos(2)).perSecond();
             perSecond = perSecond == 0 ? (int) (most / 2) : perSecond;
         }
     }
