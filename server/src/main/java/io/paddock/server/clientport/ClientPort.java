@@ -182,8 +182,11 @@ public final class ClientPort {
         }
     }
 
+    /** On the loop of each socket: told by another thread, Netty's epoll transport accepts once more. */
     private void accept(boolean whether) {
-        List.copyOf(bound).forEach(channel -> channel.config().setAutoRead(whether));
+        for (Channel channel : List.copyOf(bound)) {
+            execute(loops.get(channel.eventLoop()), () -> channel.config().setAutoRead(whether));
+        }
     }
 
     /**
