@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.session.Connection;
@@ -67,6 +68,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private boolean framesWanted = true;
     private int readBehindOutput;
     private boolean closing;
+
+    /** Cancelled when it has no more use: it would keep all of an ended connection in memory until its time. */
+    private ScheduledFuture<?> deadline;
+
     /** Null until the client logs in by SASL. */
     private ClientLogin login;
 
@@ -108,7 +113,19 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     }
 
     private void closeIfSessionlessLater() {
-        context.executor().schedule(this::closeIfSessionless, options.sessionlessMs(), TimeUnit.MILLISECONDS);
+        setDeadline(this::closeIfSessionless, options.sessionlessMs());
+    }
+
+    private void setDeadline(Runnable action, long ms) {
+        cancelDeadline();
+        deadline = context.executor().schedule(action, ms, TimeUnit.MILLISECONDS);
+    }
+
+    private void cancelDeadline() {
+        if (deadline != null) {
+            deadline.cancel(false);
+            deadline = null;
+        }
     }
 
     /** Gives the connection to the shard, if this server serves. */
@@ -209,6 +226,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             byte[] scratch = loop.scratch(length);
             collected.getBytes(collected.readerIndex() + Integer.BYTES, scratch, 0, length);
             collected.skipBytes(Integer.BYTES + length);
+            loop.tookFrame();
             String problem = shard.onFrame(connection, scratch, 0, length);
             if (problem != null) {
                 reject(problem);
@@ -254,7 +272,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         closing = true;
         context.writeAndFlush(last).addListener(ChannelFutureListener.CLOSE);
         if (context.channel().isActive()) {
-            context.executor().schedule(() -> context.close(), LINGER_MS, TimeUnit.MILLISECONDS);
+            setDeadline(() -> context.close(), LINGER_MS);
         }
     }
 
@@ -300,6 +318,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
+        cancelDeadline();
         replaceCollected(Unpooled.EMPTY_BUFFER);
         if (connection != null) {
             output.nothingWaits();

@@ -11,6 +11,9 @@ final class LoopServices {
 
     private static final int SCRATCH_BYTES_KEPT = 1 << 16;
 
+    /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. */
+    private static final int BURST_FRAMES = 128;
+
     /** Null while this server does not serve. */
     private SessionShard shard;
 
@@ -24,6 +27,7 @@ final class LoopServices {
     private final Runnable onDue = this::onDue;
     private byte[] scratch = new byte[1024];
     private boolean burstOpen;
+    private int burstFrames;
     private int connections;
     /** Whether there is nobody to tell anything. Written by the loop, read by any thread. */
     private volatile boolean idle = true;
@@ -102,12 +106,16 @@ final class LoopServices {
             burstOpen = true;
             executor.execute(endBurst);
         }
+        if (burstFrames >= BURST_FRAMES) {
+            endBurst();
+        }
     }
 
     /** Ends the burst, if one is open: a connection goes, and what it sent before must not go with it. */
     void endBurst() {
         if (burstOpen) {
             burstOpen = false;
+            burstFrames = 0;
             guarded(SessionShard::endOfBurst);
         }
     }
@@ -151,6 +159,10 @@ final class LoopServices {
     /** We broke an invariant of our own: nothing goes on as if nothing had happened. */
     void fail(Throwable cause) {
         onFailure.accept(cause);
+    }
+
+    void tookFrame() {
+        burstFrames++;
     }
 
     void received(int bytes) {

@@ -77,6 +77,13 @@ public final class Applied {
         return next;
     }
 
+    /** Answers the step after this one, and forgets it. For the owner of the replica, when every cursor is beyond this one. */
+    public Applied unlink() {
+        Applied following = next;
+        next = null;
+        return following;
+    }
+
     void link(Applied following) {
         next = following;
     }

@@ -1,90 +1,134 @@
 package io.paddock.server.replica;
 
+import io.paddock.common.Acl;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.txn.Change;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * The last changes of the tree, for clients that were away for a moment and want to know what their watches have missed. The oldest
- * give way to new ones.
+ * give way to new ones, a page at a time. Pages hold them packed: as objects they would be most of what each garbage collection copies.
  *
  * <p>Changed and read behind the gate.
  */
 public final class RecentChanges {
+    private static final int PAGE_CHANGES = 256;
 
     /** A minute at 500 changes a second. */
-    private static final int COUNT_MAX = 1 << 15;
+    private static final int PAGES_MAX = 128;
 
-    private static final int COUNT_FIRST = 64;
-    /** Of paths. */
+    /** A page that has so much takes no further change. */
+    private static final int PAGE_BYTES = 32 << 10;
+
     private static final long BYTES_MAX = 4 << 20;
+    private static final WatchEventType[] TYPES = WatchEventType.values();
 
-    private Change[] ring = new Change[COUNT_FIRST];
-    /** Counted since {@link #restart}, as is the end, which is behind the newest. */
-    private long oldest;
+    /** Each change is zxid int64, type int32, path, and the places of its two lists int32. */
+    private static final class Page {
+        private final WireOutput packed = new WireOutput();
 
-    private long end;
+        /** One entry for neighbours that are the same. */
+        private final List<List<Acl>> acls = new ArrayList<>();
+
+        private int count;
+        private long lastZxid;
+
+        boolean isFull() {
+            return count == PAGE_CHANGES || packed.size() >= PAGE_BYTES;
+        }
+
+        @SuppressWarnings("EnumOrdinal") // The bytes never leave this object.
+        void add(Change change) {
+            packed.int64(change.zxid()).int32(change.type().ordinal()).path(change.path());
+            packed.int32(placeOf(change.acl())).int32(change.parent() == null ? -1 : placeOf(change.parentAcl()));
+            count++;
+            lastZxid = change.zxid();
+        }
+
+        @SuppressWarnings("ReferenceEquality") // Lists can be long, and an entry too many does no harm.
+        private int placeOf(List<Acl> acl) {
+            if (acls.isEmpty() || acls.get(acls.size() - 1) != acl) {
+                acls.add(acl);
+            }
+            return acls.size() - 1;
+        }
+
+        void forEachBehind(long behind, Consumer<Change> action) {
+            WireInput in = new WireInput(packed.array(), 0, packed.size());
+            for (int i = 0; i < count; i++) {
+                Change change = read(in);
+                if (change.zxid() > behind) {
+                    action.accept(change);
+                }
+            }
+        }
+
+        private Change read(WireInput in) {
+            long zxid = in.int64();
+            WatchEventType type = TYPES[in.int32()];
+            Path path = in.path();
+            List<Acl> acl = acls.get(in.int32());
+            int parentAcl = in.int32();
+            return parentAcl < 0
+                    ? new Change(type, path, acl, null, null, zxid)
+                    : new Change(type, path, acl, path.parent(), acls.get(parentAcl), zxid);
+        }
+
+        void clear() {
+            if (packed.size() > 2 * PAGE_BYTES) {
+                packed.release();
+            }
+            packed.clear();
+            acls.clear();
+            count = 0;
+        }
+    }
+
+    private final ArrayDeque<Page> pages = new ArrayDeque<>();
+
+    /** Of the full pages. */
     private long bytes;
+
     /** Everything that came behind this zxid is here. */
     private long since;
 
     RecentChanges(long lastZxid) {
-        since = lastZxid;
+        restart(lastZxid);
     }
 
     /** The tree is another one, which has come so far. */
     void restart(long lastZxid) {
-        Arrays.fill(ring, null);
-        oldest = 0;
-        end = 0;
+        pages.clear();
+        pages.add(new Page());
         bytes = 0;
         since = lastZxid;
     }
 
     void add(List<Change> changes) {
         for (int i = 0; i < changes.size(); i++) {
-            add(changes.get(i));
-        }
-    }
-
-    private void add(Change change) {
-        if (end - oldest == ring.length) {
-            if (ring.length < COUNT_MAX) {
-                grow();
-            } else {
-                forgetOldest();
+            if (pages.getLast().isFull()) {
+                turnPage();
             }
-        }
-        ring[at(end++)] = change;
-        bytes += bytes(change);
-        while (bytes > BYTES_MAX && end - oldest > 1) {
-            forgetOldest();
+            pages.getLast().add(changes.get(i));
         }
     }
 
-    private void grow() {
-        Change[] larger = new Change[2 * ring.length];
-        for (long i = oldest; i < end; i++) {
-            larger[(int) (i & larger.length - 1)] = ring[at(i)];
+    private void turnPage() {
+        bytes += pages.getLast().packed.size();
+        Page free = null;
+        while (pages.size() > PAGES_MAX || bytes > BYTES_MAX) {
+            free = pages.remove();
+            bytes -= free.packed.size();
+            since = free.lastZxid; // Others of the same transaction may be on the next page.
+            free.clear();
         }
-        ring = larger;
-    }
-
-    private void forgetOldest() {
-        Change change = ring[at(oldest)];
-        ring[at(oldest++)] = null;
-        bytes -= bytes(change);
-        since = change.zxid(); // Others of the same transaction may be gone too.
-    }
-
-    private int at(long number) {
-        return (int) (number & ring.length - 1);
-    }
-
-    private static int bytes(Change change) {
-        return change.path().length()
-                + (change.parent() == null ? 0 : change.parent().length());
+        pages.add(free == null ? new Page() : free);
     }
 
     /** Whether all changes behind that zxid are here. */
@@ -94,12 +138,10 @@ public final class RecentChanges {
 
     /** In the order in which they came. */
     public void forEachBehind(long zxid, Consumer<Change> action) {
-        long first = end;
-        while (first > oldest && ring[at(first - 1)].zxid() > zxid) {
-            first--;
-        }
-        for (long i = first; i < end; i++) {
-            action.accept(ring[at(i)]);
+        for (Page page : pages) {
+            if (page.lastZxid > zxid) {
+                page.forEachBehind(zxid, action);
+            }
         }
     }
 }

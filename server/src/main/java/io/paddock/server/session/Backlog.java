@@ -1,7 +1,8 @@
 package io.paddock.server.session;
 
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The unanswered requests of a shard in numbers, and the connections that are not read because of them (server
@@ -18,7 +19,7 @@ final class Backlog {
     private final LargeRequests largeRequests;
 
     private final LimitListener listener;
-    private final List<Connection> stalled = new ArrayList<>();
+    private final Set<Connection> stalled = new LinkedHashSet<>();
     private int outstanding;
     /** Those with a positive xid, which count against the limit. */
     private int counted;

@@ -54,7 +54,6 @@ final class Handshakes {
         }
         listener.connectAdmitted(deficit);
         connection.phase = Connection.Phase.KNOCKING;
-        connection.link.wantFrames(false);
         return null;
     }
 

@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The connections of one event loop.
@@ -78,6 +79,7 @@ public final class SessionShard {
     private boolean urgent;
 
     private Applied cursor;
+    private Consumer<Applied> onAdvanced = reached -> {};
     private int served;
 
     public SessionShard(
@@ -116,6 +118,11 @@ public final class SessionShard {
         handshakes.negotiateBy(options);
         throttle.use(options.limits().throttle());
         endOfBurst();
+    }
+
+    /** From now on that is told of each link of the stream that this shard has come to: it needs none before it. */
+    public void reportCursorTo(Consumer<Applied> listener) {
+        onAdvanced = listener;
     }
 
     /** A client has connected. */
@@ -180,7 +187,11 @@ public final class SessionShard {
                 }
                 return problem;
             }
-            case KNOCKING, OPENING, LOGGING_IN -> connection.held.add(Arrays.copyOfRange(bytes, from, to));
+            case KNOCKING, OPENING, LOGGING_IN -> {
+                connection.held.add(Arrays.copyOfRange(bytes, from, to));
+                // Not sooner: most clients wait for their session, and to stop and go on are two system calls.
+                connection.link.wantFrames(false);
+            }
             case OPEN -> {
                 return intake.take(connection, new WireInput(bytes, from, to));
             }
@@ -312,6 +323,7 @@ public final class SessionShard {
             next.opened().forEach(this::onOpened);
             events.tell(next, this::onAnswer);
             next.closedSessions().forEach(this::onSessionClosed);
+            onAdvanced.accept(next);
         }
     }
 

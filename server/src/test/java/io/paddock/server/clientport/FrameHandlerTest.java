@@ -113,10 +113,25 @@ class FrameHandlerTest {
     }
 
     @Test
-    void theSocketIsNotReadWhileASessionIsBeingOpened() {
+    void noTimerKeepsAConnectionThatHasEnded() {
+        EmbeddedChannel channel = port.connected();
+        assertThat(channel.runScheduledPendingTasks()).isPositive();
+
+        channel.unsafe().close(channel.voidPromise()); // Its own close() would cancel all timers.
+        channel.runPendingTasks();
+
+        assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
+    }
+
+    @Test
+    void aClientThatAsksBeforeItHasItsSessionIsNotReadOnUntilThen() {
         EmbeddedChannel channel = port.channel();
         channel.writeInbound(ClientPortBench.frame(ClientPortBench.knock()));
+        assertThat(channel.config().isAutoRead()).isTrue();
+
+        channel.writeInbound(ClientPortBench.frame(ClientPortBench.request(1, new GetData(Path.ROOT, false))));
         assertThat(channel.config().isAutoRead()).isFalse();
+
         port.settle();
         assertThat(channel.config().isAutoRead()).isTrue();
     }

@@ -2,6 +2,7 @@ package io.paddock.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.txn.Change;
@@ -53,5 +54,30 @@ class RecentChangesTest {
         recent.restart(3);
         assertThat(behind(0)).isEmpty();
         assertThat(recent.reachBackTo(3)).isTrue();
+    }
+
+    @Test
+    void aChangeComesBackWithItsParentAndBothLists() {
+        List<Change> changes = List.of(
+                new Change(WatchEventType.NODE_CREATED, Path.of("/a/b"), Acl.OPEN, Path.of("/a"), Acl.READ_ONLY, 8),
+                new Change(WatchEventType.NODE_DATA_CHANGED, Path.of("/a"), Acl.READ_ONLY, null, null, 9),
+                new Change(WatchEventType.NODE_DELETED, Path.of("/c"), List.of(), Path.ROOT, Acl.OPEN, 10));
+        recent.add(changes);
+
+        List<Change> told = new ArrayList<>();
+        recent.forEachBehind(7, told::add);
+        assertThat(told).isEqualTo(changes);
+    }
+
+    @Test
+    void longPathsGiveWaySooner() {
+        Path path = Path.of("/" + "a".repeat(1_000_000));
+        for (long zxid = 8; zxid <= 20; zxid++) {
+            recent.add(List.of(new Change(WatchEventType.NODE_DATA_CHANGED, path, Acl.OPEN, null, null, zxid)));
+        }
+
+        assertThat(behind(0)).containsExactly(16L, 17L, 18L, 19L, 20L);
+        assertThat(recent.reachBackTo(15)).isTrue();
+        assertThat(recent.reachBackTo(14)).isFalse();
     }
 }

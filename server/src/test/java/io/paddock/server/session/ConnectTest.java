@@ -134,8 +134,9 @@ class ConnectTest {
     }
 
     @Test
-    void noBytesAreReadWhileTheSessionIsBeingOpened() {
+    void noBytesAreReadBehindARequestThatComesWhileTheSessionIsBeingOpened() {
         Client client = bench.client().knock(0, 5000, 0, new byte[16]);
+        client.send(1, getData("/"));
         assertThat(client.read).isFalse();
         bench.settle();
         assertThat(client.read).isTrue();

@@ -21,6 +21,7 @@ import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.session.SessionShard;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,6 +55,10 @@ public final class ClientService {
     private final ClientLogins logins;
     private ClientPort port;
     private long term;
+
+    /** Null between two terms. */
+    private StreamCursors cursors;
+
     private volatile boolean open;
 
     /** @param gate of the replica thread */
@@ -111,12 +116,19 @@ public final class ClientService {
         Applied tail = replica.tail();
         long now = term;
         TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
-        port.serve(meter -> shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter));
+        StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
+        cursors = ofTerm;
+        port.serve(meter -> {
+            SessionShard shard = shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter);
+            shard.reportCursorTo(ofTerm.ofNextLoop());
+            return shard;
+        });
     }
 
     /** Ends the term: nothing that clients wait for will be answered. Replica thread. */
     public void stopServing() {
         replicaThread.accept(NOBODY);
+        cursors = null;
         port.stopServing();
     }
 
@@ -125,6 +137,7 @@ public final class ClientService {
      * changes in another way than by what was committed. Replica thread.
      */
     public void finishServing() {
+        cursors = null;
         port.finishServing();
     }
 
@@ -136,6 +149,9 @@ public final class ClientService {
     /** The replica has applied something. Replica thread. */
     public void onApplied() {
         port.onApplied();
+        if (cursors != null) {
+            cursors.unlinkPassed();
+        }
     }
 
     /** Lets connections come, if a port is configured. */

@@ -1,0 +1,47 @@
+package io.paddock.server.runtime.clients;
+
+import io.paddock.server.replica.Applied;
+import java.util.Collections;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+
+/**
+ * Where the loops of one term are in the {@link Applied} stream, so that the links behind all of them can be taken apart. To drop them is
+ * not enough: a collection of the young generation takes every old object for alive. One link that has grown old would keep all later
+ * ones, with their requests and data, until those are old too.
+ *
+ * <p>Owned by the replica thread, but for {@link #ofNextLoop}.
+ */
+final class StreamCursors {
+    private final AtomicReferenceArray<Applied> cursors;
+    private final AtomicInteger given = new AtomicInteger();
+    private Applied oldest;
+
+    /** Each of the loops begins at that link, however late. */
+    StreamCursors(Applied first, int loops) {
+        oldest = first;
+        cursors = new AtomicReferenceArray<>(Collections.nCopies(loops, first).toArray(Applied[]::new));
+    }
+
+    /** Where a loop reports how far it is. Any thread, once for each loop. */
+    Consumer<Applied> ofNextLoop() {
+        int loop = given.getAndIncrement();
+        return reached -> cursors.setRelease(loop, reached);
+    }
+
+    void unlinkPassed() {
+        while (!hasCursor(oldest)) {
+            oldest = oldest.unlink();
+        }
+    }
+
+    private boolean hasCursor(Applied link) {
+        for (int loop = 0; loop < cursors.length(); loop++) {
+            if (cursors.get(loop) == link) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
