@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,6 +22,10 @@ import java.util.function.Function;
 /**
  * The thread that owns the replica. A round takes everything that is in its mailbox, hands the new proposals to the log in
  * one batch, applies what was committed in one passage of the gate, and wakes the client loops once.
+ *
+ * <p>On a server that is alone, a thread that brings a little work and finds the replica idle takes the step itself, as a guest: to wake
+ * this thread would cost more than the step. Whoever holds {@link #turn} is "the replica thread" to all that it owns. No step waits for the
+ * log, so a disk that hangs keeps nobody from a turn.
  */
 public final class ReplicaThread implements Runnable {
 
@@ -28,6 +34,12 @@ public final class ReplicaThread implements Runnable {
 
     /** Proposals made in one round, about: none leaves before its end. */
     private static final long ROUND_BYTES = 4 << 20;
+
+    /** More writes than this are worth a thread of their own, which leaves the guest free for the next ones. */
+    private static final int GUEST_WRITES_MAX = 64;
+
+    /** Submissions taken in one round, about: the log writes them while the next ones are prepared. */
+    private static final int ROUND_SUBMISSIONS = 128;
 
     private static final long FOREVER_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -51,6 +63,17 @@ public final class ReplicaThread implements Runnable {
     private final Counters counters;
     private final RoundMeter meter;
     private final long tickNanos;
+
+    /** Held for a step. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    /** Not if the connections to other servers are driven here: only this thread can send on them. */
+    private final boolean hasGuests;
+
+    /** True between two steps of which the former has ended well. */
+    private boolean betweenSteps;
+
+    private final LongAdder guestNanos = new LongAdder();
 
     private Replica replica;
     private Consumer<List<Proposal>> log;
@@ -130,6 +153,7 @@ public final class ReplicaThread implements Runnable {
         this.onFailure = onFailure;
         this.tickNanos = tickNanos;
         this.waiting = waiting;
+        this.hasGuests = waiting instanceof ParkingWait;
         this.mailbox = new Mailbox<>(waiting);
         this.thread = threads.apply(this, "paddock-replica");
     }
@@ -167,7 +191,7 @@ public final class ReplicaThread implements Runnable {
      * have asked and was not taken is lost, and so must be all that they ask later.
      */
     public Submission.Port portOf(long ofTerm) {
-        return batch -> mailbox.post(new Batch(batch, ofTerm, System.nanoTime()));
+        return batch -> bring(new Batch(batch, ofTerm, System.nanoTime()));
     }
 
     /** Only what clients of that term submit is taken from now on. Replica thread, or before the start. */
@@ -186,12 +210,12 @@ public final class ReplicaThread implements Runnable {
     }
 
     public long busyNanos() {
-        return mailbox.busyNanos();
+        return mailbox.busyNanos() + guestNanos.sum();
     }
 
     /** The log thread: everything up to this zxid is on disk. */
     public void onLogSynced(long zxid) {
-        mailbox.post(new Synced(zxid));
+        bring(new Synced(zxid));
     }
 
     /** Lets something happen to the replica, on its own thread, unless it has ended. In the order of the calls of one thread. */
@@ -287,38 +311,94 @@ public final class ReplicaThread implements Runnable {
     private void rounds() {
         mailbox.own();
         nextTickNanos = System.nanoTime();
-        while (!isDone()) {
-            round();
+        while (round()) {
+            mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
         }
+    }
+
+    private void bring(Object entry) {
+        if (!hasGuests || !tryStepAsGuest(entry)) {
+            mailbox.post(entry);
+        }
+    }
+
+    private boolean tryStepAsGuest(Object entry) {
+        if (!turn.tryLock()) {
+            return false;
+        }
+        try {
+            // What waits in the mailbox may be of the same thread, and must not be overtaken.
+            if (!betweenSteps || unwanted || stopping || !mailbox.isEmpty() || writesWith(entry) > GUEST_WRITES_MAX) {
+                return false;
+            }
+            long now = beginStep();
+            measurePrepared(take(entry, now), now);
+            endStep();
+            guestNanos.add(System.nanoTime() - now);
+        } catch (RuntimeException | Error cause) {
+            abandoned = true;
+            onFailure.failed(thread.getName(), cause);
+        } finally {
+            turn.unlock();
+        }
+        return true;
+    }
+
+    private int writesWith(Object entry) {
+        return replica.outstanding() + (entry instanceof Batch batch ? batch.submissions.size() : 0);
     }
 
     private boolean isDone() {
         return abandoned || (stopping && (replica.outstanding() == 0 || System.nanoTime() - stopByNanos > 0));
     }
 
-    private void round() {
+    /** False if it was the last one. */
+    private boolean round() {
+        turn.lock();
+        try {
+            if (!abandoned) {
+                long now = beginStep();
+                takeMailAndTick(now);
+                endStep();
+            }
+            return !isDone();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /** Answers the time of the step. */
+    private long beginStep() {
+        betweenSteps = false;
+        appendBytes = 0;
         long now = System.nanoTime();
         replica.at(TimeUnit.NANOSECONDS.toMillis(now), clock.nowMs(now), clock.wallMs());
+        return now;
+    }
+
+    private void takeMailAndTick(long now) {
         int submitted = 0;
-        appendBytes = 0;
-        for (int i = 0; i < ROUND_ENTRIES && appendBytes < ROUND_BYTES; i++) {
+        for (int i = 0; i < ROUND_ENTRIES && appendBytes < ROUND_BYTES && submitted < ROUND_SUBMISSIONS; i++) {
             Object entry = mailbox.poll();
             if (entry == null) {
                 break;
             }
-            if (entry instanceof Batch batch) {
-                submitted += batch.submissions.size();
-                meter.taken(now - batch.postedNanos);
-            }
-            take(entry);
+            submitted += take(entry, now);
         }
-        if (submitted > 0) {
-            meter.prepared(submitted, System.nanoTime() - now);
-        }
+        measurePrepared(submitted, now);
         if (now - nextTickNanos >= 0) {
             nextTickNanos = now + tickNanos;
             replica.onTick();
         }
+    }
+
+    private void measurePrepared(int submitted, long sinceNanos) {
+        if (submitted > 0) {
+            meter.prepared(submitted, System.nanoTime() - sinceNanos);
+        }
+    }
+
+    private void endStep() {
         handOverAppends();
         if (replica.hasNews()) {
             long startNanos = System.nanoTime();
@@ -327,9 +407,7 @@ public final class ReplicaThread implements Runnable {
             meter.applied(applied, replica, System.nanoTime() - startNanos);
         }
         afterStep.run();
-        if (!isDone()) {
-            mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
-        }
+        betweenSteps = true;
     }
 
     private Applied applyCommitted() {
@@ -341,11 +419,14 @@ public final class ReplicaThread implements Runnable {
         }
     }
 
-    private void take(Object entry) {
+    /** Answers how many submissions it held. */
+    private int take(Object entry, long now) {
         if (entry instanceof Batch batch) {
+            meter.taken(now - batch.postedNanos);
             if (!stopping && batch.term == term) {
                 batch.submissions.forEach(this::take);
             }
+            return batch.submissions.size();
         } else if (entry instanceof Synced synced) {
             replica.onLogSynced(synced.zxid);
         } else if (entry instanceof Runnable event) {
@@ -357,6 +438,7 @@ public final class ReplicaThread implements Runnable {
             replica.onStopping();
             stopByNanos = System.nanoTime() + DRAIN_NANOS;
         }
+        return 0;
     }
 
     private <T> void answer(Question<T> question) {
