@@ -10,18 +10,21 @@ import java.nio.ByteBuffer;
  */
 public final class DiskOutputStream extends OutputStream {
 
-    private static final long FORCE_EVERY_BYTES = 16 << 20;
-
     private final DiskFile file;
-    private final Runnable moved;
+    private final WritePace pace;
     private long position;
-    private long forced;
+    private long pieceEnd;
     private boolean closed;
 
     /** @param moved called after each force but the last */
     public DiskOutputStream(DiskFile file, Runnable moved) {
+        this(file, tookNanos -> moved.run());
+    }
+
+    DiskOutputStream(DiskFile file, WritePace pace) {
         this.file = file;
-        this.moved = moved;
+        this.pace = pace;
+        this.pieceEnd = pace.pieceBytes();
     }
 
     @Override
@@ -31,12 +34,18 @@ public final class DiskOutputStream extends OutputStream {
 
     @Override
     public void write(byte[] from, int start, int length) throws IOException {
-        file.write(position, ByteBuffer.wrap(from, start, length));
-        position += length;
-        if (position - forced >= FORCE_EVERY_BYTES) {
-            file.force();
-            forced = position;
-            moved.run();
+        int done = 0;
+        while (done < length) {
+            int count = (int) Math.min(length - done, pieceEnd - position);
+            file.write(position, ByteBuffer.wrap(from, start + done, count));
+            position += count;
+            done += count;
+            if (position == pieceEnd) {
+                long startNanos = System.nanoTime();
+                file.force();
+                pace.onForced(System.nanoTime() - startNanos);
+                pieceEnd += pace.pieceBytes();
+            }
         }
     }
 

@@ -29,7 +29,7 @@ public final class SnapshotWriter {
     /** Begins the names of files that are being written, or were when the process ended. */
     static final String UNFINISHED = "unfinished-";
 
-    private static final int FLUSH_BYTES = 256 << 10;
+    private static final int FLUSH_BYTES = 64 << 10;
 
     private final Disk disk;
     private final Path directory;
@@ -48,13 +48,18 @@ public final class SnapshotWriter {
 
     /** @param moved called now and then while bytes go to the disk */
     Path write(TreeCapture capture, Runnable moved) throws IOException {
+        return writePaced(capture, tookNanos -> moved.run());
+    }
+
+    /** As {@link #write(TreeCapture)}, at that pace. */
+    public Path writePaced(TreeCapture capture, WritePace pace) throws IOException {
         SnapshotFile snapshot = SnapshotFile.in(directory, capture.zxid(), options.compression());
         LOG.info("Snapshotting: {} to {}", Zxid.toHex(capture.zxid()), snapshot.path());
         long startNanos = System.nanoTime();
         removeUnfinished();
         Path unfinished = directory.resolve(UNFINISHED + snapshot.name());
         try {
-            try (OutputStream file = new DiskOutputStream(disk.create(unfinished), moved);
+            try (OutputStream file = new DiskOutputStream(disk.create(unfinished), pace);
                     OutputStream out = options.compression().packing(file)) {
                 stream(capture, options, out);
             }

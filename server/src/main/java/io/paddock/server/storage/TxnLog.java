@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A file begins with a header and real zeros, forced together with its name before the first record. So no record
  *       lies in a file without a name or behind a missing header.
  *   <li>Zeros are written, not reserved, a step ahead of the records. So a force changes no metadata except once per
- *       step, and what lies behind the last record reads as zeros.
+ *       step, and what lies behind the last record reads as zeros. While batches are large the file ends with its last record instead.
  *   <li>A file that holds a record is never opened for writing again after a roll or a restart.
  *   <li>After any failure this object refuses everything. A second force of the same file would prove nothing.
  * </ol>
@@ -32,10 +32,13 @@ public final class TxnLog implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TxnLog.class);
 
     /** Zeros are written in steps of this size: large enough to be rare, small enough not to be felt. */
-    static final int PREALLOCATION_STEP_BYTES = 1 << 20;
+    static final int PREALLOCATION_STEP_BYTES = 256 << 10;
 
     /** A batch that outgrows this is written before it is forced. */
     static final int BUFFER_BYTES_MAX = 4 << 20;
+
+    /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
+    static final int LARGE_BATCH_BYTES = 96 << 10;
 
     private static final int BUFFER_BYTES_MIN = 64 << 10;
 
@@ -68,6 +71,9 @@ public final class TxnLog implements Closeable {
 
     /** Highest zxid that is on disk. Never goes back, never ahead of {@link #lastZxid}. */
     private long forcedZxid;
+
+    /** A moving average, which a single batch does not make large. */
+    private long usualBatchBytes;
 
     private long unforcedRecords;
     private long records;
@@ -256,7 +262,8 @@ public final class TxnLog implements Closeable {
         buffer.clear();
         written += count;
         allocated = Math.max(allocated, written);
-        if (zeroStep > 0 && allocated - written < zeroStep / 4) {
+        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
+        if (usualBatchBytes < LARGE_BATCH_BYTES && zeroStep > 0 && allocated - written < zeroStep / 4) {
             extend();
         }
     }

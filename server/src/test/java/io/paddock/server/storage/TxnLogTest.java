@@ -241,4 +241,21 @@ class TxnLogTest {
         disk.read(file).read(0, bytes);
         return HexFormat.of().formatHex(bytes.array());
     }
+
+    @Test
+    void noZerosAreWrittenWhileBatchesAreLarge() throws Exception {
+        TxnLog log = log(0, new TxnLogOptions(64L << 20, true, 1000, -1));
+        long end = LogFormat.HEADER_BYTES;
+        for (int zxid = 1; zxid <= 40; zxid++) {
+            byte[] payload = Records.of(zxid, zxid <= 20 ? 2 * TxnLog.LARGE_BATCH_BYTES : 10);
+            log.append(zxid, payload);
+            log.force();
+            end += LogFormat.FRAME_BYTES + payload.length;
+            if (zxid == 20) {
+                assertThat(disk.size(LOGS.resolve("log.1"))).isEqualTo(end);
+            }
+        }
+        assertThat(disk.size(LOGS.resolve("log.1"))).isGreaterThan(end);
+        assertThat(Records.recover(disk, 0)).hasSize(40);
+    }
 }

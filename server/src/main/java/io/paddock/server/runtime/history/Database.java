@@ -102,6 +102,7 @@ public final class Database {
                 files,
                 changes);
         schedule = SnapshotSchedule.of(config, snapshotThread::tryRequest);
+        snapshotThread.giveWayWhile(schedule::hasTime);
         schedule.onRecovered(
                 recovered.statistics().replayed(),
                 !recovered.removedEphemerals().isEmpty());

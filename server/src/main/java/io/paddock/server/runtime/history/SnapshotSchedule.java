@@ -27,6 +27,9 @@ public final class SnapshotSchedule {
     private boolean agreed;
     private boolean owed;
 
+    /** The log has grown since it was rolled, by less than half of what makes the next snapshot due. */
+    private boolean early;
+
     /**
      * @param snapCount records of log per snapshot; less than 2 counts as 2
      * @param snapSizeBytes bytes of log per snapshot; 0 or less = no limit
@@ -89,6 +92,16 @@ public final class SnapshotSchedule {
 
     /** Whether the log is to be rolled for a snapshot; given is what was written since it was rolled last. */
     synchronized boolean isDue(long records, long bytes) {
+        early = !exceeds(2 * records, 2 * bytes);
+        return exceeds(records, bytes);
+    }
+
+    /** Whether a snapshot should give way: there are writes, the next one is far, and no leader or end waits for the files. */
+    synchronized boolean hasTime() {
+        return agreed && early;
+    }
+
+    private boolean exceeds(long records, long bytes) {
         return records > recordsMax || (snapSizeBytes > 0 && bytes > bytesMax);
     }
 

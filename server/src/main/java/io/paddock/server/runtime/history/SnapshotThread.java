@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,10 @@ public final class SnapshotThread {
     private final Object files;
     private final HistoryChanges changes;
     private final AtomicBoolean busy = new AtomicBoolean();
+    private BooleanSupplier hasTime = () -> false;
+
+    /** Somebody waits for the one that is being written, or has asked for the next. Written by any thread. */
+    private volatile boolean urgent;
 
     /**
      * @param counters of this thread
@@ -70,9 +76,14 @@ public final class SnapshotThread {
         executor.scheduleWithFixedDelay(this::purge, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
+    /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
+    void giveWayWhile(BooleanSupplier condition) {
+        hasTime = condition;
+    }
+
     /** False while another one is being written. Any thread; answers at once. */
     public boolean tryRequest() {
-        return take() != null;
+        return take(false) != null;
     }
 
     /**
@@ -81,9 +92,15 @@ public final class SnapshotThread {
      * @return null while another one is being written
      */
     public CompletableFuture<DataAccess.Taken> take() {
+        return take(true);
+    }
+
+    private CompletableFuture<DataAccess.Taken> take(boolean awaited) {
         if (!busy.compareAndSet(false, true)) {
+            urgent = true;
             return null;
         }
+        urgent = awaited;
         long history = changes.current();
         return capture.get()
                 .thenApplyAsync(image -> write(image, history), executor)
@@ -108,7 +125,8 @@ public final class SnapshotThread {
                             Zxid.toHex(image.zxid()));
                     return null;
                 }
-                file = writer.write(image);
+                file = writer.writePaced(
+                        image, new SnapshotPace(() -> !urgent && hasTime.getAsBoolean(), LockSupport::parkNanos));
             }
             counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             return new DataAccess.Taken(file, image.zxid());

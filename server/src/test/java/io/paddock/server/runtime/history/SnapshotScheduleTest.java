@@ -65,4 +65,20 @@ class SnapshotScheduleTest {
             schedule.onRolled();
         }
     }
+
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource({
+        "agreed, false",
+        "agreed records=10, true",
+        "agreed records=50, false",
+        "agreed bytes=500, false",
+        "agreed records=10 lost, false",
+        "agreed records=100 records=1, true"
+    })
+    void aSnapshotHasTimeWhileThereAreWritesAndNothingWaitsForIt(String events, boolean hasTime) {
+        for (String event : events.split(" ", -1)) {
+            happens(event);
+        }
+        assertThat(schedule.hasTime()).isEqualTo(hasTime);
+    }
 }
