@@ -39,15 +39,19 @@ final class AclTable {
 
     private int idMax;
 
+    /** Acquired last, and mostly next: to compare with it is cheaper than a hash. */
+    private Entry latest;
+
     /** The id of the list, with one more user. Null and the object {@link Acl#OPEN} have no entry. */
     int acquire(List<Acl> list) {
         if (list == null || list == Acl.OPEN) {
             return OPEN;
         }
-        Entry entry = byList.get(list);
+        Entry entry = latest != null && latest.uses > 0 && latest.list.equals(list) ? latest : byList.get(list);
         if (entry == null) {
             entry = add(List.copyOf(list));
         }
+        latest = entry;
         entry.uses++;
         return entry.id;
     }

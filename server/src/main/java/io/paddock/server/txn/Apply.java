@@ -4,6 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.Tree;
@@ -23,15 +24,23 @@ public final class Apply {
     private final Tree tree;
     private final Consumer<Change> changes;
 
+    /** Whether anybody looks at more of an outcome than its error. */
+    private final boolean answers;
+
     /** The consumer is told of every change that watches can see, in order. */
     public Apply(Tree tree, Consumer<Change> changes) {
+        this(tree, changes, true);
+    }
+
+    private Apply(Tree tree, Consumer<Change> changes, boolean answers) {
+        this.answers = answers;
         this.tree = tree;
         this.changes = changes;
     }
 
-    /** Replay while loading: nobody watches, and effects that are already there are passed over. */
+    /** Replay while loading: nobody watches or gets a stat, and effects that are already there are passed over. */
     public static Outcome replay(Tree tree, LoggedTxn logged) {
-        return new Apply(tree, change -> {}).apply(logged);
+        return new Apply(tree, change -> {}, false).apply(logged);
     }
 
     /** Applies the transaction and then, its whole effect being visible, makes its zxid the tree's last one. */
@@ -100,7 +109,11 @@ public final class Apply {
                 header.timeMs());
         changes.accept(new Change(
                 WatchEventType.NODE_CREATED, create.path(), acl, parentPath, tree.acl(parent), header.zxid()));
-        return new Outcome(create.type(), 0, create.path(), tree.stat(node), null);
+        return new Outcome(create.type(), 0, create.path(), stat(node), null);
+    }
+
+    private Stat stat(int node) {
+        return answers ? tree.stat(node) : null;
     }
 
     private boolean isOfDeadSession(int node) {
@@ -173,7 +186,7 @@ public final class Apply {
         changes.accept(
                 new Change(WatchEventType.NODE_DATA_CHANGED, set.path(), tree.acl(node), null, null, header.zxid()));
         byte[] members = set.type() == OpCode.RECONFIG ? set.data() : null;
-        return new Outcome(set.type(), 0, null, tree.stat(node), null, members);
+        return new Outcome(set.type(), 0, null, stat(node), null, members);
     }
 
     private Outcome setAcl(TxnHeader header, Txn.SetAcl set) {
@@ -185,7 +198,7 @@ public final class Apply {
             return Outcome.done(OpCode.SET_ACL);
         }
         tree.setAcl(node, set.acl() == null ? Acl.OPEN : set.acl(), set.aversion());
-        return new Outcome(OpCode.SET_ACL, 0, null, tree.stat(node), null);
+        return new Outcome(OpCode.SET_ACL, 0, null, stat(node), null);
     }
 
     private Outcome multi(TxnHeader header, Txn.Multi multi) {

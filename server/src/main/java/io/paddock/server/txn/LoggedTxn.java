@@ -1,5 +1,6 @@
 package io.paddock.server.txn;
 
+import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 
@@ -10,6 +11,11 @@ import io.paddock.common.wire.WireOutput;
  * @param digest null if there is none
  */
 public record LoggedTxn(TxnHeader header, Txn txn, TxnDigest digest) {
+
+    /** Behind the data of a plain create: the open list, the flag, the version of the parent. */
+    private static final int OPEN_CREATE_BYTES = 27 + 1 + 4;
+
+    private static final int OTHER_BYTES = 128;
 
     public long zxid() {
         return header.zxid();
@@ -25,12 +31,27 @@ public record LoggedTxn(TxnHeader header, Txn txn, TxnDigest digest) {
     }
 
     public byte[] encode() {
-        WireOutput out = new WireOutput(160);
+        WireOutput out = new WireOutput(expectedBytes());
         header.write(out);
         txn.write(out);
         if (digest != null) {
             digest.write(out);
         }
-        return out.toByteArray();
+        return out.size() == out.array().length ? out.array() : out.toByteArray();
+    }
+
+    /** Exact for what usually carries data, which is then copied once. */
+    private int expectedBytes() {
+        int frame = TxnHeader.BYTES + (digest == null ? 0 : TxnDigest.BYTES);
+        if (txn instanceof Txn.SetData set) {
+            return frame + bytesOf(set.path(), set.data()) + Integer.BYTES;
+        } else if (txn instanceof Txn.Create create) {
+            return frame + bytesOf(create.path(), create.data()) + OPEN_CREATE_BYTES;
+        }
+        return frame + OTHER_BYTES;
+    }
+
+    private static int bytesOf(Path path, byte[] data) {
+        return 2 * Integer.BYTES + path.length() + (data == null ? 0 : data.length);
     }
 }

@@ -49,6 +49,7 @@ public final class Prepare {
     private final MemberChanges members;
     private final PrepareOptions options;
     private final Quotas quotas;
+    private final QuotaListener listener;
     private final EphemeralBytes ephemeralBytes;
 
     private WriteRequest request;
@@ -73,6 +74,7 @@ public final class Prepare {
         this.sessions = sessions;
         this.members = members;
         this.options = options;
+        this.listener = quotaListener;
         this.quotas = new Quotas(tree, quotaListener);
         this.ephemeralBytes = new EphemeralBytes(proposed);
     }
@@ -184,9 +186,7 @@ public final class Prepare {
             try {
                 Txn part = part(op);
                 bytes += 8 + sizeBound(part);
-                if (bytes > options.recordBytesMax()) {
-                    throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-                }
+                checkRecord(OpCode.MULTI, bytes);
                 parts.add(part);
             } catch (Refusal refusal) {
                 return failedMulti(ops.size(), parts.size(), refusal.code());
@@ -289,9 +289,7 @@ public final class Prepare {
             default -> ephemeral ? request.sessionId() : 0;
         };
         Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
-        if (sizeBound(txn) + RECORD_OVERHEAD_BYTES > options.recordBytesMax()) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        checkRecord(txn.type(), sizeBound(txn) + RECORD_OVERHEAD_BYTES);
         ProposedZnode newParent = parent.copy();
         newParent.cversion++;
         newParent.children++;
@@ -403,9 +401,7 @@ public final class Prepare {
         changed.aversion++;
         changed.acl = acl;
         Txn txn = new Txn.SetAcl(path, acl, changed.aversion);
-        if (sizeBound(txn) + RECORD_OVERHEAD_BYTES > options.recordBytesMax()) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        checkRecord(txn.type(), sizeBound(txn) + RECORD_OVERHEAD_BYTES);
         proposed.put(path, node, changed, zxid);
         return txn;
     }
@@ -447,7 +443,12 @@ public final class Prepare {
             return;
         }
         long bytes = ephemeralBytes.add(request.sessionId(), path);
-        if (bytes + RECORD_OVERHEAD_BYTES > options.recordBytesMax()) {
+        checkRecord(OpCode.CLOSE_SESSION, bytes + RECORD_OVERHEAD_BYTES);
+    }
+
+    private void checkRecord(OpCode type, long bytes) {
+        if (bytes > options.recordBytesMax()) {
+            listener.recordTooLong(request.sessionId(), type, options.recordBytesMax());
             throw new Refusal(ErrorCode.BAD_ARGUMENTS);
         }
     }

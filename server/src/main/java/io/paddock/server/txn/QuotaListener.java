@@ -1,5 +1,6 @@
 package io.paddock.server.txn;
 
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 
 /** Hears of requests that go beyond a quota, while they are prepared. On the replica thread; must not block. */
@@ -19,4 +20,7 @@ public interface QuotaListener {
     record Excess(Path path, Path quota, boolean hard, boolean ofBytes, long usage, long limit) {}
 
     void quotaExceeded(Excess excess);
+
+    /** A request is refused since a record of the log, that of the given operation, would become longer than any may be. */
+    default void recordTooLong(long sessionId, OpCode record, int bytesMax) {}
 }

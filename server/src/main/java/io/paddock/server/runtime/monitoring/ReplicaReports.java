@@ -1,6 +1,8 @@
 package io.paddock.server.runtime.monitoring;
 
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Namespaces;
@@ -20,6 +22,7 @@ public final class ReplicaReports implements ReplicaListener {
     private final Counters counters;
     private final AuditTrail audit;
     private final QuotaWarnings quotas = new QuotaWarnings();
+    private final OccasionalWarning longRecords = new OccasionalWarning(LOG);
     private final Namespaces namespaces = new Namespaces();
 
     /** @param counters of the replica thread */
@@ -48,6 +51,15 @@ public final class ReplicaReports implements ReplicaListener {
         } else {
             quotas.softLimitExceeded(excess, System.nanoTime());
         }
+    }
+
+    @Override
+    public void recordTooLong(long sessionId, OpCode record, int bytesMax) {
+        String what = record == OpCode.CLOSE_SESSION ? "the paths of its ephemerals" : "its transaction";
+        longRecords.warn("A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + what
+                + " would take more than " + bytesMax
+                + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Ask for less, or raise"
+                + " that on all servers");
     }
 
     @Override
