@@ -174,6 +174,17 @@ start() {
   fi
 }
 
+# For a script that is about to become the server: makes the archive of classes when the start is over, if the server still runs.
+# Not in a container, whose image should have one, and whose limit of memory was not chosen for a second Java.
+make_class_archive_later() {
+  local limit=max
+  [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] || return 0
+  read -r limit </sys/fs/cgroup/memory.max
+  [ $$ -ne 1 ] && [ "$limit" = max ] || return 0
+  # No child of the server, which would never wait for it.
+  ( (sleep 3 && is_alive $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) &)
+} >/dev/null 2>&1 </dev/null
+
 # Makes the folders that start writes to; the server makes what is below them.
 make_folders() {
   local problem
@@ -385,6 +396,7 @@ case $action in
   start-foreground)
     say_where_data_is
     offer_folders
+    make_class_archive_later
     [ -n "$ZOO_NOEXEC" ] || exec "${command[@]}" "${main[@]}"
     "${command[@]}" "${main[@]}"
     ;;

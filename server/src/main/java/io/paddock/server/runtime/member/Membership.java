@@ -243,6 +243,7 @@ final class Membership implements RunMode, PeerWorld {
         }
         if (joined) {
             joined = false;
+            rehearse(replica.role());
             readyLines.member(mode, times.electionMs());
             onRoleChanged.run();
         }
@@ -410,7 +411,6 @@ final class Membership implements RunMode, PeerWorld {
             beginsToServe = config.leaderServes() || !(to instanceof Leading);
             joined = true;
             replicaThread.alone(this::showConfiguration);
-            rehearse(to);
         }
     }
 

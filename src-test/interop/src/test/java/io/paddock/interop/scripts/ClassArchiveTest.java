@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.paddock.interop.scripts.Installed.Configured;
 import io.paddock.testsupport.Eventually;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -39,6 +40,12 @@ class ClassArchiveTest {
         paddock = Installed.below(folder, "paddock");
         server = paddock.configured("one");
         lib = paddock.home().resolve("lib");
+        // Left by whoever has started a server of this build, as the benchmarks do.
+        try (DirectoryStream<Path> archives = Files.newDirectoryStream(lib, "*.jsa")) {
+            for (Path archive : archives) {
+                Files.delete(archive);
+            }
+        }
     }
 
     @AfterEach
@@ -74,6 +81,27 @@ class ClassArchiveTest {
         assertThat(printCommand()).contains(FLAG);
         assertThat(originOfAStart()).contains("source: file:");
         assertThat(output()).startsWith("20").doesNotContain("[cds");
+    }
+
+    @Test
+    void aStartInTheForegroundMakesItToo() throws IOException {
+        Path limit = Path.of("/sys/fs/cgroup/memory.max");
+        assumeTrue(!Files.exists(limit) || Files.readString(limit).startsWith("max"), "not where memory is limited");
+        Process process = paddock.process(
+                        Map.of("ZOO_CLASS_ARCHIVE", ""),
+                        paddock.script("zkServer.sh"),
+                        "start-foreground",
+                        server.file().toString())
+                .redirectErrorStream(true)
+                .redirectOutput(paddock.base().resolve("shown").toFile())
+                .start();
+        try {
+            madeIn(lib);
+            assertThat(printCommand()).contains(FLAG);
+            assertThat(process.children()).isEmpty();
+        } finally {
+            process.destroyForcibly().onExit().join();
+        }
     }
 
     @Test
