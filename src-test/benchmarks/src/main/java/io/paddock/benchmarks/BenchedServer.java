@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class BenchedServer implements AutoCloseable {
 
     private static final long START_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
-    private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Short: a starting server may leave a connection without an answer, and that wait would count as its start. */
     private static final int ANSWER_MS_MAX = 100;

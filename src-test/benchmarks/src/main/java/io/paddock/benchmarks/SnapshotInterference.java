@@ -20,6 +20,9 @@ final class SnapshotInterference implements Workload {
 
     private static final int PACED_PER_SECOND = 2_000;
 
+    /** As long as it takes at most until a snapshot is due. */
+    private static final long PACED_NANOS = 50_000_000_000L;
+
     private final boolean paced;
 
     /** @param paced true for writes at a steady pace, false for as many as are answered */
@@ -45,7 +48,7 @@ final class SnapshotInterference implements Workload {
         Samples operations = new Samples();
         Rounds.alternate(options.realServers(), 1, contender -> {
             try (BenchedServer server =
-                    new BenchedServer(contender, options).config("snapCount", paced ? "20000" : "40000")) {
+                    new BenchedServer(contender, options).config("snapCount", paced ? "100000" : "40000")) {
                 Directories.copy(data, server.dataDirectory());
                 server.start();
                 LoadResult result = load(server, options);
@@ -77,8 +80,11 @@ final class SnapshotInterference implements Workload {
         try (Loader loader = Loader.connect(server.port(), CONNECTIONS);
                 SnapshotPhase phase = new SnapshotPhase(server.pid())) {
             loader.run(work, 1, 3 * options.roundNanos()); // Not counted: the virtual machine warms up.
-            long nanos = ROUND_FACTOR * options.roundNanos();
-            return paced ? loader.pace(work, PACED_PER_SECOND, nanos, phase) : loader.run(work, 1, nanos, phase);
+            if (!paced) {
+                return loader.run(work, 1, ROUND_FACTOR * options.roundNanos(), phase);
+            }
+            loader.pace(work, PACED_PER_SECOND, options.roundNanos(), phase); // Nor this: a snapshot of that rush ends.
+            return loader.pace(work, PACED_PER_SECOND, PACED_NANOS, phase);
         }
     }
 

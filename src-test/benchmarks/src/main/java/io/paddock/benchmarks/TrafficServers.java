@@ -22,6 +22,7 @@ final class TrafficServers implements Servers, AutoCloseable {
     private static final int FILL_OUTSTANDING = 100;
     private static final int WARM_CONNECTIONS = 50;
     private static final int WARM_OUTSTANDING = 16;
+    private static final int WARM_PARTS = 10;
     private static final long WARM_NANOS = 5_000_000_000L;
 
     private final Options options;
@@ -92,9 +93,12 @@ final class TrafficServers implements Servers, AutoCloseable {
 
     /** Many requests of both kinds, so that the compilers of the virtual machine are done before anything is measured. */
     static void warm(List<Target> targets, long nanos) throws IOException {
-        try (Loader loader = Loader.connect(targets, WARM_CONNECTIONS)) {
-            loader.run(Requests.mixed(), WARM_OUTSTANDING, nanos);
-            loader.run(Requests.setData(), 1, nanos);
+        // In parts: sessions that come and go undo code that was compiled without them.
+        for (int part = 0; part < WARM_PARTS; part++) {
+            try (Loader loader = Loader.connect(targets, WARM_CONNECTIONS)) {
+                loader.run(Requests.mixed(), WARM_OUTSTANDING, nanos / WARM_PARTS);
+                loader.run(Requests.setData(), 1, nanos / WARM_PARTS);
+            }
         }
     }
 
