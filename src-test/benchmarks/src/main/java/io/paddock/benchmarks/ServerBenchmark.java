@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Runs workloads against Paddock and Apache ZooKeeper, and prints their figures as a table: see {@link Options#USAGE}. Progress
- * goes to the standard error output, a line for each workload.
+ * goes to the standard error output, with the figures of each workload: a run that is cut short is not lost.
  */
 public final class ServerBenchmark {
 
@@ -52,8 +52,12 @@ public final class ServerBenchmark {
         for (Workload workload : workloads) {
             long start = System.nanoTime();
             System.err.print(workload.name() + " ... ");
-            workload.measure(options).forEach(table::add);
+            List<Figure> figures = workload.measure(options);
+            figures.forEach(table::add);
             System.err.printf("%.0f s%n", (System.nanoTime() - start) / 1e9);
+            FigureTable part = new FigureTable();
+            figures.forEach(part::add);
+            System.err.println(part.aligned());
         }
         return table;
     }
