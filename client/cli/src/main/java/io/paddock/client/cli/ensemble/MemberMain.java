@@ -145,7 +145,10 @@ public final class MemberMain {
                     + " It becomes the first one by \"zkMember.sh begin\" on its machine");
         }
         Long known = arguments.id() != null ? arguments.id() : file.id();
-        long id = known != null ? known : members.lastKey() + 1;
+        long id = known != null ? known : Placeholder.lastOfOthers(members) + 1;
+        while (known == null && members.containsKey(id)) {
+            id++;
+        }
         Path data = file.dataOfAnother();
         if (data != null && !file.knows(members)) {
             throw new IOException(data + " has data already, and nothing says that they are those of this ensemble."
@@ -164,7 +167,8 @@ public final class MemberMain {
         if (file.provesItsHost() && !listed && ofLastTry.isEmpty()) {
             change(
                     ensemble,
-                    Reconfiguration.incremental(List.of(Placeholder.line(members.lastKey() + 1, line)), List.of()));
+                    Reconfiguration.incremental(
+                            List.of(Placeholder.line(Placeholder.freeNumber(members.keySet()), line)), List.of()));
         }
         members.remove(id);
         out.println("Server " + id + " joins " + members.keySet());
@@ -277,12 +281,12 @@ public final class MemberMain {
     /** The server of this machine. */
     private record Local(String address, boolean secure) {
 
-        Client open(boolean logIn) throws IOException {
+        Client open(boolean logIn) throws IOException, InterruptedException {
             return MemberSessions.openLocal(address, REACHED_WITHIN, secure, logIn);
         }
     }
 
-    private static Client ensemble(JoinArguments arguments) throws IOException {
+    private static Client ensemble(JoinArguments arguments) throws IOException, InterruptedException {
         return MemberSessions.open(arguments.servers(), REACHED_WITHIN);
     }
 

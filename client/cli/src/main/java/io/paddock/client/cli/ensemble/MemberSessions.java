@@ -15,11 +15,26 @@ final class MemberSessions {
     private MemberSessions() {}
 
     /** With one of these servers. */
-    static Client open(String servers, Duration reachedWithin) throws IOException {
+    static Client open(String servers, Duration reachedWithin) throws IOException, InterruptedException {
         return open(servers, reachedWithin, System.getProperties());
     }
 
-    private static Client open(String servers, Duration reachedWithin, Properties given) throws IOException {
+    /** A JAAS file may be meant for other programs, and {@code ZOO_AUTH} enough: a login that is refused is left out. */
+    private static Client open(String servers, Duration reachedWithin, Properties given)
+            throws IOException, InterruptedException {
+        Client client = connect(servers, reachedWithin, given);
+        String why = given.getProperty("java.security.auth.login.config") == null ? null : whyNotServed(client);
+        if (why == null || !client.isEnded()) {
+            return client;
+        }
+        client.close();
+        System.err.println("No login by SASL at " + servers + ": " + why);
+        Properties without = new Properties(given);
+        without.setProperty("zookeeper.sasl.client", "false");
+        return connect(servers, reachedWithin, without);
+    }
+
+    private static Client connect(String servers, Duration reachedWithin, Properties given) throws IOException {
         ClientProperties properties;
         try {
             properties = ClientProperties.read(null, given);
@@ -41,7 +56,8 @@ final class MemberSessions {
      *
      * @param logIn false for a session in which nothing is asked: Kerberos need not know the server by this address
      */
-    static Client openLocal(String address, Duration reachedWithin, boolean secure, boolean logIn) throws IOException {
+    static Client openLocal(String address, Duration reachedWithin, boolean secure, boolean logIn)
+            throws IOException, InterruptedException {
         Properties properties = new Properties(System.getProperties());
         properties.setProperty("zookeeper.client.secure", Boolean.toString(secure));
         properties.setProperty(
