@@ -174,16 +174,24 @@ start() {
   fi
 }
 
-# For a script that is about to become the server: makes the archive of classes when the start is over, if the server still runs.
-# Not in a container, whose image should have one, and whose limit of memory was not chosen for a second Java.
+# True if a container or a service manager limits the memory of this process, by either version of control groups.
+is_memory_limited() {
+  local file limit group
+  group=$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null)
+  for file in memory.max "$group/memory.max" memory/memory.limit_in_bytes; do
+    # Version 1 has a number of 19 digits for none.
+    read -r limit 2>/dev/null <"/sys/fs/cgroup/$file" && [ "$limit" != max ] && [ "${#limit}" -lt 19 ] && return 0
+  done
+  return 1
+}
+
+# For a script that is about to become the server: makes the archive of classes some seconds later, if the server still runs.
+# Not in a container, whose image should have one, nor within a limit of memory, which was not chosen for a second Java.
 make_class_archive_later() {
-  local limit=max
-  [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] || return 0
-  read -r limit </sys/fs/cgroup/memory.max
-  [ $$ -ne 1 ] && [ "$limit" = max ] || return 0
-  # No child of the server, which would never wait for it.
-  ( (sleep 3 && is_alive $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) &)
-} >/dev/null 2>&1 </dev/null
+  [ -n "$class_archive" ] && [ "${#archive_flags[@]}" -eq 0 ] && [ $$ -ne 1 ] && ! is_memory_limited || return 0
+  # No child of the server, which would never wait for it; and nobody who waits for the end of the output waits for it.
+  ( (sleep 3 && is_alive $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &)
+}
 
 # Makes the folders that start writes to; the server makes what is below them.
 make_folders() {

@@ -85,8 +85,7 @@ class ClassArchiveTest {
 
     @Test
     void aStartInTheForegroundMakesItToo() throws IOException {
-        Path limit = Path.of("/sys/fs/cgroup/memory.max");
-        assumeTrue(!Files.exists(limit) || Files.readString(limit).startsWith("max"), "not where memory is limited");
+        assumeNoLimitOfMemory();
         Process process = paddock.process(
                         Map.of("ZOO_CLASS_ARCHIVE", ""),
                         paddock.script("zkServer.sh"),
@@ -199,5 +198,22 @@ class ClassArchiveTest {
                 return archives.get(0);
             }
         });
+    }
+
+    private static void assumeNoLimitOfMemory() throws IOException {
+        Path groups = Path.of("/proc/self/cgroup");
+        String own = !Files.exists(groups)
+                ? ""
+                : Files.readAllLines(groups).stream()
+                        .filter(line -> line.startsWith("0::"))
+                        .map(line -> line.substring(3))
+                        .findFirst()
+                        .orElse("");
+        for (String name : List.of("memory.max", own + "/memory.max", "memory/memory.limit_in_bytes")) {
+            Path limit = Path.of("/sys/fs/cgroup", name);
+            assumeTrue(
+                    !Files.exists(limit) || Files.readString(limit).strip().matches("max|\\d{19}"),
+                    "not where memory is limited");
+        }
     }
 }
