@@ -176,13 +176,19 @@ final class Wire extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        if (broken || (heldOutput.isEmpty() && !wires.isSilent())) {
+            pass(ctx, message, promise);
+        } else {
+            heldOutput.add(new Output(message, promise)); // Nothing overtakes what is about to be released.
+        }
+    }
+
+    private void pass(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
         if (broken) {
             ReferenceCountUtil.release(message);
             if (!promise.isVoid()) {
                 promise.trySuccess(); // As far as a server can know, it was sent.
             }
-        } else if (wires.isSilent()) {
-            heldOutput.add(new Output(message, promise));
         } else {
             int end = opaque ? -1 : look((ByteBuf) message);
             if (end < 0) {
@@ -273,9 +279,9 @@ final class Wire extends ChannelDuplexHandler {
                 channelRead(context, heldInput.remove());
             }
             context.fireChannelReadComplete();
-            while (!heldOutput.isEmpty()) {
+            while (!heldOutput.isEmpty() && !wires.isSilent()) {
                 Output output = heldOutput.remove();
-                write(context, output.message, output.promise);
+                pass(context, output.message, output.promise);
             }
             context.flush();
         });
