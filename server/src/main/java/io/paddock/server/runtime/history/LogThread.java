@@ -128,8 +128,8 @@ public final class LogThread implements Runnable {
         if (appended > 0) {
             long flushNanos = System.nanoTime();
             log.force();
+            measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
             onSynced.accept(lastZxid);
-            measure(appended, oldestNanos, startNanos, flushNanos);
         }
         if (appended > 0 && snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
             log.roll();

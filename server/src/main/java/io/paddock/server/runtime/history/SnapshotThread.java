@@ -100,11 +100,14 @@ public final class SnapshotThread {
             urgent = true;
             return null;
         }
-        urgent = awaited;
+        if (awaited) {
+            urgent = true;
+        }
         long history = changes.current();
         return capture.get()
                 .thenApplyAsync(image -> write(image, history), executor)
                 .whenComplete((done, failure) -> {
+                    urgent = false;
                     busy.set(false);
                     if (failure != null) {
                         LOG.error("The snapshot thread met an error of its own", failure);
