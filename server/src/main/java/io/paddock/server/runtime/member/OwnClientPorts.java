@@ -49,7 +49,8 @@ final class OwnClientPorts {
     private static UnaryOperator<InetSocketAddress> next(
             Peer.ClientAddress before, Peer.ClientAddress now, boolean inFile) {
         if (now == null) {
-            return at -> inFile ? at : null;
+            // A port that the line has named goes with it, also if the file could not be rewritten.
+            return at -> before == null && inFile ? at : null;
         }
         InetSocketAddress there = new InetSocketAddress(now.host(), now.port());
         // A line that says the port for the first time mostly means where clients are.

@@ -75,7 +75,9 @@ public record Access(
             if (decision.outcome() != Decision.Outcome.ACCEPTED) {
                 failures.increment();
                 // Who mixes up the words of addauth sends a password in its place.
-                String shown = scheme != null && scheme.matches("\\w{1,20}") ? "scheme " + scheme : "a scheme";
+                String shown = scheme != null && scheme.matches("digest|ip|sasl|x509|world|auth|ensemble")
+                        ? "scheme " + scheme
+                        : "an unknown scheme";
                 refused.warn("Client " + address(identities) + " failed to authenticate by " + shown
                         + ": this server does not have it for addauth, or does not take what came with it");
             }

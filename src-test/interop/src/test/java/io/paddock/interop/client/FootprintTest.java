@@ -30,7 +30,9 @@ class FootprintTest extends ClientSuite {
             all.add(client.create(NewNode.ephemeral("/many-").sequential()));
         }
         CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
-        assertThat(threads("paddock-client-io")).hasSize(1);
+        // The threads of short-lived clients of other tests end after some seconds.
+        Eventually.eventually(
+                SOON, () -> assertThat(threads("paddock-client-io")).hasSize(1));
         assertThat(threads("paddock-client-callback").size())
                 .isLessThanOrEqualTo(Math.max(4, Runtime.getRuntime().availableProcessors()));
         many.forEach(Client::closeAsync);

@@ -210,14 +210,13 @@ class PasswordLoginTest {
     }
 
     @Test
-    void anUnknownSchemeIsNamedInTheLogWithoutItsSecret() throws IOException {
-        try (Client client = Client.builder(ours.connectString())
-                .auth("ldap", "bob:bob-secret")
-                .open()) {
+    void aPasswordInThePlaceOfTheSchemeStaysOutOfTheLog() throws IOException {
+        try (Client client =
+                Client.builder(ours.connectString()).auth("hunter2", "digest").open()) {
             assertThat(client.exists("/").handle((stat, why) -> why).join()).isNotNull();
             assertThat(ours.log())
-                    .contains("Client 127.0.0.1 failed to authenticate by scheme ldap")
-                    .doesNotContain("bob-secret");
+                    .contains("Client 127.0.0.1 failed to authenticate by an unknown scheme")
+                    .doesNotContain("hunter2");
         }
     }
 }
