@@ -25,7 +25,7 @@ record Origin(boolean ours, long lastLog) {
     private static final String OTHERS = "holds data of another server";
 
     /** The servers before this record was kept never had more zeros than this behind their records. */
-    private static final int ZEROS_MAX = TxnLog.PREALLOCATION_STEP_BYTES + TxnLog.PREALLOCATION_STEP_BYTES / 4;
+    private static final int ZEROS_MAX = 1_280 << 10;
 
     /** A line that always has the same length, or is shorter. */
     String text() {
