@@ -250,10 +250,10 @@ public final class Synchronizing implements EnsembleRole {
 
     /**
      * A leader of ours lets nobody serve who knows of a change before it is agreed to. If that takes us, it has to hear of it now. It is
-     * on our disk: the epochs were written behind it.
+     * on our disk: the epochs were written behind it. An observer acknowledges no transaction: its master would end the link.
      */
     private void ackChange(EnsembleEffects effects) {
-        if (announced == null || isAgreed(announced.version())) {
+        if (!asVoter || announced == null || isAgreed(announced.version())) {
             return;
         }
         while (!toAck.isEmpty() && toAck.peek() <= announced.version()) {
