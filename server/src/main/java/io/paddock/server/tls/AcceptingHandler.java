@@ -25,7 +25,13 @@ public final class AcceptingHandler extends SslHandler {
     private static final class Steps implements Executor {
         private final HandshakeQueue queue;
         private final boolean paced;
-        private EventExecutor loop;
+        private ChannelHandlerContext context;
+
+        /** Null unless a step other than the first is under way. Who leaves during the first has said nothing. */
+        private DelayedEnd delayedEnd;
+
+        private int count;
+
         /** Null before the first. */
         private Runnable last;
         /** Raised by the loop, lowered by who calculates: the next step may come before the last has returned. */
@@ -41,14 +47,22 @@ public final class AcceptingHandler extends SslHandler {
         @Override
         public void execute(Runnable step) {
             boolean hasBegun = last != null;
-            last = () -> calculate(step);
+            if (hasBegun && delayedEnd == null && !context.isRemoved()) {
+                delayedEnd = new DelayedEnd();
+                context.pipeline().addBefore(context.name(), null, delayedEnd);
+            }
+            int number = ++count;
+            last = () -> calculate(step, number);
             underWay.incrementAndGet();
             queue.add(last, hasBegun);
         }
 
-        private void calculate(Runnable step) {
+        private void calculate(Runnable step, int number) {
+            EventExecutor loop = context.executor();
             try {
                 step.run();
+                // Behind the task by which Netty goes on with what has come.
+                loop.execute(() -> onResumed(number));
                 if (paced) { // A loop looks at its sockets before it runs what was scheduled.
                     loop.schedule(() -> {}, 0, TimeUnit.MILLISECONDS).awaitUninterruptibly(LOOP_WAIT_MS_MAX);
                 }
@@ -57,6 +71,14 @@ public final class AcceptingHandler extends SslHandler {
             } finally {
                 endedNanos = System.nanoTime();
                 underWay.decrementAndGet();
+            }
+        }
+
+        private void onResumed(int number) {
+            if (number == count && delayedEnd != null) {
+                DelayedEnd delayed = delayedEnd;
+                delayedEnd = null;
+                delayed.release();
             }
         }
 
@@ -89,7 +111,7 @@ public final class AcceptingHandler extends SslHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
-        steps.loop = ctx.executor();
+        steps.context = ctx;
         ctx.pipeline().addBefore(ctx.name(), null, new HandshakeLimit(handshakeFuture()));
         super.handlerAdded(ctx);
     }

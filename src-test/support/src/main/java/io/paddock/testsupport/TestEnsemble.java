@@ -184,7 +184,8 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     public String lastWords(long sid) throws IOException {
-        String log = servers.get(sid).log();
+        // Apache's server logs each question of who waits for it.
+        String log = servers.get(sid).log().replaceAll("(?m)^.*Processing srvr command.*\\n", "");
         return log.substring(Math.max(0, log.length() - 4_000));
     }
 

@@ -1,0 +1,53 @@
+package io.paddock.server.tls;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+
+/**
+ * Stands before the handler that encrypts while a step of its handshake is calculated, and keeps the end of the input from it.
+ *
+ * <p>With TLS 1.3 a client's handshake is done before the server has judged its certificate. So it may speak and hang up meanwhile, as a
+ * member does that asks to be dialled; and at the end of the input Netty drops what it could not decrypt yet.
+ *
+ * <p>Owned by the loop of its connection.
+ */
+final class DelayedEnd extends ChannelInboundHandlerAdapter {
+
+    private ChannelHandlerContext context;
+    private boolean protocolTakesHalfClosure;
+    private boolean ended;
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        context = ctx;
+        protocolTakesHalfClosure =
+                Boolean.TRUE.equals(ctx.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE));
+        ctx.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            ended = true;
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    /** All that has come is decrypted: an end takes its course, and this handler leaves. */
+    @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
+    void release() {
+        if (context.isRemoved()) {
+            return;
+        }
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, protocolTakesHalfClosure);
+        if (ended && protocolTakesHalfClosure) {
+            context.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        } else if (ended) {
+            context.close();
+        }
+        context.pipeline().remove(this);
+    }
+}
