@@ -3,7 +3,6 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.Target;
 import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +17,7 @@ final class BenchedEnsemble implements AutoCloseable {
     BenchedEnsemble(Contender contender, Options options) throws IOException {
         for (int sid = 1; sid <= MEMBERS; sid++) {
             BenchedServer member = new BenchedServer(contender, options);
-            Files.writeString(member.dataDirectory().resolveSibling("myid"), sid + "\n");
+            member.becomeMember(sid);
             members.add(member);
         }
         Iterator<Integer> ports = FreePorts.some(2 * MEMBERS).iterator();

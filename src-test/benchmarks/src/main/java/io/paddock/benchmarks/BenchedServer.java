@@ -1,5 +1,7 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.floor.EchoServer;
+import io.paddock.benchmarks.floor.Replication;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -60,6 +62,7 @@ final class BenchedServer implements AutoCloseable {
     private final Thread reaper = new Thread(this::end, "benchmark-reaper");
     private Process process;
     private long launchedNanos;
+    private int sid;
 
     /** A server in an empty directory of its own, not started. */
     BenchedServer(Contender contender, Options options) throws IOException {
@@ -78,6 +81,11 @@ final class BenchedServer implements AutoCloseable {
         config.put("clientPortAddress", "127.0.0.1");
         config.put("admin.enableServer", "false");
         Files.createDirectories(dataDirectory());
+    }
+
+    void becomeMember(int number) throws IOException {
+        sid = number;
+        Files.writeString(dataDirectory().resolveSibling("myid"), sid + "\n");
     }
 
     /** A line of {@code zoo.cfg}. */
@@ -123,8 +131,8 @@ final class BenchedServer implements AutoCloseable {
         jvm.add("-Dlogback.configurationFile=" + logging);
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
-            case PADDOCK -> paddock(jvm, file);
-            case ECHO, FORCING -> echo(jvm);
+            case PADDOCK, OTHER -> paddock(jvm, file);
+            case ECHO, FORCING, LOGGING -> echo(jvm);
         };
         Runtime.getRuntime().addShutdownHook(reaper);
         launchedNanos = System.nanoTime();
@@ -150,15 +158,16 @@ final class BenchedServer implements AutoCloseable {
         List<String> command = new ArrayList<>(jvm);
         command.add(0, options.javaHome().resolve("bin/java").toString());
         command.addAll(List.of("-cp", Floors.classPath(), EchoServer.class.getName(), Integer.toString(port)));
-        if (contender == Contender.FORCING) {
-            command.add(dataDirectory().toString());
+        command.addAll(List.of(contender.name(), dataDirectory().toString()));
+        if (config.containsKey("server.1")) {
+            command.addAll(List.of(Integer.toString(sid), config.get("server.1").split(":", -1)[1]));
         }
         return new ProcessBuilder(command);
     }
 
     /** The script ends by becoming Java, so the process is the server's. */
     private ProcessBuilder paddock(List<String> jvm, Path config) {
-        return PaddockScript.command(options, directory, "start-foreground", config, String.join(" ", jvm));
+        return PaddockScript.command(contender, options, directory, "start-foreground", config, String.join(" ", jvm));
     }
 
     /** Asks until a session is opened and a read is answered. Answers the time from the launch, in nanoseconds. */
@@ -202,6 +211,9 @@ final class BenchedServer implements AutoCloseable {
     }
 
     boolean leads() throws IOException {
+        if (contender.isFloor()) {
+            return sid == Replication.LEADER;
+        }
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)

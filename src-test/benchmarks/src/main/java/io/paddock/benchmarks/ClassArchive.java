@@ -25,6 +25,10 @@ final class ClassArchive {
 
     /** The options by which Java finds it; none if there is no archive. */
     static List<String> make(Options options) throws IOException {
+        return make(Contender.PADDOCK, options);
+    }
+
+    static List<String> make(Contender build, Options options) throws IOException {
         Files.createDirectories(options.directory());
         Path directory = Files.createTempDirectory(options.directory(), "first-start-");
         try {
@@ -37,14 +41,15 @@ final class ClassArchive {
                             "clientPort=" + FreePorts.one(),
                             "admin.enableServer=false",
                             ""));
-            if (ARCHIVE.matcher(call(options, directory, "print-cmd", config)).find()) {
-                return await(options, directory, config);
+            if (ARCHIVE.matcher(call(build, options, directory, "print-cmd", config))
+                    .find()) {
+                return await(build, options, directory, config);
             }
-            call(options, directory, "start", config);
+            call(build, options, directory, "start", config);
             try {
-                return await(options, directory, config);
+                return await(build, options, directory, config);
             } finally {
-                call(options, directory, "stop", config);
+                call(build, options, directory, "stop", config);
             }
         } finally {
             Directories.remove(directory);
@@ -52,9 +57,10 @@ final class ClassArchive {
     }
 
     /** What the script prints; it must succeed. */
-    private static String call(Options options, Path directory, String action, Path config) throws IOException {
+    private static String call(Contender build, Options options, Path directory, String action, Path config)
+            throws IOException {
         Path printed = directory.resolve(action + ".out");
-        Process process = PaddockScript.command(options, directory, action, config, "-Xmx64m")
+        Process process = PaddockScript.command(build, options, directory, action, config, "-Xmx64m")
                 .redirectErrorStream(true)
                 .redirectOutput(printed.toFile())
                 .start();
@@ -65,10 +71,11 @@ final class ClassArchive {
     }
 
     /** Until the script would use it. */
-    private static List<String> await(Options options, Path directory, Path config) throws IOException {
+    private static List<String> await(Contender build, Options options, Path directory, Path config)
+            throws IOException {
         long start = System.nanoTime();
         while (System.nanoTime() - start < NANOS_MAX) {
-            Matcher archive = ARCHIVE.matcher(call(options, directory, "print-cmd", config));
+            Matcher archive = ARCHIVE.matcher(call(build, options, directory, "print-cmd", config));
             if (archive.find()) {
                 return List.of(archive.group(), "-Xlog:cds*=off");
             }

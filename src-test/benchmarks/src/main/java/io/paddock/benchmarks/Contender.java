@@ -1,15 +1,24 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.floor.EchoServer;
 import java.util.List;
 
 /** The servers that are compared. */
 enum Contender {
     APACHE,
     PADDOCK,
+    /** Another build of Paddock: the unpacked archive that {@code -Dpaddock.other} names. */
+    OTHER,
     /** A floor: an {@link EchoServer} that only answers. */
     ECHO,
     /** A floor: an {@link EchoServer} that has writes on disk before it answers. */
-    FORCING;
+    FORCING,
+    /** A floor: as {@link #FORCING}, with a thread for the disk, so that it hears clients meanwhile as a real server must. */
+    LOGGING;
 
     static final List<Contender> REAL = List.of(APACHE, PADDOCK);
+
+    boolean isFloor() {
+        return this == ECHO || this == FORCING || this == LOGGING;
+    }
 }

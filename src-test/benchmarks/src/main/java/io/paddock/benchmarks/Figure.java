@@ -1,6 +1,7 @@
 package io.paddock.benchmarks;
 
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 /**
  * One number of each server.
@@ -9,11 +10,11 @@ import java.util.Locale;
  * @param quantity what was measured, with its unit
  * @param apache NaN if there is none
  * @param paddock NaN if there is none
- * @param echo of the floor that only answers; NaN if there is none
- * @param forcing of the floor that forces writes; NaN if there is none
+ * @param others of any contender; NaN if there is none
  * @param aim null if the number is only for information
  */
-record Figure(String work, String quantity, double apache, double paddock, double echo, double forcing, Aim aim) {
+record Figure(
+        String work, String quantity, double apache, double paddock, ToDoubleFunction<Contender> others, Aim aim) {
 
     double ratio() {
         return paddock / apache;

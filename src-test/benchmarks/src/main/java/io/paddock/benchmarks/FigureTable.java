@@ -2,34 +2,45 @@ package io.paddock.benchmarks;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Figures as lines of text: aligned for a terminal, or as a table in Markdown. Owned by whoever fills it. */
 final class FigureTable {
 
-    private static final List<String> HEAD =
-            List.of("work", "figure", "Apache", "Paddock", "ratio", "echo", "forcing", "aim", "");
-
+    private final List<Contender> others = new ArrayList<>(List.of(Contender.ECHO, Contender.FORCING));
+    private final List<String> head = new ArrayList<>(List.of("work", "figure", "Apache", "Paddock", "ratio"));
     private final List<List<String>> rows = new ArrayList<>();
     private String lastWork = "";
 
+    FigureTable() {
+        this(List.of());
+    }
+
+    /** With a column for each of them. */
+    FigureTable(List<Contender> servers) {
+        Stream.of(Contender.LOGGING, Contender.OTHER).filter(servers::contains).forEach(others::add);
+        others.forEach(other -> head.add(other.name().toLowerCase(Locale.ROOT)));
+        head.addAll(List.of("aim", ""));
+    }
+
     void add(Figure figure) {
-        rows.add(List.of(
+        List<String> row = new ArrayList<>(List.of(
                 figure.work().equals(lastWork) ? "" : figure.work(),
                 figure.quantity(),
                 Figure.number(figure.apache()),
                 Figure.number(figure.paddock()),
-                Figure.number(figure.ratio()),
-                Figure.number(figure.echo()),
-                Figure.number(figure.forcing()),
-                figure.aim() == null ? "" : figure.aim().toString(),
-                figure.verdict()));
+                Figure.number(figure.ratio())));
+        others.forEach(other -> row.add(Figure.number(figure.others().applyAsDouble(other))));
+        row.addAll(List.of(figure.aim() == null ? "" : figure.aim().toString(), figure.verdict()));
+        rows.add(row);
         lastWork = figure.work();
     }
 
     String aligned() {
         int[] widths = widths();
         StringBuilder text = new StringBuilder();
-        append(text, HEAD, widths, "", "  ", "");
+        append(text, head, widths, "", "  ", "");
         rows.forEach(row -> append(text, row, widths, "", "  ", ""));
         return text.toString();
     }
@@ -37,7 +48,7 @@ final class FigureTable {
     String markdown() {
         int[] widths = widths();
         StringBuilder text = new StringBuilder();
-        append(text, HEAD, widths, "| ", " | ", " |");
+        append(text, head, widths, "| ", " | ", " |");
         List<String> rule = new ArrayList<>();
         for (int i = 0; i < widths.length; i++) {
             widths[i] = Math.max(3, widths[i]);
@@ -49,9 +60,9 @@ final class FigureTable {
     }
 
     private int[] widths() {
-        int[] widths = new int[HEAD.size()];
+        int[] widths = new int[head.size()];
         for (int i = 0; i < widths.length; i++) {
-            widths[i] = HEAD.get(i).length();
+            widths[i] = head.get(i).length();
             for (List<String> row : rows) {
                 widths[i] = Math.max(widths[i], row.get(i).length());
             }
@@ -59,7 +70,7 @@ final class FigureTable {
         return widths;
     }
 
-    private static void append(
+    private void append(
             StringBuilder text, List<String> row, int[] widths, String before, String between, String after) {
         StringBuilder line = new StringBuilder(before);
         for (int i = 0; i < widths.length; i++) {
@@ -69,7 +80,7 @@ final class FigureTable {
         text.append(line.append(after).toString().stripTrailing()).append('\n');
     }
 
-    private static boolean isNumber(int column) {
-        return column >= 2 && column <= 6;
+    private boolean isNumber(int column) {
+        return column >= 2 && column < head.size() - 2;
     }
 }

@@ -68,7 +68,7 @@ final class Floors implements Workload {
         return millis;
     }
 
-    static TxnLog log(Path directory) {
+    private static TxnLog log(Path directory) {
         return new TxnLog(new FileDisk(), directory, 0, TxnLogOptions.DEFAULTS, TxnLogListener.NONE);
     }
 

@@ -35,7 +35,8 @@ record Options(
     static final String USAGE = """
             Usage: ServerBenchmark [options] [workload ...]
 
-              --servers LIST   of apache, paddock and the floors echo and forcing, with commas (apache,paddock)
+              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other) and the floors echo, forcing and logging,
+                               with commas (apache,paddock)
               --seconds N      length of a round of load (2)
               --rounds N       rounds of each server, alternating; figures are medians (3)
               --java-home DIR  JDK of both servers (the one that runs this); if repeated, a table for each
@@ -82,6 +83,10 @@ record Options(
         if (seconds <= 0 || rounds < 1 || znodes < 1) {
             throw new IllegalArgumentException("--seconds, --rounds and --znodes must be positive");
         }
+        if (servers.contains(Contender.OTHER) && System.getProperty(PaddockScript.OTHER) == null) {
+            throw new IllegalArgumentException(
+                    "--servers other: name an unpacked archive with -D" + PaddockScript.OTHER);
+        }
         if (javaHomes.isEmpty()) {
             javaHomes.add(Path.of(System.getProperty("java.home")));
         }
@@ -110,7 +115,7 @@ record Options(
 
     /** Without the floors. */
     List<Contender> realServers() {
-        return servers.stream().filter(Contender.REAL::contains).toList();
+        return servers.stream().filter(server -> !server.isFloor()).toList();
     }
 
     private static String workload(String name) {

@@ -9,6 +9,8 @@ import java.util.Map;
 /** Calls of Paddock's scripts. */
 final class PaddockScript {
 
+    static final String OTHER = "paddock.other";
+
     private PaddockScript() {}
 
     /**
@@ -17,8 +19,9 @@ final class PaddockScript {
      * @param directory for the server's logs
      * @param serverJvmFlags for Java, behind the script's own
      */
-    static ProcessBuilder command(Options options, Path directory, String action, Path config, String serverJvmFlags) {
-        ProcessBuilder builder = script(options, directory, "zkServer.sh", action, config.toString());
+    static ProcessBuilder command(
+            Contender build, Options options, Path directory, String action, Path config, String serverJvmFlags) {
+        ProcessBuilder builder = script(build, options, directory, "zkServer.sh", action, config.toString());
         builder.environment().put("SERVER_JVMFLAGS", serverJvmFlags);
         return builder;
     }
@@ -26,12 +29,22 @@ final class PaddockScript {
     /** A full backup of the server whose files are in that directory, into a folder there. */
     static ProcessBuilder backup(Options options, Path directory) {
         String folder = directory.resolve("backup").toString();
-        return script(options, directory, "zkBackup.sh", "--config", directory.toString(), "take", "--full", folder);
+        return script(
+                Contender.PADDOCK,
+                options,
+                directory,
+                "zkBackup.sh",
+                "--config",
+                directory.toString(),
+                "take",
+                "--full",
+                folder);
     }
 
-    private static ProcessBuilder script(Options options, Path directory, String script, String... arguments) {
+    private static ProcessBuilder script(
+            Contender build, Options options, Path directory, String script, String... arguments) {
         List<String> command = new ArrayList<>(List.of(arguments));
-        command.add(0, home().resolve("bin").resolve(script).toString());
+        command.add(0, home(build).resolve("bin").resolve(script).toString());
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("ZOO") || name.startsWith("ZK_") || name.contains("JMX"));
@@ -41,8 +54,9 @@ final class PaddockScript {
         return builder;
     }
 
-    /** What the build has made, or the unpacked archive that {@code -Dpaddock.home} names. */
-    private static Path home() {
-        return Installation.repository().resolve(System.getProperty("paddock.home", "server/target/paddock"));
+    /** What the build has made, or the unpacked archive that a property names. */
+    private static Path home(Contender build) {
+        String property = build == Contender.OTHER ? OTHER : "paddock.home";
+        return Installation.repository().resolve(System.getProperty(property, "server/target/paddock"));
     }
 }

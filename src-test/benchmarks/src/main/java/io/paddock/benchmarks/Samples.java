@@ -27,13 +27,6 @@ final class Samples {
     }
 
     Figure figure(String work, String quantity, Aim aim) {
-        return new Figure(
-                work,
-                quantity,
-                median(Contender.APACHE),
-                median(Contender.PADDOCK),
-                median(Contender.ECHO),
-                median(Contender.FORCING),
-                aim);
+        return new Figure(work, quantity, median(Contender.APACHE), median(Contender.PADDOCK), this::median, aim);
     }
 }

@@ -37,6 +37,9 @@ public final class ServerBenchmark {
 
     private static void print(Options options) throws IOException {
         ClassArchive.make(options);
+        if (options.servers().contains(Contender.OTHER)) {
+            ClassArchive.make(Contender.OTHER, options);
+        }
         try (TrafficServers servers = new TrafficServers(options, false);
                 TrafficServers encrypted = new TrafficServers(options, true);
                 TrafficEnsembles ensembles = new TrafficEnsembles(options)) {
@@ -48,14 +51,14 @@ public final class ServerBenchmark {
     }
 
     private static FigureTable measure(List<Workload> workloads, Options options) throws IOException {
-        FigureTable table = new FigureTable();
+        FigureTable table = new FigureTable(options.servers());
         for (Workload workload : workloads) {
             long start = System.nanoTime();
             System.err.print(workload.name() + " ... ");
             List<Figure> figures = workload.measure(options);
             figures.forEach(table::add);
             System.err.printf("%.0f s%n", (System.nanoTime() - start) / 1e9);
-            FigureTable part = new FigureTable();
+            FigureTable part = new FigureTable(options.servers());
             figures.forEach(part::add);
             System.err.println(part.aligned());
         }

@@ -46,7 +46,7 @@ final class SnapshotInterference implements Workload {
         Samples ratio = new Samples();
         Samples share = new Samples();
         Samples operations = new Samples();
-        Rounds.alternate(options.realServers(), 1, contender -> {
+        Rounds.alternate(options.realServers(), paced ? options.rounds() : 1, contender -> {
             try (BenchedServer server =
                     new BenchedServer(contender, options).config("snapCount", paced ? "100000" : "40000")) {
                 Directories.copy(data, server.dataDirectory());

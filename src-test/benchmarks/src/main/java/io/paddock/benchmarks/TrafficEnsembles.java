@@ -29,7 +29,7 @@ final class TrafficEnsembles implements AutoCloseable {
         return new Servers() {
             @Override
             public List<Contender> contenders() {
-                return options.realServers();
+                return options.servers();
             }
 
             @Override
@@ -56,7 +56,7 @@ final class TrafficEnsembles implements AutoCloseable {
             ensembles.put(contender, ensemble);
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
-            TrafficServers.warm(ensemble.targets(), WARM_NANOS);
+            TrafficServers.warm(ensemble.targets(), contender.isFloor() ? WARM_NANOS / 2 : WARM_NANOS);
         }
         return ensemble;
     }

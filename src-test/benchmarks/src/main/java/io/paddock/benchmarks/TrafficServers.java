@@ -66,7 +66,7 @@ final class TrafficServers implements Servers, AutoCloseable {
             Target target = target(contender, server);
             server.start();
             fill(server, PATHS);
-            warm(List.of(target), Contender.REAL.contains(contender) ? WARM_NANOS : WARM_NANOS / 4);
+            warm(List.of(target), contender.isFloor() ? WARM_NANOS / 2 : WARM_NANOS);
             targets.put(contender, target);
         }
         return server;

@@ -1,0 +1,103 @@
+package io.paddock.benchmarks.floor;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.paddock.server.runtime.settings.NettySettings;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * A server on one loop of the same Netty that looks at nothing. {@code ECHO} only answers. {@code LOGGING} has a thread force the writes
+ * first. With {@code FORCING} the loop does that itself, which a real server cannot: nobody would be heard while its disk hangs.
+ *
+ * <p>Arguments: the port, the kind, a folder; for one of three its number, and the leader's port for the others.
+ */
+public final class EchoServer {
+
+    private static final long REDIAL_NANOS = 10_000_000;
+
+    private final boolean epoll = Epoll.isAvailable();
+    private final EventLoop loop =
+            new MultiThreadIoEventLoopGroup(1, epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory()).next();
+
+    private EchoServer() {}
+
+    public static void main(String[] args) {
+        NettySettings.apply();
+        EchoServer server = new EchoServer();
+        Keeper keeper = server.keeper(args[1], Path.of(args[2]));
+        if (args.length > 3) {
+            keeper = server.replicated(
+                    keeper, Integer.parseInt(args[3]) == Replication.LEADER, Integer.parseInt(args[4]));
+        }
+        Answering answering = new Answering(keeper);
+        server.listen(Integer.parseInt(args[0]), client -> client.pipeline().addLast(answering.newConnection()));
+    }
+
+    /** Null for none. */
+    private Keeper keeper(String kind, Path folder) {
+        return switch (kind) {
+            case "FORCING" -> new GroupCommit(folder, loop, Runnable::run);
+            case "LOGGING" -> new GroupCommit(folder, Executors.newSingleThreadExecutor(), loop);
+            default -> null;
+        };
+    }
+
+    private Keeper replicated(Keeper own, boolean leads, int port) {
+        Replication replication = new Replication(leads, own == null ? (writes, kept) -> kept.run() : own, loop);
+        if (leads) {
+            listen(port, replication::add);
+        } else {
+            dial(port, replication::add);
+        }
+        replication.awaitLinks();
+        return replication;
+    }
+
+    private void listen(int port, Consumer<Channel> accepted) {
+        new ServerBootstrap()
+                .group(loop)
+                .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(initializer(accepted))
+                .bind(InetAddress.getLoopbackAddress(), port)
+                .syncUninterruptibly();
+    }
+
+    private void dial(int port, Consumer<Channel> dialled) {
+        Bootstrap dialler = new Bootstrap()
+                .group(loop)
+                .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .handler(initializer(dialled));
+        while (!dialler.connect(InetAddress.getLoopbackAddress(), port)
+                .awaitUninterruptibly()
+                .isSuccess()) {
+            LockSupport.parkNanos(REDIAL_NANOS);
+        }
+    }
+
+    private static ChannelInitializer<Channel> initializer(Consumer<Channel> told) {
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                told.accept(channel);
+            }
+        };
+    }
+}

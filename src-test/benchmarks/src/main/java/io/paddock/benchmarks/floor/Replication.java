@@ -1,0 +1,119 @@
+package io.paddock.benchmarks.floor;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * The ways of ZAB among three servers, with one message for a whole batch: all keep it, and it is answered when two have. Only who has
+ * asked hears of the commit.
+ *
+ * <p>Owned by the loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The load generator notices what does not arrive.
+public final class Replication implements Keeper {
+
+    public static final int LEADER = 1;
+
+    private static final int FOLLOWERS = 2;
+    private static final int QUORUM = 2;
+    private static final byte REQUEST = 1;
+    private static final byte PROPOSAL = 2;
+    private static final byte ACK = 3;
+    private static final byte COMMIT = 4;
+    private static final byte[] NOTHING = {};
+
+    private final boolean leads;
+    private final Keeper own;
+    private final Executor loop;
+    private final List<Link> links = new ArrayList<>();
+    private final CompletableFuture<Void> linked = new CompletableFuture<>();
+    private boolean flushDue;
+
+    Replication(boolean leads, Keeper own, Executor loop) {
+        this.leads = leads;
+        this.own = own;
+        this.loop = loop;
+    }
+
+    void add(Channel channel) {
+        channel.pipeline()
+                .addLast(
+                        new LengthFieldBasedFrameDecoder(Integer.MAX_VALUE, 0, Integer.BYTES, 0, Integer.BYTES),
+                        new Link(channel));
+    }
+
+    /** Any thread but the loop. */
+    void awaitLinks() {
+        linked.join();
+    }
+
+    @Override
+    public void keep(byte[] writes, Runnable kept) {
+        if (!leads) {
+            links.get(0).ask(REQUEST, writes, kept);
+            return;
+        }
+        int[] acks = {0};
+        Runnable acked = () -> {
+            if (++acks[0] == QUORUM) {
+                kept.run();
+            }
+        };
+        links.forEach(link -> link.ask(PROPOSAL, writes, acked));
+        own.keep(writes, acked);
+    }
+
+    private void flush() {
+        flushDue = false;
+        links.forEach(link -> link.channel.flush());
+    }
+
+    private final class Link extends SimpleChannelInboundHandler<ByteBuf> {
+        private final Channel channel;
+        private final ArrayDeque<Runnable> unanswered = new ArrayDeque<>();
+
+        Link(Channel channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            links.add(this);
+            if (!leads || links.size() == FOLLOWERS) {
+                linked.complete(null);
+            }
+        }
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
+            switch (message.readByte()) {
+                case REQUEST -> keep(ByteBufUtil.getBytes(message), () -> send(COMMIT, NOTHING));
+                case PROPOSAL -> own.keep(ByteBufUtil.getBytes(message), () -> send(ACK, NOTHING));
+                default -> unanswered.remove().run();
+            }
+        }
+
+        void ask(byte type, byte[] body, Runnable answered) {
+            unanswered.add(answered);
+            send(type, body);
+        }
+
+        private void send(byte type, byte[] body) {
+            ByteBuf out = channel.alloc().directBuffer(Integer.BYTES + 1 + body.length);
+            channel.write(out.writeInt(1 + body.length).writeByte(type).writeBytes(body), channel.voidPromise());
+            if (!flushDue) {
+                flushDue = true;
+                loop.execute(Replication.this::flush);
+            }
+        }
+    }
+}
