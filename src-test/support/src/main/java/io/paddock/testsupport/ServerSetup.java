@@ -163,6 +163,10 @@ public final class ServerSetup {
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmArguments);
+        if (jvmArguments.contains(
+                "-XX:TieredStopAtLevel=1")) { // It lives for seconds; benchmarks choose for themselves.
+            command.addAll(ClassArchives.ofServer(installation));
+        }
         command.add("-Dzookeeper.log.dir=" + directory);
         if (!installation.isPaddock()) {
             Files.writeString(directory.resolve("logback.xml"), LOGGING_AS_SHIPPED);

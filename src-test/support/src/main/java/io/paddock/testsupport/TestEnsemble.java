@@ -97,6 +97,7 @@ public final class TestEnsemble implements AutoCloseable {
         more.accept(setup);
         Files.createDirectories(setup.dataDir());
         Files.writeString(setup.dataDir().resolve("myid"), sid + "\n");
+        ClassArchives.ofServer(installation); // Now: members that are begun together must not wait for it in between.
         ServerProcess process = setup.prepared();
         process.usePort(ports.get(sid).client());
         return process;
@@ -179,7 +180,7 @@ public final class TestEnsemble implements AutoCloseable {
                 }
                 throw new IOException(all.toString());
             }
-            java.util.concurrent.locks.LockSupport.parkNanos(5_000_000);
+            java.util.concurrent.locks.LockSupport.parkNanos(20_000_000);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.interop.shell;
 
+import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ enum ShellKind {
         List<String> command() {
             return java(
                     Installation.paddock().classPathArgument(),
+                    ClassArchives.ofShell(),
                     List.of("-ea", "-Dio.netty.jfr.enabled=false"),
                     "io.paddock.client.cli.Main");
         }
@@ -33,6 +35,7 @@ enum ShellKind {
                             .toList());
             return java(
                     Installation.apache().classPathArgument() + ":" + editor,
+                    ClassArchives.ofServer(Installation.apache()),
                     List.of("-Dlogback.configurationFile=" + SILENT),
                     "org.apache.zookeeper.ZooKeeperMain");
         }
@@ -45,13 +48,14 @@ enum ShellKind {
 
     abstract List<String> command();
 
-    private static List<String> java(String classPath, List<String> flags, String main) {
+    private static List<String> java(String classPath, List<String> archive, List<String> flags, String main) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.timezone=UTC"));
+        command.addAll(archive);
         command.addAll(flags);
         command.addAll(List.of("-cp", classPath, main));
         return command;
