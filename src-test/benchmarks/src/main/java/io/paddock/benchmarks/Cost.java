@@ -1,10 +1,17 @@
 package io.paddock.benchmarks;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** What the servers of a contender have used up to a moment, or between two. */
-record Cost(long nanos, long cpuNanos, double pausedMillis) {
+record Cost(long nanos, long cpuNanos, double pausedMillis, long stolenNanos) {
+
+    private static final Path TIMES = Path.of("/proc/stat");
+    private static final int STEAL_COLUMN = 8;
+    private static final long TICK_NANOS = 10_000_000;
+
     static Cost soFar(List<BenchedServer> processes) throws IOException {
         long cpuNanos = 0;
         double pausedMillis = 0;
@@ -12,15 +19,30 @@ record Cost(long nanos, long cpuNanos, double pausedMillis) {
             cpuNanos += process.cpuNanos();
             pausedMillis += process.pausedMillis();
         }
-        return new Cost(System.nanoTime(), cpuNanos, pausedMillis);
+        return new Cost(System.nanoTime(), cpuNanos, pausedMillis, stolenSoFar());
+    }
+
+    /** What the host of a virtual machine has given to others; 0 where the system does not tell. */
+    private static long stolenSoFar() throws IOException {
+        return Files.exists(TIMES)
+                ? TICK_NANOS * Long.parseLong(Files.readAllLines(TIMES).get(0).split(" +", -1)[STEAL_COLUMN])
+                : 0;
     }
 
     Cost since(Cost before) {
-        return new Cost(nanos - before.nanos, cpuNanos - before.cpuNanos, pausedMillis - before.pausedMillis);
+        return new Cost(
+                nanos - before.nanos,
+                cpuNanos - before.cpuNanos,
+                pausedMillis - before.pausedMillis,
+                stolenNanos - before.stolenNanos);
     }
 
     Cost plus(Cost other) {
-        return new Cost(nanos + other.nanos, cpuNanos + other.cpuNanos, pausedMillis + other.pausedMillis);
+        return new Cost(
+                nanos + other.nanos,
+                cpuNanos + other.cpuNanos,
+                pausedMillis + other.pausedMillis,
+                stolenNanos + other.stolenNanos);
     }
 
     double pausedMillisPerSecond() {

@@ -77,6 +77,7 @@ final class Traffic implements Workload {
             readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
             readings.add(contender, "load generator, % of a core", 100 * result.loaderShare(), null);
+            readings.add(contender, "taken by the host, % of a core", 100.0 * cost.stolenNanos() / cost.nanos(), null);
         });
         // Of all rounds together: most have no collection.
         costs.forEach((contender, cost) ->
