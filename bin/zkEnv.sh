@@ -398,36 +398,48 @@ utf_8_of() {
 # cfg_value KEY FILE: the value of the last line "KEY=value" without blanks around it; nothing if there is none. As for the
 # server, a line that ends with a backslash goes on in the next one, and elsewhere a backslash only guards what follows it.
 cfg_value() {
-  text_of "$2" | {
-    local line next rest value=
-    local form="^[[:space:]]*${1//./\\.}([[:space:]]*[=:]|[[:space:]])[[:space:]]*(.*)$"
-    local comment='^[[:space:]]*[#!]' continued='^(.*[^\])?(\\\\)*\\$'
-    while IFS= read -r line || [ -n "$line" ]; do
-      while [[ ! $line =~ $comment && $line =~ $continued ]] && IFS= read -r next; do
-        line=${line%?}${next#"${next%%[![:space:]]*}"}
-      done
-      if [[ $line =~ $form ]]; then
-        value=${BASH_REMATCH[2]}
-      fi
+  if is_plain_text "$2"; then
+    value_in_lines "$1" <"$2" # Without a process: a start waits for it.
+  else
+    text_of "$2" | value_in_lines "$1"
+  fi
+}
+
+# is_plain_text FILE: a file that text_of would not change. UTF-16 has zero bytes, at which read succeeds.
+is_plain_text() {
+  local LC_ALL=C text
+  [ -f "$1" ] && [ -r "$1" ] && ! IFS= read -r -d '' text <"$1" && [[ $text != *$'\r'* && $text != $'\xef\xbb\xbf'* ]]
+}
+
+value_in_lines() {
+  local line next rest value=
+  local form="^[[:space:]]*${1//./\\.}([[:space:]]*[=:]|[[:space:]])[[:space:]]*(.*)$"
+  local comment='^[[:space:]]*[#!]' continued='^(.*[^\])?(\\\\)*\\$'
+  while IFS= read -r line || [ -n "$line" ]; do
+    while [[ ! $line =~ $comment && $line =~ $continued ]] && IFS= read -r next; do
+      line=${line%?}${next#"${next%%[![:space:]]*}"}
     done
-    rest=${value%"${value##*[![:space:]]}"}
-    value=
-    while [[ $rest == *\\* ]]; do
-      value=$value${rest%%\\*}
-      rest=${rest#*\\}
-      case $rest in
-        u[0-9a-fA-F][0-9a-fA-F][0-9a-fA-F][0-9a-fA-F]*)
-          value=$value$(utf_8_of "$((16#${rest:1:4}))")
-          rest=${rest:5}
-          ;;
-        *)
-          value=$value${rest:0:1}
-          rest=${rest:1}
-          ;;
-      esac
-    done
-    printf '%s' "$value$rest"
-  }
+    if [[ $line =~ $form ]]; then
+      value=${BASH_REMATCH[2]}
+    fi
+  done
+  rest=${value%"${value##*[![:space:]]}"}
+  value=
+  while [[ $rest == *\\* ]]; do
+    value=$value${rest%%\\*}
+    rest=${rest#*\\}
+    case $rest in
+      u[0-9a-fA-F][0-9a-fA-F][0-9a-fA-F][0-9a-fA-F]*)
+        value=$value$(utf_8_of "$((16#${rest:1:4}))")
+        rest=${rest:5}
+        ;;
+      *)
+        value=$value${rest:0:1}
+        rest=${rest:1}
+        ;;
+    esac
+  done
+  printf '%s' "$value$rest"
 }
 
 # is_alive PID: a process of that number exists and is not just waiting for its parent to notice its end.
