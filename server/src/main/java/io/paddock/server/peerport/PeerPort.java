@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -93,6 +94,11 @@ public final class PeerPort implements AutoCloseable {
                 new DefaultThreadFactory(name, true));
         pool.allowCoreThreadTimeOut(true);
         return pool;
+    }
+
+    /** Snapshots that come from now on are read by this. */
+    public void receiveBy(SnapshotIntake intake) {
+        sockets.execute(() -> quorum.receiveBy(intake));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.auth.PeerLogins;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.storage.ReceivedSnapshot;
+import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.LearnerInfo;
 import io.paddock.server.zab.QuorumPacket;
@@ -55,6 +56,7 @@ final class QuorumPort {
     private final Dialler dialler;
     private final Dialler.Opening opening;
     private final ExecutorService helpers;
+    private SnapshotIntake intake = SnapshotIntake.IN_MEMORY;
     private final PacketCodec codec;
     private final Complaints complaints = new Complaints("quorum");
     private final Strangers strangers;
@@ -392,12 +394,16 @@ final class QuorumPort {
         }
     }
 
+    void receiveBy(SnapshotIntake newIntake) {
+        intake = newIntake;
+    }
+
     /** The stream behind that packet begins. */
     SnapshotReceiving receive(QuorumPacket snap, SnapshotReceiving.Outcome outcome) {
         long recordBytesMax = 2 * options.packetBytesMax() + RECORD_OVERHEAD_BYTES;
         SnapshotReceiving receiving =
                 new SnapshotReceiving(sockets, seeds.nextLong(), snap.zxid(), recordBytesMax, outcome);
-        receiving.start(helpers);
+        receiving.start(helpers, intake);
         return receiving;
     }
 

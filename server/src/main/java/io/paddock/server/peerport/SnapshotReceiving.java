@@ -3,7 +3,7 @@ package io.paddock.server.peerport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.paddock.server.storage.ReceivedSnapshot;
-import io.paddock.server.storage.SnapshotReader;
+import io.paddock.server.storage.SnapshotIntake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.ExecutorService;
@@ -56,9 +56,9 @@ final class SnapshotReceiving {
         this.outcome = outcome;
     }
 
-    void start(ExecutorService helpers) {
+    void start(ExecutorService helpers, SnapshotIntake intake) {
         try {
-            helpers.execute(this::run);
+            helpers.execute(() -> run(intake));
         } catch (RejectedExecutionException closed) {
             outcome.failed("this server stops");
         }
@@ -84,10 +84,10 @@ final class SnapshotReceiving {
         chunks.add(END);
     }
 
-    private void run() {
+    private void run(SnapshotIntake intake) {
         Chunks stream = new Chunks();
         try {
-            ReceivedSnapshot received = SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax);
+            ReceivedSnapshot received = intake.read(stream, hashSeed, zxid, recordBytesMax);
             tell(received, Unpooled.wrappedBuffer(Unpooled.wrappedBuffer(received.unread()), stream.takeUnread()));
         } catch (IOException | RuntimeException e) {
             sockets.execute(() -> outcome.failed("the snapshot that it sends is not usable: " + e.getMessage()));

@@ -8,6 +8,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.Apply;
@@ -65,6 +66,7 @@ public final class Replica {
 
     private Tree tree;
     private Apply apply;
+    private Lookahead lookahead;
     /** What this peer does for clients in its present role. Never null. */
     private Serving serving = Serving.NOBODY;
 
@@ -356,6 +358,18 @@ public final class Replica {
         }
     }
 
+    /** These are told next. It changes nothing but the time that the first {@link Lookahead#PATHS_MAX} of them take. */
+    public void expect(List<Submission> coming) {
+        if (serving.leads()) {
+            lookahead.fetch(
+                    coming,
+                    next -> next instanceof Submission.Write write
+                                    && write.request().body() != null
+                            ? write.request().body().path()
+                            : null);
+        }
+    }
+
     /** Of a client, or a sync. Answered by {@link Answer}. */
     public void onWrite(WriteRequest request, ClientConnection connection) {
         if (request.type() == OpCode.SYNC) {
@@ -419,8 +433,11 @@ public final class Replica {
 
     /** Applies what was committed and links it to the stream. Behind the gate. */
     public Applied applyCommitted() {
-        for (Proposal next = history.takeUnapplied(); next != null; next = history.takeUnapplied()) {
-            apply(next);
+        for (int i = 0; history.hasUnapplied(); i++) {
+            if (i % Lookahead.PATHS_MAX == 0) {
+                lookahead.fetch(history.unapplied(), next -> next.txn().txn().path());
+            }
+            apply(history.takeUnapplied());
         }
         history.snapshotBytes(tree.dataSize() + tree.size() * ZNODE_BYTES);
         Applied step = stream.end(tree);
@@ -477,6 +494,7 @@ public final class Replica {
     private void use(Tree newTree) {
         tree = newTree;
         apply = new Apply(newTree, stream.changes());
+        lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
     }
 

@@ -80,7 +80,14 @@ public final class HistoryFiles {
      * @param moved called now and then while the snapshot is written
      */
     public void replace(TreeCapture received, SnapshotOptions options, Runnable moved) throws IOException {
-        Path now = new SnapshotWriter(disk, snapDirectory, options).write(received, moved);
+        replace(received, null, options, moved);
+    }
+
+    /** The same, without writing if the {@linkplain ReceivedSnapshot#draft draft} of that tree is there. It may be null. */
+    public void replace(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
+        SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
+        Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());
+        Path now = adopted == null ? writer.write(received, moved) : adopted;
         List<Path> newer = new ArrayList<>();
         for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
             if (snapshot.zxid() >= received.zxid() && !snapshot.path().equals(now)) {

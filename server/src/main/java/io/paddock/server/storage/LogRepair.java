@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -18,8 +19,18 @@ final class LogRepair {
 
     private LogRepair() {}
 
-    /** Answers with what was done, a sentence each. */
-    static List<String> apply(Disk disk, Path directory, TxnLogReader reader) throws IOException {
+    /** Writes the newest file once more behind its reader, who says how far it is sound. */
+    static TrailingWork rewriting(Disk disk, TxnLogReader reader) {
+        Path newest = reader.newestFile();
+        return new TrailingWork((from, to) -> writeAgain(disk, newest, from, to));
+    }
+
+    /**
+     * Answers with what was done, a sentence each.
+     *
+     * @param rewritten how far {@link #rewriting} has come
+     */
+    static List<String> apply(Disk disk, Path directory, TxnLogReader reader, long rewritten) throws IOException {
         List<String> done = new ArrayList<>();
         TxnLogReader.Repairs repairs = reader.repairs();
         for (TxnLogReader.Repairs.Cut cut : repairs.cuts()) {
@@ -35,36 +46,34 @@ final class LogRepair {
             disk.delete(unused);
         }
         if (reader.newestWithRecords() != null) {
-            try (DiskFile file = disk.edit(reader.newestWithRecords())) {
-                writeAgain(file);
-                file.force();
-            }
+            writeAgain(disk, reader.newestWithRecords(), rewritten, Long.MAX_VALUE);
         }
         disk.forceDirectory(directory);
         return done;
     }
 
     /** The same bytes at the same place, which changes nothing and makes the system write them. */
-    private static void writeAgain(DiskFile file) throws IOException {
-        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
-        long size = file.size();
-        for (long at = 0; at < size; at += CHUNK_BYTES) {
-            chunk.clear();
-            while (chunk.hasRemaining() && file.read(at + chunk.position(), chunk) > 0) {}
-            chunk.flip();
-            if (hasContent(chunk)) {
-                file.write(at, chunk);
+    private static void writeAgain(Disk disk, Path path, long from, long to) throws IOException {
+        try (DiskFile file = disk.edit(path)) {
+            long end = Math.min(to, file.size());
+            ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+            for (long at = from; at < end; at += CHUNK_BYTES) {
+                chunk.clear().limit((int) Math.min(CHUNK_BYTES, end - at));
+                while (chunk.hasRemaining() && file.read(at + chunk.position(), chunk) > 0) {}
+                chunk.flip();
+                if (hasContent(chunk)) {
+                    file.write(at, chunk);
+                }
             }
+            file.force();
         }
     }
 
     /** Zeros behind the records need not be written: what is missing there reads as zeros. */
     private static boolean hasContent(ByteBuffer chunk) {
-        for (int i = 0; i < chunk.limit(); i++) {
-            if (chunk.get(i) != 0) {
-                return true;
-            }
-        }
-        return false;
+        int last = chunk.limit() - 1;
+        byte[] bytes = chunk.array();
+        return last >= 0
+                && (bytes[0] != 0 || !Arrays.equals(bytes, 0, last, bytes, 1, last + 1)); // Each like its neighbour.
     }
 }

@@ -1,10 +1,17 @@
 package io.paddock.server.storage;
 
 import io.paddock.server.tree.Tree;
+import java.nio.file.Path;
 
 /**
  * A tree that a leader has sent: the whole content of the stream behind a SNAP packet, checked.
  *
  * @param unread what came behind the stream and was read with it
+ * @param draft the same tree as a forced file, for {@link HistoryFiles#replace}; null if there is none
  */
-public record ReceivedSnapshot(Tree tree, byte[] unread) {}
+public record ReceivedSnapshot(Tree tree, byte[] unread, Path draft) {
+
+    public ReceivedSnapshot(Tree tree, byte[] unread) {
+        this(tree, unread, null);
+    }
+}

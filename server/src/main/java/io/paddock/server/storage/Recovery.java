@@ -1,18 +1,10 @@
 package io.paddock.server.storage;
 
-import io.paddock.common.ErrorCode;
 import io.paddock.common.Zxid;
-import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.txn.Apply;
-import io.paddock.server.txn.LoggedTxn;
-import io.paddock.server.txn.Outcome;
-import io.paddock.server.txn.Txn;
-import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,16 +35,13 @@ public final class Recovery {
     private final RecoveryOptions options;
     private final DigestCheck digestCheck;
     private final List<String> skipped = new ArrayList<>();
-    private final ArrayDeque<Proposal> tail = new ArrayDeque<>();
-    private long tailBytes;
+    private final LogReplay replay;
 
     private Tree tree;
     private String loadedSnapshot;
     private long snapshotZxid;
     private SnapshotFile newestSkipped;
     private long newerNodes;
-    private long replayed;
-    private long foundDone;
 
     public Recovery(Disk disk, Path snapDirectory, Path logDirectory, RecoveryOptions options) {
         this.disk = disk;
@@ -60,6 +49,7 @@ public final class Recovery {
         this.logDirectory = logDirectory;
         this.options = options;
         this.digestCheck = new DigestCheck(options.compareDigests());
+        this.replay = new LogReplay(options, digestCheck);
     }
 
     public RecoveredState run() throws IOException {
@@ -131,8 +121,8 @@ public final class Recovery {
                 loadedSnapshot,
                 List.copyOf(skipped),
                 newerNodes,
-                replayed,
-                foundDone,
+                replay.replayed(),
+                replay.foundDone(),
                 digestCheck.checks(),
                 digestCheck.mismatches(),
                 digestCheck.early(),
@@ -148,11 +138,11 @@ public final class Recovery {
                     Zxid.toHex(lastZxid),
                     loadedSnapshot == null ? "no snapshot" : loadedSnapshot,
                     statistics.snapshotMs(),
-                    replayed,
+                    statistics.replayed(),
                     statistics.replayMs(),
                     removed.size());
         }
-        return new RecoveredState(tree, lastZxid, false, List.copyOf(tail), removed, statistics);
+        return new RecoveredState(tree, lastZxid, false, replay.tail(), removed, statistics);
     }
 
     /** False if the directory holds no file that could be one. */
@@ -240,60 +230,14 @@ public final class Recovery {
                     strays,
                     logDirectory.equals(snapDirectory) ? logDirectory : logDirectory + " and " + snapDirectory);
         }
-        try (TxnLogReader reader =
-                TxnLogReader.recovering(disk, logDirectory, snapshotZxid, options.recordBytesMax())) {
-            while (reader.next()) {
-                replay(reader);
-            }
+        try (TxnLogReader reader = TxnLogReader.recovering(disk, logDirectory, snapshotZxid, options.recordBytesMax());
+                TrailingWork rewriting = LogRepair.rewriting(disk, reader)) {
+            replay.run(tree, reader, rewriting);
             requireReached(tree.lastZxid());
-            for (String repair : LogRepair.apply(disk, logDirectory, reader)) {
+            for (String repair : LogRepair.apply(disk, logDirectory, reader, rewriting.await())) {
                 LOG.warn("{}", repair);
             }
         }
-    }
-
-    private void replay(TxnLogReader reader) {
-        byte[] payload = reader.payload();
-        LoggedTxn logged;
-        Outcome outcome;
-        try {
-            logged = LoggedTxn.decode(payload);
-            outcome = Apply.replay(tree, logged);
-        } catch (MalformedRecord e) {
-            throw Damage.inTransaction(reader.file(), reader.offset(), reader.zxid(), e.getMessage());
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            throw Damage.inTransaction(
-                    reader.file(), reader.offset(), reader.zxid(), "it cannot be applied: " + e.getMessage());
-        } catch (RuntimeException e) {
-            LOG.error(
-                    "Transaction {} in {} at byte {} cannot be applied",
-                    Zxid.toHex(reader.zxid()),
-                    reader.file(),
-                    reader.offset(),
-                    e);
-            throw Damage.inTransaction(reader.file(), reader.offset(), reader.zxid(), "it cannot be applied: " + e);
-        }
-        replayed++;
-        if (!(logged.txn() instanceof Txn.Failure) && foundDone(logged.txn(), outcome)) {
-            foundDone++;
-        }
-        digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
-        keep(new Proposal(logged, payload, null).toBeSent());
-    }
-
-    private void keep(Proposal newest) {
-        tail.addLast(newest);
-        tailBytes += newest.payload().length;
-        while (tail.size() > options.commitLogCount() || tail.size() > 1 && tailBytes > options.commitLogBytesMost()) {
-            tailBytes -= tail.removeFirst().payload().length;
-        }
-    }
-
-    private static boolean foundDone(Txn txn, Outcome outcome) {
-        if (txn instanceof Txn.Multi multi) {
-            return !multi.failed() && outcome.parts().stream().anyMatch(part -> part.err() != 0);
-        }
-        return outcome.err() != ErrorCode.OK.code();
     }
 
     /** Neither snapshot nor log: an empty database, or a lost one (storage, section 3.3). */

@@ -1,5 +1,8 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.wire.WireOutput;
+import java.util.function.LongSupplier;
+
 /**
  * The unpacked bytes of a snapshot (storage, section 5.1). Header: magic int32, version int32, dbid int64. Sessions:
  * count int32, each id int64, timeoutMs int32. ACL table: count int32, each id int64, list. Znodes: path string, data
@@ -25,4 +28,26 @@ final class SnapshotFormat {
     static final String SIGNATURE = "BenWasHere";
 
     private SnapshotFormat() {}
+
+    static void header(WireOutput out) {
+        out.int32(MAGIC).int32(VERSION).int64(DBID);
+    }
+
+    /**
+     * Writes what follows the znodes in a file.
+     *
+     * @param checksum of the whole file so far, with what is in {@code out}
+     */
+    static void end(WireOutput out, long zxid, long digest, SnapshotOptions options, LongSupplier checksum) {
+        out.int64(checksum.getAsLong()).string(END);
+        if (options.digest()) {
+            // Before the first transaction there is none whose digest could be told: the original writes zeros.
+            out.int64(zxid).int32(2).int64(zxid == 0 ? 0 : digest);
+            out.int64(checksum.getAsLong()).string(END);
+        }
+        if (options.lastZxid()) {
+            out.int64(zxid);
+            out.int64(checksum.getAsLong()).string(END);
+        }
+    }
 }

@@ -41,6 +41,9 @@ final class SnapshotInput {
     /** Where in the stream the buffer starts, for messages. */
     private long bufferStart;
 
+    /** Gets what goes into the checksum; null for nobody. */
+    private SnapshotDraft draft;
+
     SnapshotInput(InputStream in) {
         this(in, HELD_BYTES_MAX);
     }
@@ -49,6 +52,11 @@ final class SnapshotInput {
     SnapshotInput(InputStream in, long recordBytesMax) {
         this.in = in;
         this.recordBytesMax = recordBytesMax;
+    }
+
+    /** The draft gets all that is passed, up to the {@link #signature}. */
+    void copyTo(SnapshotDraft newDraft) {
+        draft = newDraft;
     }
 
     /** The window: its bytes are valid until the next call that reads. */
@@ -121,6 +129,7 @@ final class SnapshotInput {
 
     /** The string that ends a snapshot on its way to a learner. */
     void signature() throws IOException {
+        sum();
         int length = SnapshotFormat.SIGNATURE.length();
         need(4 + length);
         String found = new String(buffer, position + 4, length, StandardCharsets.US_ASCII);
@@ -195,6 +204,9 @@ final class SnapshotInput {
 
     private void sum() {
         adler.update(buffer, summed, position - summed);
+        if (draft != null) {
+            draft.append(buffer, summed, position - summed);
+        }
         summed = position;
     }
 }

@@ -99,7 +99,10 @@ public final class SnapshotReader {
      */
     public static ReceivedSnapshot readFromLeader(InputStream stream, long hashSeed, long zxid, long recordBytesMax)
             throws IOException {
-        SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
+        return readFromLeader(new SnapshotInput(stream, recordBytesMax), hashSeed, zxid);
+    }
+
+    static ReceivedSnapshot readFromLeader(SnapshotInput in, long hashSeed, long zxid) throws IOException {
         TreeSink sink = new TreeSink(hashSeed, zxid);
         sessions(in, sink);
         nodes(in, acls(in), sink);

@@ -7,6 +7,7 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,22 @@ public final class SnapshotWriter {
         return snapshot.path();
     }
 
+    /** Gives a finished {@link SnapshotDraft} its name, and returns that; null if the draft is gone. */
+    Path tryAdopt(Path draft, long zxid) throws IOException {
+        Path snapshot = SnapshotFile.in(directory, zxid, Compression.NONE).path();
+        long startNanos = System.nanoTime();
+        try {
+            disk.rename(draft, snapshot);
+        } catch (NoSuchFileException gone) {
+            return null;
+        }
+        LOG.info("Snapshotting: {} to {}", Zxid.toHex(zxid), snapshot);
+        removeUnfinished();
+        disk.forceDirectory(directory);
+        LOG.info("Snapshot taken in {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+        return snapshot;
+    }
+
     /** Writes the bytes of a snapshot, not packed, as a file holds them and as a learner receives them. */
     public static void stream(TreeCapture capture, SnapshotOptions options, OutputStream out) throws IOException {
         try {
@@ -92,6 +109,7 @@ public final class SnapshotWriter {
     }
 
     private void removeUnfinished() throws IOException {
+        SnapshotDraft.removeAll(disk, directory);
         for (String name : disk.list(directory)) {
             if (name.startsWith(UNFINISHED) && SnapshotFile.isNamed(name.substring(UNFINISHED.length()))) {
                 disk.delete(directory.resolve(name));
@@ -120,20 +138,12 @@ public final class SnapshotWriter {
         }
 
         void write(TreeCapture capture, SnapshotOptions options) throws IOException {
-            buffer.int32(SnapshotFormat.MAGIC).int32(SnapshotFormat.VERSION).int64(SnapshotFormat.DBID);
+            SnapshotFormat.header(buffer);
             sessions(capture.sessions());
             acls(capture.acls());
             nodes(capture);
-            seal();
-            if (options.digest()) {
-                // Before the first transaction there is none whose digest could be told: the original writes zeros.
-                buffer.int64(capture.zxid()).int32(2).int64(capture.zxid() == 0 ? 0 : capture.digest());
-                seal();
-            }
-            if (options.lastZxid()) {
-                buffer.int64(capture.zxid());
-                seal();
-            }
+            SnapshotFormat.end(buffer, capture.zxid(), capture.digest(), options, this::checksum);
+            flush();
             out.flush();
         }
 
@@ -178,10 +188,9 @@ public final class SnapshotWriter {
             buffer.string(SnapshotFormat.END);
         }
 
-        private void seal() {
+        private long checksum() {
             flush();
-            buffer.int64(adler.getValue()).string(SnapshotFormat.END);
-            flush();
+            return adler.getValue();
         }
 
         private void flushIfFull() {

@@ -132,6 +132,11 @@ public final class TxnLogReader implements Closeable {
         return lastZxid;
     }
 
+    /** The last file, whatever it holds; null if there is none. */
+    Path newestFile() {
+        return logs.isEmpty() ? null : logs.get(logs.size() - 1).path();
+    }
+
     /** The last file that holds a record, or null: it may hold some that nobody has forced yet. */
     Path newestWithRecords() {
         return newestWithRecords;

@@ -106,16 +106,32 @@ final class PathIndex {
      * @throws IllegalArgumentException if one of them has the parent and the name of another
      */
     void addAll(long[] hashes, int[] numbers, int count) {
+        prefetched = touch(hashes, count);
+        for (int i = 0; i < count; i++) {
+            refuseTwin(hashes[i], numbers[i]);
+            add(hashes[i], numbers[i]);
+        }
+    }
+
+    /** Reads the first slot of each hash, none depending on another. The answer means nothing. */
+    long touch(long[] hashes, int count) {
         long touched = 0;
         for (int i = 0; i < count; i++) {
             long[] slots = segments[segment(hashes[i])];
             touched ^= slots[home(tag(hashes[i]), slots)];
         }
-        prefetched = touched;
-        for (int i = 0; i < count; i++) {
-            refuseTwin(hashes[i], numbers[i]);
-            add(hashes[i], numbers[i]);
+        return touched;
+    }
+
+    /** The first znode that could have a path with this hash, or {@link Znodes#NONE}. */
+    int guess(long hash) {
+        long[] slots = segments[segment(hash)];
+        int tag = tag(hash);
+        int i = home(tag, slots);
+        while (slots[i] != 0 && (int) (slots[i] >>> 32) != tag) {
+            i = i + 1 & slots.length - 1;
         }
+        return (int) slots[i] - 1;
     }
 
     private void refuseTwin(long hash, int n) {

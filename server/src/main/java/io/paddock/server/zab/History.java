@@ -2,6 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import java.util.ArrayDeque;
+import java.util.Collection;
 
 /**
  * What this peer has, as the roles need to know it: the end of its log, how much of that is on disk, how much is committed,
@@ -18,6 +19,12 @@ import java.util.ArrayDeque;
  * <p>Owned by the replica thread.
  */
 public final class History {
+
+    /** A byte of transactions takes a learner as long as so many of a snapshot: each is decoded, logged, committed and applied. */
+    private static final int TXN_WEIGHT = 3;
+
+    /** Takes no time that would be worth the learner's log, which a snapshot replaces. */
+    private static final long SHORT_DIFF_BYTES = 4 << 20;
 
     private final RecentTxns recent;
     private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
@@ -145,9 +152,9 @@ public final class History {
         return recent.newestTimeMs();
     }
 
-    /** What a snapshot of the tree would take, about: more than that is not kept for learners. */
+    /** What a snapshot of the tree would take, about: what would take a learner longer is not kept. */
     public void snapshotBytes(long bytes) {
-        recent.worth(bytes);
+        recent.worth(Math.max(bytes / TXN_WEIGHT, Math.min(bytes, SHORT_DIFF_BYTES)));
     }
 
     RecentTxns recent() {
@@ -185,6 +192,11 @@ public final class History {
 
     public boolean hasUnapplied() {
         return !unapplied.isEmpty();
+    }
+
+    /** What {@link #takeUnapplied} will answer, in its order. Not to be changed. */
+    public Collection<Proposal> unapplied() {
+        return unapplied;
     }
 
     /** The oldest that the tree does not show yet, which it shows from here on; null if there is none. */

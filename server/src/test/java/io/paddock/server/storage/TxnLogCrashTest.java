@@ -65,7 +65,7 @@ class TxnLogCrashTest {
                     assertThat(reader.zxid()).isEqualTo(expected++);
                 }
                 last = reader.lastZxid();
-                LogRepair.apply(disk, LOGS, reader);
+                LogRepair.apply(disk, LOGS, reader, 0);
             } catch (DamagedData damage) {
                 assertThat(loss == SimDisk.Loss.ANY_SECTORS_SURVIVE || forceFailed)
                         .as("seed %d: %s", seed, damage.getMessage())

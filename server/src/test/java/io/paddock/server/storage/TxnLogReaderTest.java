@@ -248,7 +248,7 @@ class TxnLogReaderTest {
             while (reader.next()) {
                 zxids.add(reader.zxid());
             }
-            LogRepair.apply(disk, LOGS, reader);
+            LogRepair.apply(disk, LOGS, reader, 0);
         }
         return zxids;
     }

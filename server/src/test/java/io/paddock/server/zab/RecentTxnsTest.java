@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecentTxnsTest {
 
@@ -127,5 +129,16 @@ class RecentTxnsTest {
             recent.add(Zab.txn(Zxid.of(1, i)));
         }
         return recent;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,1", "6,4", "15,5"})
+    void ofALargeTreeOnlyAThirdIsWorthKeeping(long snapshotMb, long keptMb) {
+        RecentTxns recent = of(5, Long.MAX_VALUE, 0);
+        new History(0, 0, 0, recent).snapshotBytes(snapshotMb << 20);
+        for (long zxid = 1; zxid * SENT_BYTES < 6 << 20; zxid++) {
+            recent.add(Zab.txn(zxid));
+        }
+        assertThat(recent.size()).isEqualTo((keptMb << 20) / SENT_BYTES);
     }
 }

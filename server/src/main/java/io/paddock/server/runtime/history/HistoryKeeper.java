@@ -8,11 +8,13 @@ import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.HistoryFiles;
 import io.paddock.server.storage.Quarantine;
 import io.paddock.server.storage.Recovery;
+import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.storage.StorageFailure;
 import io.paddock.server.storage.TxnLog;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -76,6 +78,11 @@ public final class HistoryKeeper {
         this.files = new HistoryFiles(disk, directories.snapshots(), directories.logs(), keepReplaced);
         this.epochs = new EpochFiles(disk, directories.snapshots());
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
+    }
+
+    /** Reads what a leader sends in the place of the history. */
+    public SnapshotIntake intake() {
+        return SnapshotIntake.drafting(disk, directories.snapshots(), StorageSettings.snapshots(config));
     }
 
     /** Before the log thread starts. */
@@ -183,6 +190,11 @@ public final class HistoryKeeper {
      * @param moved called now and then while it is written
      */
     public void replace(Tree received, Runnable moved, long zxid, Runnable answer) {
+        replace(received, null, moved, zxid, answer);
+    }
+
+    /** The same, where {@link #intake} may have left a draft of its file. */
+    public void replace(Tree received, Path draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
         logThread.carryOutLater(log -> {
             log.close();
@@ -194,7 +206,7 @@ public final class HistoryKeeper {
             withoutData = false;
             try (capture) {
                 synchronized (lock) {
-                    files.replace(capture, StorageSettings.snapshots(config), moved);
+                    files.replace(capture, draft, StorageSettings.snapshots(config), moved);
                 }
             }
             restored = quarantined;

@@ -5,7 +5,6 @@ import io.paddock.server.peerport.PeerEvents;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.ReceivedSnapshot;
-import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.QuorumPacket;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ final class LinkEvents implements PeerEvents {
     private final Supplier<Replica> replica;
 
     /** Trees that were received, by link, until they are saved. */
-    private final Map<Long, Tree> received = new HashMap<>();
+    private final Map<Long, ReceivedSnapshot> received = new HashMap<>();
 
     /** Links that were dialled and have not ended. A dial that was given up may still bring one beside the one in use. */
     private final Set<Long> dialledLinks = new HashSet<>();
@@ -45,7 +44,7 @@ final class LinkEvents implements PeerEvents {
     }
 
     /** The tree that came over that link, which is kept here no longer. */
-    Tree takeReceived(long link) {
+    ReceivedSnapshot takeReceived(long link) {
         return received.remove(link);
     }
 
@@ -93,7 +92,7 @@ final class LinkEvents implements PeerEvents {
             if (snapshot != null && !dialledLinks.contains(link)) {
                 return; // The link was ended while it was on its way.
             } else if (snapshot != null) {
-                received.put(link, snapshot.tree());
+                received.put(link, snapshot);
             }
             times.received(packet);
             replica.get().onPacket(link, packet);

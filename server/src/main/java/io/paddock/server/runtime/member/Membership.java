@@ -24,6 +24,7 @@ import io.paddock.server.runtime.history.SnapshotSchedule;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.AclRules;
@@ -44,6 +45,7 @@ import io.paddock.server.zab.Self;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
 import org.slf4j.Logger;
@@ -203,6 +205,7 @@ final class Membership implements RunMode, PeerWorld {
     public void enter() throws IOException {
         replicaThread.afterStep(this::afterStep);
         replicaThread.prepare();
+        port.receiveBy(history.intake());
         port.start();
         LOG.info(
                 "Member {} of the ensemble of {}, with everything up to {}: looking for a leader",
@@ -347,18 +350,21 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public void saveSnapshot(long link, long zxid) {
         if (link == OWN_TREE) {
-            save(replica.tree(), zxid, () -> replica.onOwnTreeSaved(zxid));
+            save(replica.tree(), null, zxid, () -> replica.onOwnTreeSaved(zxid));
             return;
         }
-        Tree tree = link == EnsembleEffects.NOTHING ? new Tree(new Random().nextLong()) : events.takeReceived(link);
-        save(tree, zxid, () -> replica.onSnapshotSaved(zxid, tree));
+        ReceivedSnapshot received = link == EnsembleEffects.NOTHING
+                ? new ReceivedSnapshot(new Tree(new Random().nextLong()), new byte[0])
+                : events.takeReceived(link);
+        save(received.tree(), received.draft(), zxid, () -> replica.onSnapshotSaved(zxid, received.tree()));
     }
 
-    private void save(Tree tree, long zxid, Runnable saved) {
+    private void save(Tree tree, Path draft, long zxid, Runnable saved) {
         replicaThread.handOverAppends();
         changes.begin();
         history.replace(
                 tree,
+                draft,
                 () -> replicaThread.post(replica::onDiskMoved),
                 zxid,
                 () -> replicaThread.post(() -> {

@@ -6,6 +6,7 @@ import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.runtime.machine.ServerClock;
+import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.Proposal;
 import java.util.ArrayList;
@@ -424,7 +425,7 @@ public final class ReplicaThread implements Runnable {
         if (entry instanceof Batch batch) {
             meter.taken(now - batch.postedNanos);
             if (!stopping && batch.term == term) {
-                batch.submissions.forEach(this::take);
+                takeAll(batch.submissions);
             }
             return batch.submissions.size();
         } else if (entry instanceof Synced synced) {
@@ -446,6 +447,15 @@ public final class ReplicaThread implements Runnable {
             question.answer.complete(question.ask.apply(replica));
         } catch (RuntimeException cause) {
             question.answer.completeExceptionally(cause); // It changes nothing, so the server goes on.
+        }
+    }
+
+    private void takeAll(List<Submission> submissions) {
+        for (int i = 0; i < submissions.size(); i++) {
+            if (i % Lookahead.PATHS_MAX == 0) {
+                replica.expect(submissions.subList(i, submissions.size()));
+            }
+            take(submissions.get(i));
         }
     }
 

@@ -1,0 +1,139 @@
+package io.paddock.server.storage;
+
+import io.paddock.common.wire.WireOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.zip.Adler32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file of a snapshot, written from a leader's bytes while they come: they lack only its header and its seals. It has a name that no
+ * server reads, until {@link SnapshotWriter#tryAdopt} gives it the real one.
+ *
+ * <p>It only saves time. If the disk fails or falls behind it is given up, and the tree is written afterwards. So anybody may remove a
+ * draft, and one that was left goes with the next draft or snapshot.
+ *
+ * <p>Owned by the thread that receives.
+ */
+final class SnapshotDraft implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotDraft.class);
+
+    private static final String PREFIX = SnapshotWriter.UNFINISHED + "received.";
+
+    /** The leader hears nothing during the last force, and must not be slowed down to the pace of this disk either. */
+    static final long UNFORCED_BYTES_MAX = 2L * WritePace.PIECE_BYTES_MAX;
+
+    private final Disk disk;
+    private final Path path;
+    private final Adler32 adler = new Adler32();
+
+    /** Null if it could not be made. */
+    private DiskFile file;
+
+    private final TrailingWork forces = new TrailingWork((from, to) -> file.force());
+    private long position;
+    private boolean givenUp;
+    private boolean finished;
+
+    private SnapshotDraft(Disk disk, Path path) {
+        this.disk = disk;
+        this.path = path;
+    }
+
+    static SnapshotDraft begin(Disk disk, Path directory) {
+        String name = PREFIX + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        SnapshotDraft draft = new SnapshotDraft(disk, directory.resolve(name));
+        try {
+            removeAll(disk, directory);
+            draft.file = disk.create(draft.path);
+        } catch (IOException e) {
+            draft.giveUp(e.toString());
+        }
+        WireOutput header = new WireOutput();
+        SnapshotFormat.header(header);
+        draft.append(header);
+        return draft;
+    }
+
+    static void removeAll(Disk disk, Path directory) throws IOException {
+        for (String name : disk.list(directory)) {
+            if (name.startsWith(PREFIX) && name.substring(PREFIX.length()).matches("[0-9a-f]+")) {
+                remove(disk, directory.resolve(name));
+            }
+        }
+    }
+
+    private static void remove(Disk disk, Path draft) {
+        try {
+            disk.delete(draft);
+        } catch (IOException e) {
+            LOG.debug("{} is gone already, or stays: {}", draft, e.toString());
+        }
+    }
+
+    void append(byte[] bytes, int from, int length) {
+        if (!givenUp && position - forces.done() > UNFORCED_BYTES_MAX) {
+            giveUp("the disk is slower than the leader");
+        }
+        if (givenUp) {
+            return;
+        }
+        try {
+            file.write(position, ByteBuffer.wrap(bytes, from, length));
+            adler.update(bytes, from, length);
+            position += length;
+            forces.reached(position);
+        } catch (IOException e) {
+            giveUp(e.toString());
+        }
+    }
+
+    private void append(WireOutput bytes) {
+        append(bytes.array(), 0, bytes.size());
+        bytes.clear();
+    }
+
+    /** Behind the last znode. Answers the file, whole and forced; null if it was given up. */
+    Path finish(long zxid, long digest, SnapshotOptions options) {
+        WireOutput end = new WireOutput();
+        SnapshotFormat.end(end, zxid, digest, options, () -> {
+            append(end);
+            return adler.getValue();
+        });
+        append(end);
+        try {
+            if (!givenUp) {
+                forces.await();
+                file.force();
+                file.close();
+                finished = true;
+            }
+        } catch (IOException e) {
+            giveUp(e.toString());
+        }
+        return finished ? path : null;
+    }
+
+    private void giveUp(String why) {
+        givenUp = true;
+        LOG.info("The snapshot is written when all of it has come, and not meanwhile: {}", why);
+    }
+
+    @Override
+    public void close() {
+        if (finished || file == null) {
+            return;
+        }
+        forces.close();
+        try {
+            file.close();
+        } catch (IOException e) {
+            LOG.debug("{} cannot be closed: {}", path, e.toString());
+        }
+        remove(disk, path);
+    }
+}

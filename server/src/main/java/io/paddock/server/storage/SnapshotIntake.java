@@ -1,0 +1,34 @@
+package io.paddock.server.storage;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/** Reads what follows a SNAP packet. Any thread, also several at once. */
+@FunctionalInterface
+public interface SnapshotIntake {
+
+    /** Makes the tree and nothing else. */
+    SnapshotIntake IN_MEMORY = SnapshotReader::readFromLeader;
+
+    /** As {@link SnapshotReader#readFromLeader}. */
+    ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
+
+    /** Also writes a {@linkplain ReceivedSnapshot#draft draft} of the file meanwhile, unless it is to be packed: the leader would wait for that. */
+    static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) {
+        if (options.compression() != Compression.NONE) {
+            return IN_MEMORY;
+        }
+        return (stream, hashSeed, zxid, recordBytesMax) -> {
+            try (SnapshotDraft draft = SnapshotDraft.begin(disk, directory)) {
+                SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
+                in.copyTo(draft);
+                ReceivedSnapshot received = SnapshotReader.readFromLeader(in, hashSeed, zxid);
+                return new ReceivedSnapshot(
+                        received.tree(),
+                        received.unread(),
+                        draft.finish(zxid, received.tree().digest(), options));
+            }
+        };
+    }
+}
