@@ -59,7 +59,7 @@ class BrokenSyncTest {
         try (ProxiedNetwork network = new ProxiedNetwork();
                 TestEnsemble ensemble = TestEnsemble.in(network, directory, members, setup -> {
                     setup.config("tickTime", "250").config("maxSessionTimeout", "40000");
-                    setup.shortLived();
+                    setup.config("syncLimit", "40").shortLived();
                     setup.property("zookeeper.commitLogCount", whole ? String.valueOf(KEPT_MIN) : "100000");
                     setup.property("zookeeper.snapshotSizeFactor", "-1"); // Nothing is sent from Apache's logs.
                     setup.property("paddock.commitLogBytes", "0");

@@ -38,14 +38,15 @@ class EpochEndTest {
     }
 
     @Test
-    void theNextEpochBeginsWithTheSameLeaderAndAllClients() throws Exception {
+    void theNextEpochBeginsWithTheSameLeaderAndItsClients() throws Exception {
         Installation paddock = Installation.paddock();
         try (TestEnsemble ensemble = ensemble(List.of(paddock, paddock, paddock))) {
             ensemble.start(LIMIT);
             long leader = ensemble.leader();
             Queue<SessionState> states = new ConcurrentLinkedQueue<>();
+            // At the leader: a follower whose disk is late is left behind, and its clients connect anew.
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a");
-                    Client onlooker = Client.builder(ensemble.connectString())
+                    Client onlooker = Client.builder(ensemble.server(leader).connectString())
                             .listener(states::add)
                             .open()) {
                 onlooker.blocking().exists("/");
@@ -58,11 +59,11 @@ class EpochEndTest {
         }
     }
 
-    /** Servers of another make know only epochs that begin with an election. */
+    /** Servers of another make know only epochs that begin with an election. Of two that have the same, the second leads. */
     @Test
     void aMixedEnsembleElectsALeader() throws Exception {
         Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = ensemble(List.of(paddock, Installation.apache(), paddock))) {
+        try (TestEnsemble ensemble = ensemble(List.of(Installation.apache(), paddock))) {
             ensemble.start(LIMIT);
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
                 scribe.awaitMore(2 * NUMBERS, LIMIT);

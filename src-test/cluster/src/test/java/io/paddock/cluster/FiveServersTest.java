@@ -3,6 +3,7 @@ package io.paddock.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class FiveServersTest {
         List<Installation> members = Stream.of((voters + " " + observers).split(" "))
                 .map(MixedEnsembleTest::installation)
                 .toList();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 2, setup -> {})) {
+        try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 2, ServerSetup::beginsWithAQuorum)) {
             for (long first : List.of(1L, 2L, 5L)) {
                 ensemble.server(first).begin();
             }

@@ -35,12 +35,12 @@ class MixedDataTest {
     void whatOnlyADeadLeaderHadIsForgotten(String others, String first) throws Exception {
         try (TestEnsemble ensemble = ensemble(others, others, first)) {
             ensemble.start(LIMIT);
+            ensemble.server(1).kill(); // So it has no more than the third.
+
             try (Client client = Client.open(ensemble.connectString())) {
                 client.blocking().create(NewNode.persistent("/before"));
             }
-            for (long sid = 1; sid <= 2; sid++) {
-                ensemble.server(sid).kill();
-            }
+            ensemble.server(2).kill();
             ensemble.server(3).kill();
             ensemble.server(1).begin();
             ensemble.server(3).begin();
@@ -51,13 +51,14 @@ class MixedDataTest {
                     .sessionTimeout(Duration.ofSeconds(20))
                     .open()) {
                 eventually(LIMIT, () -> assertThat(client.state()).isEqualTo(SessionState.CONNECTED));
-                ensemble.server(1).kill();
+                ensemble.server(1).hang(); // Not killed yet: the leader would notice that at once.
                 client.create(NewNode.persistent(ORPHAN));
                 eventually(
                         LIMIT,
                         () -> assertThat(logHolds(ensemble.directoryOf(3), ORPHAN))
                                 .isTrue());
                 ensemble.server(3).kill();
+                ensemble.server(1).kill();
             }
             ensemble.server(1).begin();
             ensemble.server(2).begin();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class MixedEnsembleTest {
         Installation[] members = List.of(kinds.split(" ")).stream()
                 .map(MixedEnsembleTest::installation)
                 .toArray(Installation[]::new);
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, members)) {
+        try (TestEnsemble ensemble = TestEnsemble.of(directory, List.of(members), 0, ServerSetup::beginsWithAQuorum)) {
             ensemble.server(1).begin();
             ensemble.server(3).begin();
             ensemble.awaitServing(3, LIMIT);

@@ -31,7 +31,7 @@ class ReadOnlyModeTest {
         try (TestEnsemble ensemble =
                 TestEnsemble.of(directory, three, 0, setup -> setup.property("readonlymode.enabled", "true"))) {
             ensemble.start(LIMIT);
-            try (Client writer = Client.open(ensemble.connectString())) {
+            try (Client writer = Client.open(ensemble.server(1).connectString())) {
                 writer.blocking().create(NewNode.persistent("/kept").data("by all"));
             }
             ensemble.server(2).kill();

@@ -31,8 +31,15 @@ class RecoveryTest {
                 0,
                 setup -> setup.config("tickTime", Integer.toString(tickMs))
                         .config("syncLimit", Integer.toString(syncLimit))
-                        .config("maxSessionTimeout", "40000"));
-        ensemble.start(LIMIT);
+                        .config("maxSessionTimeout", "40000")
+                        .property("paddock.leaderSilenceMs", "1000")
+                        .beginsWithAQuorum());
+        ensemble.startLedByTheThird(LIMIT);
+    }
+
+    /** A client of a server that hangs waits for two thirds of its session. */
+    private String followers() {
+        return ensemble.server(1).connectString() + "," + ensemble.server(2).connectString();
     }
 
     @AfterEach
@@ -43,7 +50,7 @@ class RecoveryTest {
     @Test
     void aHungLeaderIsReplacedAlthoughTheSyncLimitIsFar() throws Exception {
         start(2_000, 600, PADDOCK, PADDOCK, PADDOCK);
-        try (Scribe scribe = new Scribe(ensemble.connectString(), "/h")) {
+        try (Scribe scribe = new Scribe(followers(), "/h")) {
             scribe.awaitMore(20, LIMIT);
             long leader = ensemble.leader();
             ensemble.server(leader).hang();
@@ -60,7 +67,7 @@ class RecoveryTest {
     void anApacheLeaderThatHangsIsReplacedAtTheSyncLimit() throws Exception {
         start(500, 5, PADDOCK, PADDOCK, Installation.apache());
         assertThat(ensemble.leader()).as("the one with the largest number").isEqualTo(3);
-        try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
+        try (Scribe scribe = new Scribe(followers(), "/a")) {
             scribe.awaitMore(20, LIMIT);
             ensemble.server(3).hang();
             scribe.awaitMore(20, LIMIT);

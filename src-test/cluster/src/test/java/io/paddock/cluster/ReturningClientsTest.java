@@ -52,8 +52,9 @@ class ReturningClientsTest {
     @Test
     void soDoesAMemberThatFollowsALeaderOfApacheIfTheyStay() throws Exception {
         Installation paddock = Installation.paddock();
-        try (TestEnsemble ensemble = TestEnsemble.of(directory, paddock, paddock, Installation.apache())) {
-            ensemble.start(LIMIT);
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory, List.of(paddock, paddock, Installation.apache()), 0, ServerSetup::beginsWithAQuorum)) {
+            ensemble.startLedByTheThird(LIMIT);
             assertThat(ensemble.leader()).isEqualTo(3);
             comeBack(List.of(ensemble.server(1), ensemble.server(2)), false);
         }

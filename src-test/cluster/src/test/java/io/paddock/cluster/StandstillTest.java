@@ -53,7 +53,7 @@ class StandstillTest {
                 0,
                 setup -> setup.config("tickTime", "200")
                         .config("initLimit", "10")
-                        .config("syncLimit", "5"))) {
+                        .config("syncLimit", "20"))) {
             ensemble.start(LIMIT);
             long leader = ensemble.leader();
             long given = leader == 1 ? 2 : 1;

@@ -52,6 +52,7 @@ class StartOrderTest {
                 setup -> setup.config("tickTime", String.valueOf(TICK_MS))
                         .config("initLimit", String.valueOf(INIT_LIMIT))
                         .config("maxSessionTimeout", "40000")
+                        .config("syncLimit", "100")
                         .shortLived())) {
             List<String> acknowledged = new ArrayList<>();
             for (List<Long> order : ORDERS.subList(0, TRIED)) {

@@ -86,12 +86,12 @@ class TlsEnsembleTest {
                 directory, installations("paddock paddock paddock"), 0, setup -> encrypt(setup, "true", "false"))) {
             ensemble.start(LIMIT);
             int port = electionPort(ensemble);
-            connect(port, stores);
+            connect(port, stores, Duration.ofMillis(200));
             Map<String, String> client = new HashMap<>(stores);
             Path own = authority.keyStore(
                     "client.p12", new CertificateBuilder().subject("CN=client").addSanDnsName("client.example.com"));
             client.put("ssl.quorum.keyStore.location", own.toString());
-            assertThatThrownBy(() -> connect(port, client)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> connect(port, client, LIMIT)).isInstanceOf(IOException.class);
             eventually(
                     LIMIT,
                     () -> assertThat(ensemble.server(1).log())
@@ -111,12 +111,12 @@ class TlsEnsembleTest {
     }
 
     /** Throws if the other side does not take the certificate, which it may say behind the handshake. */
-    private static void connect(int port, Map<String, String> keys) throws Exception {
+    private static void connect(int port, Map<String, String> keys, Duration patience) throws Exception {
         TlsContext context = TlsContext.load(TlsSettings.read("ssl.quorum.", keys::get, true));
         try (SSLSocket socket =
                 (SSLSocket) context.sslContext().getSocketFactory().createSocket("127.0.0.1", port)) {
             socket.startHandshake();
-            socket.setSoTimeout(200);
+            socket.setSoTimeout((int) patience.toMillis());
             try {
                 if (socket.getInputStream().read() < 0) {
                     throw new IOException("it was closed");

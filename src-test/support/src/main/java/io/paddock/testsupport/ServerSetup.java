@@ -94,6 +94,11 @@ public final class ServerSetup {
         return this;
     }
 
+    /** A new ensemble begins with the first quorum, and does not wait for its other members. */
+    public ServerSetup beginsWithAQuorum() {
+        return property("paddock.newEnsembleWaitMs", "0");
+    }
+
     /** A later start takes the configuration as the server has left it. */
     public ServerSetup keepConfiguration() {
         keepsConfiguration = true;
@@ -166,6 +171,9 @@ public final class ServerSetup {
         if (jvmArguments.contains(
                 "-XX:TieredStopAtLevel=1")) { // It lives for seconds; benchmarks choose for themselves.
             command.addAll(ClassArchives.ofServer(installation));
+            if (config.containsKey("server.2")) {
+                command.add("-Dpaddock.leaderSilenceMs=4000"); // A busy machine stops a process for more than a second.
+            }
         }
         command.add("-Dzookeeper.log.dir=" + directory);
         if (!installation.isPaddock()) {

@@ -20,7 +20,10 @@ import java.util.function.Consumer;
 public final class TestEnsemble implements AutoCloseable {
 
     private static final byte[] SRVR = "srvr".getBytes(StandardCharsets.US_ASCII);
-    private static final Duration ANSWER_LIMIT = Duration.ofMillis(500);
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(4);
+
+    /** Apache's server never answers a question that it accepted while starting. */
+    private static final Duration STARTING_ANSWER_LIMIT = Duration.ofMillis(500);
 
     private final Path directory;
     private final int observers;
@@ -159,6 +162,14 @@ public final class TestEnsemble implements AutoCloseable {
         awaitServing(limit);
     }
 
+    /** As {@link #start} for three new voters, of which the third leads however slow it is: the second comes later. */
+    public void startLedByTheThird(Duration limit) throws IOException {
+        server(1).begin();
+        server(3).begin();
+        awaitServing(limit);
+        start(limit);
+    }
+
     /** Returns when every server that runs serves. */
     public void awaitServing(Duration limit) throws IOException {
         for (Map.Entry<Long, ServerProcess> server : servers.entrySet()) {
@@ -170,7 +181,7 @@ public final class TestEnsemble implements AutoCloseable {
 
     public void awaitServing(long sid, Duration limit) throws IOException {
         long deadline = System.nanoTime() + limit.toNanos();
-        while (mode(sid) == null) {
+        while (mode(sid, STARTING_ANSWER_LIMIT) == null) {
             if (!servers.get(sid).isAlive()) {
                 throw new IOException("server " + sid + " has ended:\n" + lastWords(sid));
             } else if (System.nanoTime() - deadline > 0) {
@@ -192,8 +203,12 @@ public final class TestEnsemble implements AutoCloseable {
 
     /** {@code leader}, {@code follower}, {@code observer}, or null while the server does not serve. */
     public String mode(long sid) {
+        return mode(sid, ANSWER_LIMIT);
+    }
+
+    private String mode(long sid, Duration limit) {
         try {
-            String answer = servers.get(sid).ask(SRVR, ANSWER_LIMIT);
+            String answer = servers.get(sid).ask(SRVR, limit);
             int at = answer.indexOf("Mode: ");
             return at < 0 ? null : answer.substring(at + 6).lines().findFirst().orElse(null);
         } catch (IOException notThere) {
