@@ -25,7 +25,6 @@ final class Link {
     /** Packets that are written to the socket at once. */
     private static final int BATCH_BYTES = 128 << 10;
 
-    private static final int BATCH_BYTES_FIRST = 512;
     /** What the other end has to take the last packets of a link that is ended. */
     private static final int LINGER_MS = 2_000;
 
@@ -202,7 +201,7 @@ final class Link {
     private void write(QuorumPacket packet) {
         int bytes = PacketCodec.bytes(packet);
         if (batch == null) {
-            batch = channel.alloc().ioBuffer(Math.max(BATCH_BYTES_FIRST, bytes));
+            batch = channel.alloc().ioBuffer(Math.max(bytes, (int) Math.min(BATCH_BYTES, untakenBytes.get())));
         }
         PacketCodec.write(packet, batch);
         synchronizationSent |= packet.type() == PacketType.NEW_LEADER;

@@ -66,6 +66,7 @@ public final class Replica {
 
     private Tree tree;
     private Apply apply;
+    private Apply applyUnanswered;
     private Lookahead lookahead;
     /** What this peer does for clients in its present role. Never null. */
     private Serving serving = Serving.NOBODY;
@@ -454,12 +455,13 @@ public final class Replica {
     private void apply(Proposal proposal) {
         LoggedTxn txn = proposal.txn();
         int changesBefore = stream.changeCount();
-        Outcome outcome = apply.apply(txn);
+        Waiting waiting = serving.waitingFor(proposal);
+        Outcome outcome = (waiting.request() == null ? applyUnanswered : apply).apply(txn);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(lastTxnTimeMs, txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
         check.onApplied(txn, tree.digest());
-        publish(txn, outcome, serving.waitingFor(proposal));
+        publish(txn, outcome, waiting);
         if (txn.header().type() == OpCode.CLOSE_SESSION) {
             for (Change change : stream.changesSince(changesBefore)) {
                 listener.ephemeralDeleted(txn.header().sessionId(), change.path());
@@ -494,6 +496,7 @@ public final class Replica {
     private void use(Tree newTree) {
         tree = newTree;
         apply = new Apply(newTree, stream.changes());
+        applyUnanswered = apply.unanswered();
         lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
     }

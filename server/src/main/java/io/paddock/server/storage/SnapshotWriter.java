@@ -174,17 +174,7 @@ public final class SnapshotWriter {
         }
 
         private void nodes(TreeCapture capture) {
-            capture.forEach((path, pathLength, data, dataFrom, dataLength, aclId, stat) -> {
-                buffer.buffer(path, 0, pathLength);
-                if (dataLength < 0) {
-                    buffer.int32(-1);
-                } else {
-                    buffer.buffer(data, dataFrom, dataLength);
-                }
-                buffer.int64(aclId);
-                stat.write(buffer);
-                flushIfFull();
-            });
+            capture.writeNodes(buffer, this::flushIfFull);
             buffer.string(SnapshotFormat.END);
         }
 

@@ -328,18 +328,23 @@ public final class Tree {
 
     /** The data may be null. */
     public void setData(int n, byte[] data, int version, long zxid, long timeMs) {
+        setData(n, path(n), data, version, zxid, timeMs);
+    }
+
+    /** The same, where the path of that znode is at hand. */
+    public void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
         znode.unpack(znodes.packed(n));
         int oldLength = znode.dataLength;
         znode.data(data);
         znode.version = version;
         znode.mzxid = zxid;
         znode.mtime = timeMs;
-        int length = loadPath(n);
+        int length = n == Znodes.ROOT ? 0 : path.length();
         subtractDigest(n);
-        znodes.replace(n, znode.pack(), prefixCrc(scratch, length));
+        znodes.replace(n, znode.pack(), prefixCrc(path.utf8(), length));
         addDigest(n);
         dataSize += znode.dataLength - oldLength;
-        quotas.onData(n, scratch, length, oldLength);
+        quotas.onData(n, path.utf8(), length, oldLength);
     }
 
     /** The list as in {@link #create}. */

@@ -1,6 +1,7 @@
 package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
+import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -77,10 +78,30 @@ public final class TreeCapture implements AutoCloseable {
 
     /** Shows every znode to the visitor, in pre-order; siblings in order of creation. */
     public void forEach(NodeVisitor visitor) {
+        walk((n, path, length) -> show(n, path, length, visitor));
+    }
+
+    /**
+     * Writes every znode as a snapshot has it, in that order. Makes no object for a znode: the collections of a million would stop clients.
+     *
+     * @param written called behind each; it may empty the output
+     */
+    public void writeNodes(WireOutput out, Runnable written) {
+        walk((n, path, length) -> {
+            znodes.writePersisted(n, out.buffer(path, 0, length));
+            written.run();
+        });
+    }
+
+    private interface Step {
+        void at(int n, byte[] path, int length);
+    }
+
+    private void walk(Step step) {
         byte[] path = new byte[256];
         int length = 0;
         int n = Znodes.ROOT;
-        show(n, path, length, visitor);
+        step.at(n, path, length);
         while (true) {
             int next = znodes.firstChild(n);
             while (next == Znodes.NONE && n != Znodes.ROOT) {
@@ -100,7 +121,7 @@ public final class TreeCapture implements AutoCloseable {
             path[length] = '/';
             System.arraycopy(packed, Znode.nameFrom(packed), path, length + 1, nameLength);
             length += 1 + nameLength;
-            show(n, path, length, visitor);
+            step.at(n, path, length);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.tree;
 
+import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
 /**
@@ -97,6 +98,21 @@ final class Znodes {
                 Znode.aversion(packed),
                 Znode.owner(packed),
                 pzxid(n));
+    }
+
+    /** Data, id of the ACL, and {@link #persisted}. */
+    void writePersisted(int n, WireOutput out) {
+        byte[] packed = packed(n);
+        if (Znode.hasData(packed)) {
+            out.buffer(packed, Znode.dataFrom(packed), Znode.dataLength(packed));
+        } else {
+            out.int32(-1);
+        }
+        out.int64(Znode.aclId(packed));
+        out.int64(Znode.czxid(packed)).int64(Znode.mzxid(packed));
+        out.int64(Znode.ctime(packed)).int64(Znode.mtime(packed));
+        out.int32(Znode.version(packed)).int32(cversion(n)).int32(Znode.aversion(packed));
+        out.int64(Znode.owner(packed)).int64(pzxid(n));
     }
 
     long digest(int n) {

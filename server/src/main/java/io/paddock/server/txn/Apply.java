@@ -38,6 +38,11 @@ public final class Apply {
         this.changes = changes;
     }
 
+    /** The same for transactions that nobody waits for here: their outcomes have no stat. */
+    public Apply unanswered() {
+        return new Apply(tree, changes, false);
+    }
+
     /** Replay while loading: nobody watches or gets a stat, and effects that are already there are passed over. */
     public static Outcome replay(Tree tree, LoggedTxn logged) {
         return new Apply(tree, change -> {}, false).apply(logged);
@@ -182,7 +187,7 @@ public final class Apply {
         if (isLaterZnode(node, header)) {
             return Outcome.done(set.type());
         }
-        tree.setData(node, set.data(), set.version(), header.zxid(), header.timeMs());
+        tree.setData(node, set.path(), set.data(), set.version(), header.zxid(), header.timeMs());
         changes.accept(
                 new Change(WatchEventType.NODE_DATA_CHANGED, set.path(), tree.acl(node), null, null, header.zxid()));
         byte[] members = set.type() == OpCode.RECONFIG ? set.data() : null;

@@ -129,7 +129,11 @@ public final class Following implements InSync {
 
     private void ackDurable(EnsembleEffects effects) {
         while (!toAck.isEmpty() && toAck.peek() <= history.durable()) {
-            effects.send(link(), QuorumPacket.of(PacketType.ACK, toAck.remove()));
+            long zxid = toAck.remove();
+            boolean last = toAck.isEmpty() || toAck.peek() > history.durable();
+            if (last || !leader.isOurs()) {
+                effects.send(link(), QuorumPacket.of(PacketType.ACK, zxid));
+            }
         }
     }
 

@@ -5,13 +5,14 @@ import io.paddock.common.wire.WireOutput;
 
 /**
  * Data of LEADERINFO: int32 protocol version. Our leaders add int32 {@value #OURS}, which others pass over (asked of release
- * 3.9.5). It says three things:
+ * 3.9.5). It says four things:
  *
  * <ol>
  *   <li>The leader takes PINGs from a learner that has not acknowledged NEWLEADER, so it can show that it is still writing.
  *       Leaders of other makes would take the first packet for the acknowledgement (specification, quorum protocol 9.5).
  *   <li>It sends PINGs so often that its silence means something ({@link LeaderSilence}).
  *   <li>Its digests are computed as ours are, and foretold right.
+ *   <li>It takes an ACK for all proposals up to that one, so one for each force is enough.
  * </ol>
  */
 record LeaderInfo(boolean ours) {
