@@ -5,8 +5,12 @@ import static io.paddock.server.zab.Zab.z;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LearnerRolesTest {
 
@@ -24,6 +28,20 @@ class LearnerRolesTest {
         persisted(2, 1);
         assertThat(world.take()).containsExactly("5 ACK_EPOCH 1.3");
         assertThat(role).isInstanceOf(Synchronizing.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 5 ACK 1.5", "false, 5 ACK 1.4; 5 ACK 1.5"})
+    void onlyALeaderOfOursIsToldOfAForceOnce(boolean ours, String acks) {
+        role = new Following(
+                Zab.self(1, 3, history), Master.leading(2), 5, 1, new LeaderInfo(ours), new ArrayDeque<>(), 0, world);
+        for (String zxid : List.of("1.4", "1.5", "1.6")) {
+            role.onPacket(5, Zab.proposal(Zab.z(zxid)), 0, world);
+        }
+        world.take();
+        history.onLogSynced(Zab.z("1.5"));
+        role.onLogSynced(0, world);
+        assertThat(String.join("; ", world.take())).isEqualTo(acks);
     }
 
     @Test
