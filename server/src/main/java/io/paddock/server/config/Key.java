@@ -41,6 +41,12 @@ record Key(
         return new Key(prefix + rest, Scope.PREFIXED, Form.TEXT, null, List.of(), false, null);
     }
 
+    /** By name. What Java would generate for a record takes a start some 15 ms to link. */
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
     boolean isStrict() {
         return scope == Scope.FILE;
     }

@@ -31,6 +31,7 @@ public final class Main {
 
     static {
         NameMemory.shorten(); // Before the log, which may look up the name of this machine.
+        LogShortcut.tryTake();
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);

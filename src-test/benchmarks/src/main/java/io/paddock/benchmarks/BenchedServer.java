@@ -128,7 +128,9 @@ final class BenchedServer implements AutoCloseable {
         jvm.add("-Xmx" + options.heap());
         jvm.addAll(options.jvm());
         jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
-        jvm.add("-Dlogback.configurationFile=" + logging);
+        if (contender == Contender.APACHE || contender.isFloor()) {
+            jvm.add("-Dlogback.configurationFile=" + logging); // Paddock's script finds the shipped one.
+        }
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
             case PADDOCK, OTHER -> paddock(jvm, file);

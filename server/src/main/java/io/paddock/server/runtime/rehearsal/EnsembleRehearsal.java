@@ -68,12 +68,21 @@ final class EnsembleRehearsal {
             stop(leader);
             awaitServing();
             converse();
+            if (i == SERVERS - 1) {
+                loseData(leader);
+            }
             start(leader);
         }
         awaitServing();
         for (int i = 0; i < SERVERS; i++) {
             stop(i);
         }
+    }
+
+    /** So that it is sent a snapshot. */
+    private void loseData(int i) throws IOException {
+        Path data = configs.get(i).storage().dataDir();
+        Files.move(data.resolve("version-2"), data.resolve("lost"));
     }
 
     private void start(int i) throws IOException {
