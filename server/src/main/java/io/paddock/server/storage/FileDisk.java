@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The real file system. May be used by any thread, each with files of its own. A thread that is interrupted while it
- * works on a file loses that file: owners of files are asked to stop, never interrupted.
+ * The real file system. May be used by any thread, also by two on one file. A thread that is interrupted while it
+ * works on a file loses that file: owners of files that count are asked to stop instead.
  */
 public final class FileDisk implements Disk {
 

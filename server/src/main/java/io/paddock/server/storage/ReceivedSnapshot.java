@@ -2,16 +2,19 @@ package io.paddock.server.storage;
 
 import io.paddock.server.tree.Tree;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * A tree that a leader has sent: the whole content of the stream behind a SNAP packet, checked.
  *
  * @param unread what came behind the stream and was read with it
- * @param draft the same tree as a forced file, for {@link HistoryFiles#replace}; null if there is none
+ * @param draft waits for the same tree as a forced file, for {@link HistoryFiles#replace}; answers null if there is none
  */
-public record ReceivedSnapshot(Tree tree, byte[] unread, Path draft) {
+public record ReceivedSnapshot(Tree tree, byte[] unread, Supplier<Path> draft) {
+
+    public static final Supplier<Path> NO_DRAFT = () -> null;
 
     public ReceivedSnapshot(Tree tree, byte[] unread) {
-        this(tree, unread, null);
+        this(tree, unread, NO_DRAFT);
     }
 }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * says after it. It refuses, with {@link DamagedData}, whenever a transaction could be missing; an {@link IOException}
  * means that the disk could not be read, or not be made ready for writing.
  *
- * <p>It changes nothing on disk before it knows the whole history. Then it cuts off what a crash left at the end ({@link
+ * <p>It changes no byte on disk before it knows the whole history. Then it cuts off what a crash left at the end ({@link
  * LogRepair}), and gives an empty database its first snapshot.
  *
  * <p>Used once, by one thread, before the log is written.

@@ -4,7 +4,9 @@ import io.paddock.common.wire.WireOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import java.util.zip.Adler32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * server reads, until {@link SnapshotWriter#tryAdopt} gives it the real one.
  *
  * <p>It only saves time. If the disk fails or falls behind it is given up, and the tree is written afterwards. So anybody may remove a
- * draft, and one that was left goes with the next draft or snapshot.
+ * draft, and one that was left goes with the next draft, snapshot or start.
  *
- * <p>Owned by the thread that receives.
+ * <p>Owned by the thread that receives, and from {@link #finish} on by one of its own.
  */
 final class SnapshotDraft implements AutoCloseable {
 
@@ -51,7 +53,7 @@ final class SnapshotDraft implements AutoCloseable {
             removeAll(disk, directory);
             draft.file = disk.create(draft.path);
         } catch (IOException e) {
-            draft.giveUp(e.toString());
+            draft.fail(e);
         }
         WireOutput header = new WireOutput();
         SnapshotFormat.header(header);
@@ -77,7 +79,8 @@ final class SnapshotDraft implements AutoCloseable {
 
     void append(byte[] bytes, int from, int length) {
         if (!givenUp && position - forces.done() > UNFORCED_BYTES_MAX) {
-            giveUp("the disk is slower than the leader");
+            givenUp = true;
+            LOG.info("The disk does not keep up with the leader: the snapshot is written when all of it has come");
         }
         if (givenUp) {
             return;
@@ -88,7 +91,7 @@ final class SnapshotDraft implements AutoCloseable {
             position += length;
             forces.reached(position);
         } catch (IOException e) {
-            giveUp(e.toString());
+            fail(e);
         }
     }
 
@@ -97,43 +100,48 @@ final class SnapshotDraft implements AutoCloseable {
         bytes.clear();
     }
 
-    /** Behind the last znode. Answers the file, whole and forced; null if it was given up. */
-    Path finish(long zxid, long digest, SnapshotOptions options) {
+    /** Behind the last znode. Does not wait for the disk: a link that ended meanwhile would take the whole tree with it. */
+    Supplier<Path> finish(long zxid, long digest, SnapshotOptions options) {
         WireOutput end = new WireOutput();
         SnapshotFormat.end(end, zxid, digest, options, () -> {
             append(end);
             return adler.getValue();
         });
         append(end);
-        try {
-            if (!givenUp) {
-                forces.await();
-                file.force();
-                file.close();
-                finished = true;
-            }
-        } catch (IOException e) {
-            giveUp(e.toString());
-        }
-        return finished ? path : null;
+        finished = true;
+        return CompletableFuture.supplyAsync(this::settle, TrailingWork::inBackground)::join;
     }
 
-    private void giveUp(String why) {
+    /** Waits for the disk, and leaves a whole file or none. */
+    private Path settle() {
+        if (file == null) {
+            return null;
+        }
+        try (DiskFile open = file) {
+            forces.await();
+            if (finished && !givenUp) {
+                open.force();
+                return path;
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+        remove(disk, path);
+        return null;
+    }
+
+    private void fail(IOException cause) {
         givenUp = true;
-        LOG.info("The snapshot is written when all of it has come, and not meanwhile: {}", why);
+        LOG.warn(
+                "{} cannot be written: {}. The snapshot is written anew when all of it has come",
+                path,
+                cause.toString());
     }
 
     @Override
     public void close() {
-        if (finished || file == null) {
-            return;
+        if (!finished) {
+            settle();
         }
-        forces.close();
-        try {
-            file.close();
-        } catch (IOException e) {
-            LOG.debug("{} cannot be closed: {}", path, e.toString());
-        }
-        remove(disk, path);
     }
 }

@@ -15,7 +15,8 @@ public interface SnapshotIntake {
     ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
 
     /** Also writes a {@linkplain ReceivedSnapshot#draft draft} of the file meanwhile, unless it is to be packed: the leader would wait for that. */
-    static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) {
+    static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) throws IOException {
+        SnapshotDraft.removeAll(disk, directory);
         if (options.compression() != Compression.NONE) {
             return IN_MEMORY;
         }

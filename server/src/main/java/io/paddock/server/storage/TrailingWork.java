@@ -80,7 +80,7 @@ final class TrailingWork implements AutoCloseable {
         }
     }
 
-    private static void inBackground(Runnable work) {
+    static void inBackground(Runnable work) {
         Thread thread = new Thread(work, "paddock-disk");
         thread.setDaemon(true);
         thread.start();

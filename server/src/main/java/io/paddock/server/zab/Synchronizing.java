@@ -48,7 +48,7 @@ public final class Synchronizing implements EnsembleRole {
     private long committedUpTo;
     /** Transactions at or below are in the snapshot; -1 without one. */
     private long snapshotEnd = -1;
-    /** Received, not committed before NEWLEADER: to be acknowledged one by one. In order. */
+    /** Received, not committed before NEWLEADER: still to be acknowledged. In order. */
     private final ArrayDeque<Long> toAck = new ArrayDeque<>();
     /** Received, and their commits are still to come. In order. */
     private final ArrayDeque<Long> uncommitted = new ArrayDeque<>();

@@ -8,16 +8,25 @@ final class SharedDisk {
     private SharedDisk() {}
 
     static Disk of(SimDisk disk) {
-        return guarded(Disk.class, disk, disk);
+        return of(disk, () -> {});
     }
 
-    private static <T> T guarded(Class<T> type, T target, Object lock) {
+    static Disk of(SimDisk disk, Runnable beforeForce) {
+        return guarded(Disk.class, disk, disk, beforeForce);
+    }
+
+    private static <T> T guarded(Class<T> type, T target, Object lock, Runnable beforeForce) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("force")) {
+                        beforeForce.run();
+                    }
                     synchronized (lock) {
                         try {
                             Object result = method.invoke(target, arguments);
-                            return result instanceof DiskFile file ? guarded(DiskFile.class, file, lock) : result;
+                            return result instanceof DiskFile file
+                                    ? guarded(DiskFile.class, file, lock, beforeForce)
+                                    : result;
                         } catch (InvocationTargetException e) {
                             throw e.getCause();
                         }

@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,7 +50,18 @@ class SnapshotDraftTest {
     void aDraftOfWhichAnyForceFailedIsNotUsed(int goodForces) throws IOException {
         disk.failForceAfter(goodForces);
         ReceivedSnapshot received = receive(stream(MANY));
-        assertThat(received.draft()).isNull();
+        assertThat(received.draft().get()).isNull();
+        expectSaved(received);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,true", MANY + ",true", "350,false"})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aDiskThatHangsDoesNotKeepTheTreeFromComing(int znodes, boolean drafted) throws IOException {
+        CompletableFuture<Void> goesOn = new CompletableFuture<>();
+        ReceivedSnapshot received = receive(stream(znodes), SharedDisk.of(disk, goesOn::join));
+        goesOn.complete(null);
+        assertThat(received.draft().get() != null).isEqualTo(drafted);
         expectSaved(received);
     }
 
@@ -67,7 +80,7 @@ class SnapshotDraftTest {
         ReceivedSnapshot first = receive(stream);
         ReceivedSnapshot second = receive(stream);
         assertThat(disk.list(Records.LOGS))
-                .containsExactly(second.draft().getFileName().toString());
+                .containsExactly(second.draft().get().getFileName().toString());
         expectSaved(first);
     }
 
@@ -83,7 +96,7 @@ class SnapshotDraftTest {
     void aPackedSnapshotHasNoDraft() throws IOException {
         options = new SnapshotOptions(Compression.of("gz"), true, true);
         ReceivedSnapshot received = receive(stream(3));
-        assertThat(received.draft()).isNull();
+        assertThat(received.draft().get()).isNull();
         expectSaved(received);
     }
 
@@ -103,7 +116,13 @@ class SnapshotDraftTest {
     }
 
     private ReceivedSnapshot receive(byte[] stream) throws IOException {
-        return SnapshotIntake.drafting(SharedDisk.of(disk), Records.LOGS, options)
+        ReceivedSnapshot received = receive(stream, SharedDisk.of(disk));
+        var draft = received.draft().get();
+        return new ReceivedSnapshot(received.tree(), received.unread(), () -> draft);
+    }
+
+    private ReceivedSnapshot receive(byte[] stream, Disk on) throws IOException {
+        return SnapshotIntake.drafting(on, Records.LOGS, options)
                 .read(new ByteArrayInputStream(stream), 2, ZXID, Records.ANY_LENGTH);
     }
 
@@ -112,7 +131,8 @@ class SnapshotDraftTest {
         try (TreeCapture ofLeader = tree.capture();
                 TreeCapture capture = received.tree().capture()) {
             SnapshotWriter.stream(ofLeader, options, expected);
-            new HistoryFiles(disk, Records.LOGS, Records.LOGS).replace(capture, received.draft(), options, () -> {});
+            new HistoryFiles(disk, Records.LOGS, Records.LOGS)
+                    .replace(capture, received.draft().get(), options, () -> {});
         }
         disk.crash(Loss.NOTHING_SURVIVES);
         SnapshotFile file = SnapshotFile.in(Records.LOGS, ZXID, options.compression());

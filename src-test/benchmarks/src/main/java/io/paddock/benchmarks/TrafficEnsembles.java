@@ -56,7 +56,7 @@ final class TrafficEnsembles implements AutoCloseable {
             ensembles.put(contender, ensemble);
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
-            TrafficServers.warm(ensemble.targets(), contender.isFloor() ? WARM_NANOS / 2 : WARM_NANOS);
+            TrafficServers.warm(ensemble.targets(), WARM_NANOS);
         }
         return ensemble;
     }

@@ -66,7 +66,7 @@ final class TrafficServers implements Servers, AutoCloseable {
             Target target = target(contender, server);
             server.start();
             fill(server, PATHS);
-            warm(List.of(target), contender.isFloor() ? WARM_NANOS / 2 : WARM_NANOS);
+            warm(List.of(target), WARM_NANOS);
             targets.put(contender, target);
         }
         return server;

@@ -7,6 +7,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.HistoryFiles;
 import io.paddock.server.storage.Quarantine;
+import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.Recovery;
 import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.storage.StorageFailure;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * What a leader has this member do to its files, on the log thread and in the order in which it is asked. Each is answered
@@ -81,7 +83,7 @@ public final class HistoryKeeper {
     }
 
     /** Reads what a leader sends in the place of the history. */
-    public SnapshotIntake intake() {
+    public SnapshotIntake intake() throws IOException {
         return SnapshotIntake.drafting(disk, directories.snapshots(), StorageSettings.snapshots(config));
     }
 
@@ -190,11 +192,11 @@ public final class HistoryKeeper {
      * @param moved called now and then while it is written
      */
     public void replace(Tree received, Runnable moved, long zxid, Runnable answer) {
-        replace(received, null, moved, zxid, answer);
+        replace(received, ReceivedSnapshot.NO_DRAFT, moved, zxid, answer);
     }
 
     /** The same, where {@link #intake} may have left a draft of its file. */
-    public void replace(Tree received, Path draft, Runnable moved, long zxid, Runnable answer) {
+    public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
         logThread.carryOutLater(log -> {
             log.close();
@@ -204,9 +206,11 @@ public final class HistoryKeeper {
                 quarantined = true;
             }
             withoutData = false;
+            Path drafted = draft.get();
+            moved.run();
             try (capture) {
                 synchronized (lock) {
-                    files.replace(capture, draft, StorageSettings.snapshots(config), moved);
+                    files.replace(capture, drafted, StorageSettings.snapshots(config), moved);
                 }
             }
             restored = quarantined;

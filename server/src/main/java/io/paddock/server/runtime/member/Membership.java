@@ -48,6 +48,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -350,7 +351,7 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public void saveSnapshot(long link, long zxid) {
         if (link == OWN_TREE) {
-            save(replica.tree(), null, zxid, () -> replica.onOwnTreeSaved(zxid));
+            save(replica.tree(), ReceivedSnapshot.NO_DRAFT, zxid, () -> replica.onOwnTreeSaved(zxid));
             return;
         }
         ReceivedSnapshot received = link == EnsembleEffects.NOTHING
@@ -359,7 +360,7 @@ final class Membership implements RunMode, PeerWorld {
         save(received.tree(), received.draft(), zxid, () -> replica.onSnapshotSaved(zxid, received.tree()));
     }
 
-    private void save(Tree tree, Path draft, long zxid, Runnable saved) {
+    private void save(Tree tree, Supplier<Path> draft, long zxid, Runnable saved) {
         replicaThread.handOverAppends();
         changes.begin();
         history.replace(
