@@ -1,13 +1,17 @@
 package io.paddock.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
 import io.paddock.testsupport.TestEnsemble;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -70,5 +74,12 @@ final class Contents {
                 .filter(path -> !Objects.equals(one.get(path), other.get(path)))
                 .map(path -> path + ": " + one.get(path) + " and " + other.get(path))
                 .toList();
+    }
+
+    /** AssertJ compares each with each, which takes minutes for what a client writes while another waits. */
+    static void expectAll(List<String> acknowledged, Collection<String> shown) {
+        Set<String> lost = new TreeSet<>(acknowledged);
+        shown.forEach(lost::remove);
+        assertThat(lost).as("acknowledged, and not shown").isEmpty();
     }
 }

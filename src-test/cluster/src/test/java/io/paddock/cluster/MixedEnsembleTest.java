@@ -89,7 +89,7 @@ class MixedEnsembleTest {
     /** Each server shows all that was acknowledged, and the same as the others, and found no digest that differs. */
     static void expectEqual(TestEnsemble ensemble, List<String> acknowledged) throws InterruptedException, IOException {
         Map<String, String> first = Contents.of(ensemble, 1);
-        assertThat(first.keySet()).containsAll(acknowledged);
+        Contents.expectAll(acknowledged, first.keySet());
         for (long sid : ensemble.sids()) {
             assertThat(Contents.difference(first, Contents.of(ensemble, sid)))
                     .as("how server %d differs from server 1", sid)

@@ -125,9 +125,11 @@ class SecuredMigrationTest {
                 }
                 List<String> written = scribe.finish();
                 atApache.blocking().sync("/");
-                assertThat(atApache.blocking().getChildren("/").names())
-                        .map(name -> "/" + name)
-                        .containsAll(written);
+                Contents.expectAll(
+                        written,
+                        atApache.blocking().getChildren("/").names().stream()
+                                .map(name -> "/" + name)
+                                .toList());
             }
         }
     }

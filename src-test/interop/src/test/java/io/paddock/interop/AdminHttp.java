@@ -57,25 +57,29 @@ final class AdminHttp {
         return new ObjectMapper().readTree(answer.body());
     }
 
-    /** Keys and types, in order. Objects by session or time have one entry in both servers, and its key is a number. */
+    /** Keys and types; the outermost in order, while Apache's server has inner ones as reflection finds them. Objects by session or time have one entry in both servers, and its key is a number. */
     static String shape(JsonNode value) {
+        return shape(value, true);
+    }
+
+    private static String shape(JsonNode value, boolean ordered) {
         StringBuilder shape = new StringBuilder();
         if (value.isObject()) {
-            boolean statistics = value.has("packets_sent") && value.has("uptime"); // Their order is no promise.
-            Map<String, JsonNode> fields = statistics ? new TreeMap<>() : new LinkedHashMap<>();
+
+            Map<String, JsonNode> fields = ordered ? new LinkedHashMap<>() : new TreeMap<>();
             value.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
             fields.forEach((key, field) -> {
                 boolean emptyBucket = key.matches("\\d+") && field.isEmpty();
                 if (!emptyBucket) {
                     shape.append(key.replaceAll("^\\d+$", "#"))
                             .append(": ")
-                            .append(shape(field))
+                            .append(shape(field, false))
                             .append('\n');
                 }
             });
             return "{\n" + shape + "}";
         } else if (value.isArray()) {
-            return "[" + (value.isEmpty() ? "" : shape(value.get(0))) + "]";
+            return "[" + (value.isEmpty() ? "" : shape(value.get(0), false)) + "]";
         }
         return type(value);
     }
