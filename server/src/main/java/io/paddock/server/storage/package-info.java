@@ -5,7 +5,7 @@
  * <ul>
  *   <li>{@link Disk} is all that this room knows of the outside: {@link FileDisk} in production, one in memory in tests.
  *   <li>{@link TxnLog} appends records and forces them in batches; {@link TxnLogReader} reads them back.
- *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file.
+ *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file. {@link SnapshotIntake} takes one from a leader.
  *   <li>{@link Recovery} makes a tree of what is on disk, {@link MemberRecovery} does so for a member of an ensemble, whose data
  *       may go into {@link Quarantine} instead, {@link Retention} removes what recovery no longer needs, and
  *       {@link DataDirs} checks the directories before either. {@link DirectoryLock} locks them, and knows whether other
@@ -13,8 +13,9 @@
  * </ul>
  *
  * <p><b>Owner:</b> the log thread owns {@link TxnLog}, the snapshot thread {@link SnapshotWriter} and {@link
- * Retention}; recovery runs before either starts. <b>Uses:</b> {@code tree}, {@code txn}, {@code common}. <b>Rules:</b>
+ * Retention}; recovery runs before either starts. A {@link SnapshotDraft} belongs to the thread that receives it;
+ * {@link TrailingWork} forces long files behind their owners. <b>Uses:</b> {@code tree}, {@code txn}, {@code common}. <b>Rules:</b>
  * specification, chapter Storage. <b>Invariants:</b> what was forced is found again; a file that holds records is never
- * opened for truncation; after a failed force nothing more is acknowledged.
+ * opened for truncation; after a failed force of the log nothing more is acknowledged.
  */
 package io.paddock.server.storage;

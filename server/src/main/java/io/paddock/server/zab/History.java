@@ -20,7 +20,7 @@ import java.util.Collection;
  */
 public final class History {
 
-    /** A byte of transactions takes a learner as long as so many of a snapshot: each is decoded, logged, committed and applied. */
+    /** A byte of transactions counts as so many of a snapshot, as in release 3.9: each is decoded, logged, committed and applied. */
     private static final int TXN_WEIGHT = 3;
 
     /** Takes no time that would be worth the learner's log, which a snapshot replaces. */
