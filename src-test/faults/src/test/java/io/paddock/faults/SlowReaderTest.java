@@ -1,5 +1,6 @@
 package io.paddock.faults;
 
+import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Op;
@@ -9,6 +10,7 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,8 +27,7 @@ class SlowReaderTest {
     private static final int PERSISTENT_RECURSIVE = 1;
     private static final int EPHEMERAL = 1;
     private static final int PING_XID = -2;
-    /** Looks at a node between two pings: some 20 ms. */
-    private static final int PINGS_APART = 200;
+    private static final int NO_NODE = -101;
 
     @TempDir
     private Path directory;
@@ -131,17 +132,19 @@ class SlowReaderTest {
         }
     }
 
-    /** Pings until a session of the same timeout that says nothing has expired. */
+    /**
+     * Pings until a session of the same timeout that says nothing has expired. The clock sets the pace, at most 2,000 pings in
+     * all: a connection with 4,096 unanswered requests is read no further.
+     */
     private static void outlive(String path, int port, RawClient other, RawClient pinging) throws IOException {
         try (RawClient silent = RawClient.open(port)) {
             silent.connect(Requests.connectNew(1));
             silent.call(Op.CREATE, Requests.create(path, new byte[0], EPHEMERAL));
-            int looks = 0;
-            while (other.call(Op.EXISTS, Requests.read(path, false)).err() == 0) {
-                if (looks++ % PINGS_APART == 0) {
-                    pinging.send(Op.PING, Requests.EMPTY);
-                }
-            }
+            eventually(Duration.ofSeconds(20), () -> {
+                pinging.send(Op.PING, Requests.EMPTY);
+                assertThat(other.call(Op.EXISTS, Requests.read(path, false)).err())
+                        .isEqualTo(NO_NODE);
+            });
         }
     }
 }
