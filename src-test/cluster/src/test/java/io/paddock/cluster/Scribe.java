@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client that writes as long as the test lets it, one znode after the other, and remembers what was acknowledged and the
@@ -20,6 +21,11 @@ final class Scribe implements AutoCloseable {
 
     /** Outlives an elected leader of Apache's that nobody follows: it waits initLimit, 20 s by default, before others may try. */
     private static final Duration SESSION = Duration.ofSeconds(40);
+
+    /** Behind so many it keeps a pace: on a fast machine a long wait of the test would fill the small heaps of its servers. */
+    private static final int UNPACED_WRITES = 10_000;
+
+    private static final long PACE_NANOS = 2_000_000;
 
     private final String prefix;
     private final Client client;
@@ -61,6 +67,9 @@ final class Scribe implements AutoCloseable {
                 failure.compareAndSet(null, unexpected);
             }
             longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - startNanos);
+            if (i >= UNPACED_WRITES) {
+                LockSupport.parkNanos(startNanos + PACE_NANOS - System.nanoTime());
+            }
         }
     }
 
@@ -99,7 +108,7 @@ final class Scribe implements AutoCloseable {
                         "of " + more + " writes " + (count() - wanted + more) + " were acknowledged within " + limit);
             }
             Thread.onSpinWait();
-            java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.history.Call;
 import io.paddock.testsupport.history.History;
 import io.paddock.testsupport.history.Linearizability;
 import io.paddock.testsupport.history.Operation;
 import io.paddock.testsupport.history.Result;
 import io.paddock.testsupport.history.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -37,8 +39,13 @@ final class Witnesses implements AutoCloseable {
         }
     }
 
-    /** They do nothing more. */
+    /** They do nothing more, once they have done enough to be judged: the faults may have left them little time. */
     void finish() throws InterruptedException {
+        Eventually.eventually(Duration.ofSeconds(90), () -> {
+            synchronized (history) {
+                assertThat(history.size()).isGreaterThan(200);
+            }
+        });
         for (Witnessed client : clients) {
             client.finish();
         }
