@@ -456,7 +456,8 @@ public final class Replica {
         LoggedTxn txn = proposal.txn();
         int changesBefore = stream.changeCount();
         Waiting waiting = serving.waitingFor(proposal);
-        Outcome outcome = (waiting.request() == null ? applyUnanswered : apply).apply(txn);
+        boolean answersHere = waiting.request() != null && waiting.request().origin() != null;
+        Outcome outcome = (answersHere ? apply : applyUnanswered).apply(txn);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(lastTxnTimeMs, txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);

@@ -47,7 +47,9 @@ final class AclTable {
         if (list == null || list == Acl.OPEN) {
             return OPEN;
         }
-        Entry entry = latest != null && latest.uses > 0 && latest.list.equals(list) ? latest : byList.get(list);
+        Entry entry = latest != null && latest.uses > 0 && (latest.list == list || latest.list.equals(list))
+                ? latest
+                : byList.get(list);
         if (entry == null) {
             entry = add(List.copyOf(list));
         }

@@ -6,9 +6,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32;
 
 /**
- * The digest of one znode (storage, section 7.1): CRC-32 over path, data and 60 bytes of stat. The tree keeps the CRC of
- * path and data, so that a znode whose stat changes is digested again without touching its data: {@link #of} goes on
- * from there, eight bytes at a step.
+ * The digest of one znode (storage, section 7.1): CRC-32 over path, data and 60 bytes of stat. A CRC is linear: the bits
+ * that change in the stat alone say which bits of the digest do. So a znode is digested anew only when it gets new data.
  */
 public final class NodeDigest {
 
@@ -19,6 +18,11 @@ public final class NodeDigest {
     public static final long EMPTY_TREE = 1371985504;
 
     private static final byte[] LEFT_OUT = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
+
+    // Bytes of the stat that are digested behind a field.
+    private static final int BEHIND_PZXID = 36;
+    private static final int BEHIND_CVERSION = 12;
+    private static final int BEHIND_AVERSION = 8;
 
     /** {@code TABLE[256 * k + b]}: the effect of byte b on the CRC after k more bytes. */
     private static final int[] TABLE = table();
@@ -42,13 +46,15 @@ public final class NodeDigest {
     /** The CRC of path and data; the root counts as the empty path. The data may be null. */
     public static int prefix(byte[] path, byte[] data) {
         int pathLength = path.length == 1 ? 0 : path.length;
-        return data == null ? prefix(path, pathLength, path, 0, 0) : prefix(path, pathLength, data, 0, data.length);
+        return prefix(path, 0, pathLength, data, 0, data == null ? 0 : data.length);
     }
 
-    static int prefix(byte[] path, int pathLength, byte[] data, int dataFrom, int dataLength) {
+    static int prefix(byte[] in, int path, int pathLength, byte[] data, int dataFrom, int dataLength) {
         CRC32 crc = new CRC32();
-        crc.update(path, 0, pathLength);
-        crc.update(data, dataFrom, dataLength);
+        crc.update(in, path, pathLength);
+        if (dataLength > 0) {
+            crc.update(data, dataFrom, dataLength);
+        }
         return (int) crc.getValue();
     }
 
@@ -91,6 +97,25 @@ public final class NodeDigest {
         return ~crc & 0xFFFFFFFFL;
     }
 
+    /** The bits of a digest that flip if those of cversion and pzxid do. */
+    public static int ofFamilyChange(int cversionBits, long pzxidBits) {
+        return flipped(Integer.toUnsignedLong(cversionBits), BEHIND_CVERSION) ^ flipped(pzxidBits, BEHIND_PZXID);
+    }
+
+    /** The bits of a digest that flip if those of the aversion do. */
+    public static int ofAversionChange(int aversionBits) {
+        return flipped(Integer.toUnsignedLong(aversionBits), BEHIND_AVERSION);
+    }
+
+    private static int flipped(long bits, int bytesBehind) {
+        int flipped = 0;
+        int row = 256 * bytesBehind;
+        for (long left = bits; left != 0; left >>>= 8, row += 256) {
+            flipped ^= TABLE[row + ((int) left & 0xFF)];
+        }
+        return flipped;
+    }
+
     private static int int64(int crc, long bigEndian) {
         long bytes = Long.reverseBytes(bigEndian) ^ crc & 0xFFFFFFFFL;
         int low = (int) bytes;
@@ -114,7 +139,7 @@ public final class NodeDigest {
     }
 
     private static int[] table() {
-        int[] table = new int[8 * 256];
+        int[] table = new int[(BEHIND_PZXID + Long.BYTES) * 256];
         for (int b = 0; b < 256; b++) {
             int crc = b;
             for (int bit = 0; bit < 8; bit++) {

@@ -70,6 +70,15 @@ final class Slabs {
         writable(n).ints[(n & MASK) * COLUMNS + column] = value;
     }
 
+    /** For several columns at once: the record lies in this array from {@link #firstColumn} on. Not to be kept. */
+    int[] writableInts(int n) {
+        return writable(n).ints;
+    }
+
+    static int firstColumn(int n) {
+        return (n & MASK) * COLUMNS;
+    }
+
     void blob(int n, byte[] blob) {
         writable(n).blobs[n & MASK] = blob;
     }
@@ -106,7 +115,7 @@ final class Slabs {
 
     private Chunk writable(int n) {
         Chunk chunk = chunks[n >>> SHIFT];
-        if (generations.isHeld(chunk.generation)) {
+        if (chunk.generation != generations.current() && generations.isHeld(chunk.generation)) {
             chunk = chunk.copy(generations.current());
             chunks[n >>> SHIFT] = chunk;
         }

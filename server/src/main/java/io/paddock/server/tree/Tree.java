@@ -43,23 +43,10 @@ public final class Tree {
     private final AclTable acls = new AclTable();
     private final Owned owned = new Owned();
     private final Quotas quotas;
+    private final TreeWriter writer;
     private final Map<Long, Integer> sessions = new LinkedHashMap<>();
-    private int size;
     private long lastZxid;
-    private long digest;
-    private long dataSize;
     private long newestTimeMs;
-
-    /** The znode that was digested last, usually the parent of what is created next; {@link #NONE} if it has changed. */
-    private int digested = NONE;
-
-    private long digestOfDigested;
-
-    /** The znode that is being written. Not for the methods that only read. */
-    private final Znode znode = new Znode();
-
-    /** The path of the znode that is being written. */
-    private byte[] scratch = new byte[128];
 
     /** A tree with its initial contents (storage, section 6). */
     public Tree(long hashSeed) {
@@ -72,14 +59,8 @@ public final class Tree {
 
     private Tree(long hashSeed, StatPersisted rootStat) {
         index = new PathIndex(znodes, hashSeed);
-        quotas = new Quotas(znodes, index, this::setText);
-        load(NO_DATA, Acl.OPEN, rootStat);
-        znode.name(NO_DATA, 0, 0);
-        znode.leftOut = false;
-        znodes.add(Znodes.ROOT, znode.pack(), prefixCrc(NO_DATA, 0));
-        size = 1;
-        digest = znodes.digest(Znodes.ROOT);
-        dataSize = 1;
+        writer = new TreeWriter(znodes, index, acls, owned, rootStat);
+        quotas = writer.quotas();
     }
 
     /** A bare root, to be filled by {@link #restore}. */
@@ -145,9 +126,19 @@ public final class Tree {
         return Znode.owner(znodes.packed(n));
     }
 
-    /** CRC of path and data, see {@link NodeDigest}; 0 for a znode that does not count in the digest. */
+    /** Of the root it is the root. */
+    public int parent(int n) {
+        return znodes.parent(n);
+    }
+
+    /** What it adds to the digest of the tree, unsigned; see {@link NodeDigest}. */
+    public int digest(int n) {
+        return znodes.digest(n);
+    }
+
+    /** CRC of path and data, computed anew; 0 for a znode that does not count in the digest. */
     public int prefixCrc(int n) {
-        return znodes.prefixCrc(n);
+        return Znode.isLeftOut(znodes.packed(n)) ? 0 : NodeDigest.prefix(path(n).utf8(), data(n));
     }
 
     /** Never null. Lists of equal content are the same object. */
@@ -231,7 +222,7 @@ public final class Tree {
     /** Number of znodes below this one, at any depth. Takes time in proportion. */
     public int descendants(int n) {
         if (n == Znodes.ROOT) {
-            return size - 1;
+            return size() - 1;
         }
         int count = 0;
         for (int at = znodes.nextInSubtree(n, n, false); at != NONE; at = znodes.nextInSubtree(at, n, false)) {
@@ -242,7 +233,7 @@ public final class Tree {
 
     /** Number of znodes, the root included. */
     public int size() {
-        return size;
+        return writer.size();
     }
 
     // Changing znodes.
@@ -256,11 +247,17 @@ public final class Tree {
      * @param parentCVersion as in {@link #raiseParent}
      */
     public int create(Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
-        int parent = parentOf(path);
+        int parent = writer.parentOf(path);
         if (parent == NONE) {
             throw new IllegalStateException("the parent of " + path + " does not exist");
         }
         return create(parent, path, data, acl, owner, parentCVersion, zxid, timeMs);
+    }
+
+    /** As {@link #create}, if the parent exists and the znode does not. Otherwise nothing changes, and it returns {@link #NONE}. */
+    public int tryCreate(
+            Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
+        return writer.tryCreate(path, data, acl, owner, parentCVersion, zxid, timeMs);
     }
 
     /** As {@link #create(Path, byte[], List, long, int, long, long)}, where the parent is known already. */
@@ -269,17 +266,7 @@ public final class Tree {
         if (path.lastSlash() == path.length() - 1) {
             throw new IllegalStateException("the znode " + path + " has no name");
         }
-        raiseParent(parent, parentCVersion, zxid);
-        znode.data(data);
-        znode.aclId = acls.acquire(acl);
-        znode.owner = owner;
-        znode.czxid = zxid;
-        znode.mzxid = zxid;
-        znode.ctime = timeMs;
-        znode.mtime = timeMs;
-        znode.version = 0;
-        znode.aversion = 0;
-        return add(parent, path, index.hash(path.utf8(), 0, path.length()));
+        return writer.create(parent, path, data, acl, owner, parentCVersion, zxid, timeMs);
     }
 
     /**
@@ -289,14 +276,7 @@ public final class Tree {
      * distance. For replaying the creation of a znode that is there already.
      */
     public void raiseParent(int parent, int parentCVersion, long zxid) {
-        int cversion = znodes.cversion(parent);
-        int raised = parentCVersion == -1 ? cversion + 1 : parentCVersion;
-        if (raised - cversion > 0) {
-            subtractDigest(parent);
-            znodes.cversion(parent, raised);
-            znodes.pzxid(parent, zxid);
-            addDigest(parent);
-        }
+        writer.raiseParent(parent, parentCVersion, zxid);
     }
 
     /** Deletes a znode without children; raises the pzxid of its parent to {@code zxid} if that is greater. */
@@ -304,25 +284,14 @@ public final class Tree {
         if (n == Znodes.ROOT || znodes.childCount(n) > 0) {
             throw new IllegalStateException(path(n) + " cannot be deleted: it is the root or has children");
         }
-        int length = loadPath(n);
-        byte[] packed = znodes.packed(n);
-        int parent = znodes.parent(n);
-        quotas.onDeleted(n, scratch, length);
-        owned.remove(Znode.owner(packed), n);
-        acls.release(Znode.aclId(packed));
-        subtractDigest(n);
-        dataSize -= length + Znode.dataLength(packed);
-        index.remove(index.hash(scratch, 0, length), n);
-        znodes.remove(n);
-        size--;
-        raisePzxid(parent, zxid);
+        writer.delete(n, zxid);
     }
 
     /** The effect on the parent, if it exists, of replaying the deletion of a znode that is gone already. */
     public void touchParentOfMissing(Path path, long zxid) {
-        int parent = parentOf(path);
+        int parent = writer.parentOf(path);
         if (parent != NONE) {
-            raisePzxid(parent, zxid);
+            writer.raisePzxid(parent, zxid);
         }
     }
 
@@ -333,30 +302,12 @@ public final class Tree {
 
     /** The same, where the path of that znode is at hand. */
     public void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
-        znode.unpack(znodes.packed(n));
-        int oldLength = znode.dataLength;
-        znode.data(data);
-        znode.version = version;
-        znode.mzxid = zxid;
-        znode.mtime = timeMs;
-        int length = n == Znodes.ROOT ? 0 : path.length();
-        subtractDigest(n);
-        znodes.replace(n, znode.pack(), prefixCrc(path.utf8(), length));
-        addDigest(n);
-        dataSize += znode.dataLength - oldLength;
-        quotas.onData(n, path.utf8(), length, oldLength);
+        writer.setData(n, path, data, version, zxid, timeMs);
     }
 
     /** The list as in {@link #create}. */
     public void setAcl(int n, List<Acl> acl, int aversion) {
-        znode.unpack(znodes.packed(n));
-        int oldId = znode.aclId;
-        znode.aclId = acls.acquire(acl);
-        acls.release(oldId);
-        znode.aversion = aversion;
-        subtractDigest(n);
-        znodes.replace(n, znode.pack());
-        addDigest(n);
+        writer.setAcl(n, acl, aversion);
     }
 
     /**
@@ -383,20 +334,7 @@ public final class Tree {
      * @throws IllegalArgumentException if the parent is missing or the znode is there already
      */
     public void restore(Path path, byte[] data, List<Acl> acl, StatPersisted stat) {
-        if (path.isRoot()) {
-            restoreRoot(data, acl, stat);
-            return;
-        }
-        int parent = parentOf(path);
-        if (parent == NONE) {
-            throw new IllegalArgumentException("the parent of " + path + " is missing");
-        }
-        long hash = index.hash(path.utf8(), 0, path.length());
-        if (index.find(hash, path.utf8(), path.length()) != NONE) {
-            throw new IllegalArgumentException(path + " is there already");
-        }
-        load(data, acl, stat);
-        restoreFamily(add(parent, path, hash), stat);
+        writer.restore(path, data, acl, stat);
     }
 
     /** For {@link TreeLoader}. */
@@ -414,6 +352,11 @@ public final class Tree {
         return acls;
     }
 
+    /** For {@link TreeLoader}. */
+    TreeWriter writer() {
+        return writer;
+    }
+
     /** {@link TreeLoader} knows when the newest of its znodes was changed. */
     void onLoaded(long newestMs) {
         newestTimeMs = newestMs;
@@ -425,14 +368,6 @@ public final class Tree {
      */
     public long newestTimeMs() {
         return newestTimeMs;
-    }
-
-    /** {@link TreeLoader} has put a znode among the {@link #znodes}. */
-    void onLoaded(int n, long owner, long nodeDigest, int bytes) {
-        owned.add(owner, n);
-        size++;
-        digest += nodeDigest;
-        dataSize += bytes;
     }
 
     /** Ends a load: counts the usage of every quota. Changes may be made before it, but quotas count only from here. */
@@ -518,17 +453,18 @@ public final class Tree {
 
     /** Sum of the digests of all znodes, modulo 2^64. */
     public long digest() {
-        return digest;
+        return writer.digest();
     }
 
     /** Sum of the lengths of all paths and data, in bytes. */
     public long dataSize() {
-        return dataSize;
+        return writer.dataSize();
     }
 
     /** The tree as it is now, readable on any thread while it goes on changing. */
     public TreeCapture capture() {
-        return new TreeCapture(generations.capture(), znodes.frozen(), acls.frozen(), sessions, size, lastZxid, digest);
+        return new TreeCapture(
+                generations.capture(), znodes.frozen(), acls.frozen(), sessions, size(), lastZxid, digest());
     }
 
     // Parts of the above.
@@ -543,118 +479,5 @@ public final class Tree {
             paths.add(path(n));
         }
         return Collections.unmodifiableList(paths);
-    }
-
-    /** The parent of a path, or {@link #NONE} if it is missing or the path can be no child of it. */
-    private int parentOf(Path path) {
-        int slash = path.lastSlash();
-        if (slash < 0 || slash == path.length() - 1) {
-            return NONE;
-        }
-        return slash == 0 ? Znodes.ROOT : index.find(index.hash(path.utf8(), 0, slash), path.utf8(), slash);
-    }
-
-    /** Adds what {@link #znode} holds, but for name and place. */
-    private int add(int parent, Path path, long hash) {
-        byte[] utf8 = path.utf8();
-        int nameFrom = path.lastSlash() + 1;
-        znode.name(utf8, nameFrom, utf8.length - nameFrom);
-        znode.leftOut = NodeDigest.isLeftOut(utf8);
-        int n = znodes.add(parent, znode.pack(), prefixCrc(utf8, utf8.length));
-        index.add(hash, n);
-        owned.add(znode.owner, n);
-        size++;
-        digest += znodes.digest(n);
-        dataSize += utf8.length + znode.dataLength;
-        quotas.onCreated(n, utf8, utf8.length);
-        return n;
-    }
-
-    /** The CRC to keep for what {@link #znode} holds, under this path. */
-    private int prefixCrc(byte[] path, int length) {
-        if (znode.leftOut) {
-            return 0;
-        }
-        byte[] dataIn = znode.dataIn == null ? NO_DATA : znode.dataIn;
-        return NodeDigest.prefix(path, length, dataIn, znode.dataFrom, znode.dataLength);
-    }
-
-    private void raisePzxid(int n, long zxid) {
-        if (zxid > znodes.pzxid(n)) {
-            subtractDigest(n);
-            znodes.pzxid(n, zxid);
-            addDigest(n);
-        }
-    }
-
-    /** Comes before every change of what a digest is made of, and before a znode goes. */
-    private void subtractDigest(int n) {
-        digest -= n == digested ? digestOfDigested : znodes.digest(n);
-        digested = NONE;
-    }
-
-    /** Comes behind the change. */
-    private void addDigest(int n) {
-        digested = n;
-        digestOfDigested = znodes.digest(n);
-        digest += digestOfDigested;
-    }
-
-    /** Puts the path of the znode into {@link #scratch}; returns its length. */
-    private int loadPath(int n) {
-        int length = znodes.pathLength(n);
-        if (length > scratch.length) {
-            scratch = new byte[2 * length];
-        }
-        znodes.writePath(n, length, scratch);
-        return length;
-    }
-
-    /** Puts data, list and stat into {@link #znode}. */
-    private void load(byte[] data, List<Acl> acl, StatPersisted stat) {
-        znode.data(data);
-        znode.aclId = acls.acquire(acl);
-        znode.owner = stat.ephemeralOwner();
-        znode.czxid = stat.czxid();
-        znode.mzxid = stat.mzxid();
-        znode.ctime = stat.ctime();
-        znode.mtime = stat.mtime();
-        znode.version = stat.version();
-        znode.aversion = stat.aversion();
-    }
-
-    private void restoreRoot(byte[] data, List<Acl> acl, StatPersisted stat) {
-        if (size > 1) {
-            throw new IllegalArgumentException("the root is there already");
-        }
-        byte[] bare = znodes.packed(Znodes.ROOT);
-        owned.remove(Znode.owner(bare), Znodes.ROOT);
-        acls.release(Znode.aclId(bare));
-        subtractDigest(Znodes.ROOT);
-        load(data, acl, stat);
-        znode.name(NO_DATA, 0, 0);
-        znode.leftOut = false;
-        znodes.replace(Znodes.ROOT, znode.pack(), prefixCrc(NO_DATA, 0));
-        owned.add(znode.owner, Znodes.ROOT);
-        addDigest(Znodes.ROOT);
-        dataSize += znode.dataLength - Znode.dataLength(bare);
-        restoreFamily(Znodes.ROOT, stat);
-    }
-
-    private void restoreFamily(int n, StatPersisted stat) {
-        if (stat.cversion() != znodes.cversion(n) || stat.pzxid() != znodes.pzxid(n)) {
-            subtractDigest(n);
-            znodes.cversion(n, stat.cversion());
-            znodes.pzxid(n, stat.pzxid());
-            addDigest(n);
-        }
-    }
-
-    /** Replaces data below {@code /zookeeper/}, and nothing else: no stat, no digest. */
-    private void setText(byte[] text, int n) {
-        znode.unpack(znodes.packed(n));
-        dataSize += text.length - znode.dataLength;
-        znode.data(text);
-        znodes.replace(n, znode.pack());
     }
 }

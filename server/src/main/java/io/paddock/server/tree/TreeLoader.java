@@ -8,7 +8,6 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32;
 
 /**
  * Fills a tree with the znodes of a snapshot, a million in less than a second: from the bytes of the file straight into
@@ -36,7 +35,6 @@ public final class TreeLoader {
     private final PathIndex index;
     private final long nameZxid;
     private final Znode znode = new Znode();
-    private final CRC32 crc = new CRC32();
 
     /** The parent of the znode before, under its path. */
     private byte[] parentPath = new byte[128];
@@ -94,12 +92,6 @@ public final class TreeLoader {
         if (slash != parentLength || !Arrays.equals(in, path, path + slash, parentPath, 0, slash)) {
             findParent(in, path, pathLength, slash);
         }
-        crc.reset();
-        crc.update(in, path, pathLength);
-        if (dataLength > 0) {
-            crc.update(in, data, dataLength);
-        }
-        int prefixCrc = (int) crc.getValue();
         int cversion = (int) INT.get(in, stat + StatPersisted.CVERSION);
         znode.name(in, path + slash + 1, pathLength - slash - 1);
         znode.dataIn = dataLength < 0 ? null : in;
@@ -114,23 +106,12 @@ public final class TreeLoader {
         newestTimeMs = Math.max(newestTimeMs, znode.mtime);
         znode.version = (int) INT.get(in, stat + StatPersisted.VERSION);
         znode.aversion = (int) INT.get(in, stat + StatPersisted.AVERSION);
-        int n = znodes.add(parent, znode.pack(), prefixCrc);
+        int digest = znode.digest(in, path, pathLength, cversion, pzxid);
+        int n = znodes.add(parent, znode.pack(), digest);
         if (cversion != 0 || pzxid != czxid) {
-            znodes.cversion(n, cversion);
-            znodes.pzxid(n, pzxid);
+            znodes.family(n, cversion, pzxid);
         }
-        long digest = NodeDigest.of(
-                prefixCrc,
-                czxid,
-                mzxid,
-                pzxid,
-                znode.ctime,
-                znode.mtime,
-                znode.version,
-                cversion,
-                znode.aversion,
-                znode.owner);
-        tree.onLoaded(n, znode.owner, digest, pathLength + znode.dataLength);
+        tree.writer().onAdded(n, znode.owner, digest, pathLength + znode.dataLength);
         hashes[waitingCount] = index.hash(in, path, pathLength);
         waiting[waitingCount++] = n;
         if (waitingCount == BATCH) {

@@ -67,6 +67,28 @@ final class Znode {
         dataLength = data == null ? 0 : data.length;
     }
 
+    /** All but the name, as a creation leaves it. */
+    void born(byte[] data, int newAclId, long newOwner, long zxid, long timeMs) {
+        data(data);
+        aclId = newAclId;
+        owner = newOwner;
+        czxid = zxid;
+        mzxid = zxid;
+        ctime = timeMs;
+        mtime = timeMs;
+        version = 0;
+        aversion = 0;
+    }
+
+    /** Its digest, unsigned, under the path in that range and with that family. */
+    int digest(byte[] in, int path, int pathLength, int cversion, long pzxid) {
+        if (leftOut) {
+            return 0;
+        }
+        int prefix = NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength);
+        return (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
+    }
+
     void unpack(byte[] packed) {
         name(packed, nameFrom(packed), nameLength(packed));
         dataIn = hasData(packed) ? packed : null;

@@ -4,8 +4,8 @@ import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
 /**
- * The znodes and how they hang together. A znode has a packed form, its parent, its place among its siblings, and the CRC
- * of its path and data; one that ever had a child also has a family: first child, number of children, cversion, pzxid.
+ * The znodes and how they hang together. A znode has a packed form, its parent, its place among its siblings, and its
+ * digest; one that ever had a child also has a family: first child, number of children, cversion, pzxid.
  * Siblings form a list in order of creation whose first member points back to the last.
  *
  * <p>Knows no rule: it neither raises versions nor keeps sums. Owned by the replica thread; a {@link #frozen} one is
@@ -21,7 +21,7 @@ final class Znodes {
     private static final int NEXT = 1;
     private static final int PREVIOUS = 2;
     private static final int FAMILY = 3;
-    private static final int CRC = 4;
+    private static final int DIGEST = 4;
 
     // Columns of a family.
     private static final int FIRST = 0;
@@ -52,8 +52,8 @@ final class Znodes {
         return nodes.blob(n);
     }
 
-    int prefixCrc(int n) {
-        return nodes.get(n, CRC);
+    int digest(int n) {
+        return nodes.get(n, DIGEST);
     }
 
     int parent(int n) {
@@ -113,24 +113,6 @@ final class Znodes {
         out.int64(Znode.ctime(packed)).int64(Znode.mtime(packed));
         out.int32(Znode.version(packed)).int32(cversion(n)).int32(Znode.aversion(packed));
         out.int64(Znode.owner(packed)).int64(pzxid(n));
-    }
-
-    long digest(int n) {
-        byte[] packed = packed(n);
-        if (Znode.isLeftOut(packed)) {
-            return 0;
-        }
-        return NodeDigest.of(
-                prefixCrc(n),
-                Znode.czxid(packed),
-                Znode.mzxid(packed),
-                pzxid(n),
-                Znode.ctime(packed),
-                Znode.mtime(packed),
-                Znode.version(packed),
-                cversion(n),
-                Znode.aversion(packed),
-                Znode.owner(packed));
     }
 
     /** True if the path is that of this znode. Compares from the end, since there paths differ. */
@@ -207,13 +189,15 @@ final class Znodes {
     // Changing.
 
     /** Adds a znode; the root, which comes first, is its own parent. */
-    int add(int parent, byte[] packed, int prefixCrc) {
+    int add(int parent, byte[] packed, int digest) {
         int n = nodes.allocate();
-        nodes.set(n, PARENT, parent);
-        nodes.set(n, NEXT, NONE);
-        nodes.set(n, PREVIOUS, n);
-        nodes.set(n, FAMILY, NONE);
-        nodes.set(n, CRC, prefixCrc);
+        int[] row = nodes.writableInts(n);
+        int at = Slabs.firstColumn(n);
+        row[at + PARENT] = parent;
+        row[at + NEXT] = NONE;
+        row[at + PREVIOUS] = n;
+        row[at + FAMILY] = NONE;
+        row[at + DIGEST] = digest;
         nodes.blob(n, packed);
         if (n != ROOT) {
             link(parent, n);
@@ -235,19 +219,17 @@ final class Znodes {
         nodes.blob(n, packed);
     }
 
-    void replace(int n, byte[] packed, int prefixCrc) {
-        nodes.blob(n, packed);
-        nodes.set(n, CRC, prefixCrc);
+    void digest(int n, int digest) {
+        nodes.set(n, DIGEST, digest);
     }
 
-    void cversion(int n, int cversion) {
-        families.set(family(n), CVERSION, cversion);
-    }
-
-    void pzxid(int n, long pzxid) {
+    void family(int n, int cversion, long pzxid) {
         int family = family(n);
-        families.set(family, PZXID_HIGH, (int) (pzxid >>> 32));
-        families.set(family, PZXID_LOW, (int) pzxid);
+        int[] row = families.writableInts(family);
+        int at = Slabs.firstColumn(family);
+        row[at + CVERSION] = cversion;
+        row[at + PZXID_HIGH] = (int) (pzxid >>> 32);
+        row[at + PZXID_LOW] = (int) pzxid;
     }
 
     private int family(int n) {

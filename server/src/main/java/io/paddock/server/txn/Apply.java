@@ -21,6 +21,8 @@ import java.util.function.Consumer;
  */
 public final class Apply {
 
+    private static final Consumer<Change> UNWATCHED = change -> {};
+
     private final Tree tree;
     private final Consumer<Change> changes;
 
@@ -45,7 +47,7 @@ public final class Apply {
 
     /** Replay while loading: nobody watches or gets a stat, and effects that are already there are passed over. */
     public static Outcome replay(Tree tree, LoggedTxn logged) {
-        return new Apply(tree, change -> {}, false).apply(logged);
+        return new Apply(tree, UNWATCHED, false).apply(logged);
     }
 
     /** Applies the transaction and then, its whole effect being visible, makes its zxid the tree's last one. */
@@ -80,16 +82,35 @@ public final class Apply {
     }
 
     private Outcome create(TxnHeader header, Txn.Create create) {
+        List<Acl> acl = create.acl() == null ? Acl.OPEN : create.acl();
+        int node = hasBadTtl(create)
+                ? Tree.NONE
+                : tree.tryCreate(
+                        create.path(),
+                        create.data(),
+                        acl,
+                        owner(header, create),
+                        create.parentCVersion(),
+                        header.zxid(),
+                        header.timeMs());
+        return node == Tree.NONE ? createTolerantly(header, create, acl) : created(header, create, acl, node);
+    }
+
+    private static boolean hasBadTtl(Txn.Create create) {
+        return create.type() == OpCode.CREATE_TTL && (create.ttlMs() < 1 || create.ttlMs() > EphemeralOwner.TTL_MS_MAX);
+    }
+
+    /** The transaction does not fit the tree as it is. */
+    private Outcome createTolerantly(TxnHeader header, Txn.Create create, List<Acl> acl) {
         Path parentPath = create.path().parent();
         int parent = parentPath == null ? Tree.NONE : tree.find(parentPath);
         if (parent == Tree.NONE) {
             return Outcome.failed(ErrorCode.NO_NODE.code());
         }
-        if (create.type() == OpCode.CREATE_TTL && (create.ttlMs() < 1 || create.ttlMs() > EphemeralOwner.TTL_MS_MAX)) {
+        if (hasBadTtl(create)) {
             // Apache logs such a record and dies of it (storage, hazard H15). It never had an effect anywhere.
             return Outcome.failed(ErrorCode.BAD_ARGUMENTS.code());
         }
-        List<Acl> acl = create.acl() == null ? Acl.OPEN : create.acl();
         int node = tree.find(create.path());
         if (node != Tree.NONE && isOfDeadSession(node) && tree.czxid(node) < header.zxid()) {
             // Whoever made this transaction had removed that ephemeral, without a transaction (server semantics, S12).
@@ -112,8 +133,15 @@ public final class Apply {
                 create.parentCVersion(),
                 header.zxid(),
                 header.timeMs());
-        changes.accept(new Change(
-                WatchEventType.NODE_CREATED, create.path(), acl, parentPath, tree.acl(parent), header.zxid()));
+        return created(header, create, acl, node);
+    }
+
+    private Outcome created(TxnHeader header, Txn.Create create, List<Acl> acl, int node) {
+        if (changes != UNWATCHED) {
+            Path path = create.path();
+            changes.accept(new Change(
+                    WatchEventType.NODE_CREATED, path, acl, path.parent(), tree.acl(tree.parent(node)), header.zxid()));
+        }
         return new Outcome(create.type(), 0, create.path(), stat(node), null);
     }
 
@@ -146,9 +174,9 @@ public final class Apply {
         deleteBelow(node, header.zxid());
         Path parent = path.parent();
         List<Acl> acl = tree.acl(node);
+        List<Acl> parentAcl = tree.acl(tree.parent(node));
         tree.delete(node, header.zxid());
-        changes.accept(
-                new Change(WatchEventType.NODE_DELETED, path, acl, parent, tree.acl(tree.find(parent)), header.zxid()));
+        changes.accept(new Change(WatchEventType.NODE_DELETED, path, acl, parent, parentAcl, header.zxid()));
         return Outcome.done(type);
     }
 

@@ -23,7 +23,12 @@ public record LoggedTxn(TxnHeader header, Txn txn, TxnDigest digest) {
 
     /** Throws {@link io.paddock.common.wire.MalformedRecord} if the payload is no transaction. */
     public static LoggedTxn decode(byte[] payload) {
-        WireInput in = new WireInput(payload);
+        return decode(payload, 0, payload.length);
+    }
+
+    /** The same for a range, of which nothing is kept. */
+    public static LoggedTxn decode(byte[] bytes, int from, int to) {
+        WireInput in = new WireInput(bytes, from, to);
         TxnHeader header = TxnHeader.read(in);
         Txn txn = TxnReader.read(header.type(), in);
         TxnDigest digest = in.remaining() == TxnDigest.BYTES ? TxnDigest.read(in) : null;

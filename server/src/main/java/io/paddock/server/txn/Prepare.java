@@ -16,7 +16,6 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.EphemeralOwner;
-import io.paddock.server.tree.NodeDigest;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -290,11 +289,7 @@ public final class Prepare {
         };
         Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
         checkRecord(txn.type(), sizeBound(txn) + RECORD_OVERHEAD_BYTES);
-        ProposedZnode newParent = parent.copy();
-        newParent.cversion++;
-        newParent.children++;
-        newParent.pzxid = zxid;
-        proposed.put(parentPath, parent, newParent, zxid);
+        proposed.put(parentPath, parent, parent.withChildCreated(zxid), zxid);
         proposed.put(path, null, ProposedZnode.created(path, create.data(), acl, owner, zxid, timeMs), zxid);
         return txn;
     }
@@ -362,10 +357,7 @@ public final class Prepare {
     }
 
     private void remove(Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
-        ProposedZnode newParent = parent.copy();
-        newParent.children--;
-        newParent.pzxid = Math.max(parent.pzxid, zxid);
-        proposed.put(parentPath, parent, newParent, zxid);
+        proposed.put(parentPath, parent, parent.withChildDeleted(zxid), zxid);
         proposed.put(path, node, ProposedZnode.deleted(), zxid);
     }
 
@@ -377,12 +369,7 @@ public final class Prepare {
         int length = set.data() == null ? 0 : set.data().length;
         charge(path, 0, length - node.dataLength);
         checkVersion(set.version(), node.version);
-        ProposedZnode changed = node.copy();
-        changed.version++;
-        changed.mzxid = zxid;
-        changed.mtime = timeMs;
-        changed.dataLength = length;
-        changed.prefixCrc = NodeDigest.prefix(path.utf8(), set.data());
+        ProposedZnode changed = node.withData(path, set.data(), zxid, timeMs);
         proposed.put(path, node, changed, zxid);
         return new Txn.SetData(OpCode.SET_DATA, path, set.data(), changed.version);
     }
@@ -397,9 +384,7 @@ public final class Prepare {
         ProposedZnode node = existing(path);
         checkPermission(node.acl, Acl.ADMIN);
         checkVersion(set.version(), node.aversion);
-        ProposedZnode changed = node.copy();
-        changed.aversion++;
-        changed.acl = acl;
+        ProposedZnode changed = node.withAcl(acl);
         Txn txn = new Txn.SetAcl(path, acl, changed.aversion);
         checkRecord(txn.type(), sizeBound(txn) + RECORD_OVERHEAD_BYTES);
         proposed.put(path, node, changed, zxid);

@@ -53,14 +53,14 @@ public final class ProposedTree {
             return znode.exists ? znode : null;
         }
         int node = tree.find(path);
-        return node == Tree.NONE ? null : ProposedZnode.of(tree, node);
+        return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
     /** Gives a znode a new form. The former one must be what {@link #find} answered, null for none. */
     void put(Path path, ProposedZnode former, ProposedZnode now, long zxid) {
         now.changedBy = zxid;
         queued++;
-        digest += now.digest(path) - (former == null ? 0 : former.digest(path));
+        digest += now.digest() - (former == null ? 0 : former.digest());
         undo.add(new Undo(path, nodes.put(path, now)));
         indexEphemeral(path, former, now);
     }
@@ -104,7 +104,7 @@ public final class ProposedTree {
             ProposedZnode undone = nodes.get(step.path);
             ProposedZnode former = step.former;
             ProposedZnode before = former != null ? former : fromTree(step.path);
-            digest += digestOf(before, step.path) - undone.digest(step.path);
+            digest += digestOf(before) - undone.digest();
             if (undone.exists && EphemeralOwner.isSession(undone.owner) && !existed(before)) {
                 forgetEphemeral(undone.owner, step.path);
             } else if (!undone.exists && former != null && former.exists && EphemeralOwner.isSession(former.owner)) {
@@ -165,14 +165,14 @@ public final class ProposedTree {
 
     private ProposedZnode fromTree(Path path) {
         int node = tree.find(path);
-        return node == Tree.NONE ? null : ProposedZnode.of(tree, node);
+        return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
     private static boolean existed(ProposedZnode node) {
         return node != null && node.exists;
     }
 
-    private static long digestOf(ProposedZnode node, Path path) {
-        return node == null ? 0 : node.digest(path);
+    private static long digestOf(ProposedZnode node) {
+        return node == null ? 0 : node.digest();
     }
 }

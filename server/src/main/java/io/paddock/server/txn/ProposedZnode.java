@@ -17,33 +17,34 @@ final class ProposedZnode {
 
     boolean exists = true;
     long czxid;
-    long mzxid;
     long pzxid;
     long ctime;
-    long mtime;
     long owner;
     int version;
     int cversion;
     int aversion;
     int children;
     int dataLength;
-    int prefixCrc;
     List<Acl> acl;
 
-    static ProposedZnode of(Tree tree, int node) {
+    /** Unsigned, and without meaning if it is left out. */
+    private int digest;
+
+    private boolean leftOut;
+
+    static ProposedZnode of(Tree tree, int node, Path path) {
         ProposedZnode znode = new ProposedZnode();
         znode.czxid = tree.czxid(node);
-        znode.mzxid = tree.mzxid(node);
         znode.pzxid = tree.pzxid(node);
         znode.ctime = tree.ctime(node);
-        znode.mtime = tree.mtime(node);
         znode.owner = tree.owner(node);
         znode.version = tree.version(node);
         znode.cversion = tree.cversion(node);
         znode.aversion = tree.aversion(node);
         znode.children = tree.childCount(node);
         znode.dataLength = tree.dataLength(node);
-        znode.prefixCrc = tree.prefixCrc(node);
+        znode.digest = tree.digest(node);
+        znode.leftOut = NodeDigest.isLeftOut(path);
         znode.acl = tree.acl(node);
         return znode;
     }
@@ -51,13 +52,11 @@ final class ProposedZnode {
     static ProposedZnode created(Path path, byte[] data, List<Acl> acl, long owner, long zxid, long timeMs) {
         ProposedZnode znode = new ProposedZnode();
         znode.czxid = zxid;
-        znode.mzxid = zxid;
         znode.pzxid = zxid;
         znode.ctime = timeMs;
-        znode.mtime = timeMs;
         znode.owner = owner;
-        znode.dataLength = data == null ? 0 : data.length;
-        znode.prefixCrc = NodeDigest.prefix(path.utf8(), data);
+        znode.leftOut = NodeDigest.isLeftOut(path);
+        znode.setData(path, data, zxid, timeMs);
         znode.acl = acl;
         return znode;
     }
@@ -68,30 +67,64 @@ final class ProposedZnode {
         return znode;
     }
 
-    ProposedZnode copy() {
+    ProposedZnode withData(Path path, byte[] data, long zxid, long timeMs) {
+        ProposedZnode changed = copy();
+        changed.version++;
+        changed.setData(path, data, zxid, timeMs);
+        return changed;
+    }
+
+    ProposedZnode withAcl(List<Acl> newAcl) {
+        ProposedZnode changed = copy();
+        changed.aversion++;
+        changed.acl = newAcl;
+        changed.digest ^= NodeDigest.ofAversionChange(aversion ^ changed.aversion);
+        return changed;
+    }
+
+    ProposedZnode withChildCreated(long zxid) {
+        return withFamily(children + 1, cversion + 1, zxid);
+    }
+
+    ProposedZnode withChildDeleted(long zxid) {
+        return withFamily(children - 1, cversion, Math.max(pzxid, zxid));
+    }
+
+    private ProposedZnode withFamily(int newChildren, int newCversion, long newPzxid) {
+        ProposedZnode changed = copy();
+        changed.children = newChildren;
+        changed.cversion = newCversion;
+        changed.pzxid = newPzxid;
+        changed.digest ^= NodeDigest.ofFamilyChange(cversion ^ newCversion, pzxid ^ newPzxid);
+        return changed;
+    }
+
+    private void setData(Path path, byte[] data, long mzxid, long mtime) {
+        dataLength = data == null ? 0 : data.length;
+        int prefix = NodeDigest.prefix(path.utf8(), data);
+        digest = (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
+    }
+
+    private ProposedZnode copy() {
         ProposedZnode znode = new ProposedZnode();
         znode.exists = exists;
         znode.czxid = czxid;
-        znode.mzxid = mzxid;
         znode.pzxid = pzxid;
         znode.ctime = ctime;
-        znode.mtime = mtime;
         znode.owner = owner;
         znode.version = version;
         znode.cversion = cversion;
         znode.aversion = aversion;
         znode.children = children;
         znode.dataLength = dataLength;
-        znode.prefixCrc = prefixCrc;
+        znode.digest = digest;
+        znode.leftOut = leftOut;
         znode.acl = acl;
         return znode;
     }
 
     /** What this node adds to the digest of the tree. */
-    long digest(Path path) {
-        if (!exists || NodeDigest.isLeftOut(path)) {
-            return 0;
-        }
-        return NodeDigest.of(prefixCrc, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
+    long digest() {
+        return exists && !leftOut ? Integer.toUnsignedLong(digest) : 0;
     }
 }

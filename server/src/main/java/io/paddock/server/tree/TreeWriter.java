@@ -1,0 +1,273 @@
+package io.paddock.server.tree;
+
+import io.paddock.common.Acl;
+import io.paddock.common.Path;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Changes the znodes of a {@link Tree}, and with each change all that follows from them: index, ACL table, owners, quotas, and the sums.
+ * What a change means is said at the method of the tree that has its name.
+ *
+ * <p>Owned by the replica thread. Only the sums may be read by others, behind the gate.
+ */
+final class TreeWriter {
+
+    private static final byte[] NO_DATA = {};
+
+    private final Znodes znodes;
+    private final PathIndex index;
+    private final AclTable acls;
+    private final Owned owned;
+    private final Quotas quotas;
+
+    private int size;
+    private long digest;
+    private long dataSize;
+
+    /** The znode that is being written. */
+    private final Znode znode = new Znode();
+
+    /** The path of the znode that is being deleted. */
+    private byte[] scratch = new byte[128];
+
+    /** The parent that was found last, and often is wanted next; {@link Znodes#NONE} once it is gone. */
+    private int lastParent = Znodes.NONE;
+
+    /** Its path is the beginning of these bytes. */
+    private byte[] lastParentIn = NO_DATA;
+
+    private int lastParentLength;
+
+    /** Gives those empty parts a bare root. */
+    TreeWriter(Znodes znodes, PathIndex index, AclTable acls, Owned owned, StatPersisted rootStat) {
+        this.znodes = znodes;
+        this.index = index;
+        this.acls = acls;
+        this.owned = owned;
+        this.quotas = new Quotas(znodes, index, this::setText);
+        load(NO_DATA, Acl.OPEN, rootStat);
+        znode.name(NO_DATA, 0, 0);
+        int rootDigest = znode.digest(NO_DATA, 0, 0, 0, znode.czxid);
+        onAdded(znodes.add(Znodes.ROOT, znode.pack(), rootDigest), znode.owner, rootDigest, 1);
+    }
+
+    Quotas quotas() {
+        return quotas;
+    }
+
+    int size() {
+        return size;
+    }
+
+    long digest() {
+        return digest;
+    }
+
+    long dataSize() {
+        return dataSize;
+    }
+
+    /** The parent of a path, or {@link Znodes#NONE} if it is missing or the path can be no child of it. */
+    int parentOf(Path path) {
+        return parentOf(path.utf8(), path.lastSlash());
+    }
+
+    private int parentOf(byte[] path, int slash) {
+        if (slash < 0 || slash == path.length - 1) {
+            return Znodes.NONE;
+        } else if (slash == 0) {
+            return Znodes.ROOT;
+        }
+        if (lastParent == Znodes.NONE || !Arrays.equals(path, 0, slash, lastParentIn, 0, lastParentLength)) {
+            lastParent = index.find(index.hash(path, 0, slash), path, slash);
+            lastParentIn = path;
+            lastParentLength = slash;
+        }
+        return lastParent;
+    }
+
+    int tryCreate(Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
+        byte[] utf8 = path.utf8();
+        int slash = path.lastSlash();
+        int parent = parentOf(utf8, slash);
+        long hash = index.hash(utf8, 0, utf8.length);
+        if (parent == Znodes.NONE || index.find(hash, utf8, utf8.length) != Znodes.NONE) {
+            return Znodes.NONE;
+        }
+        raiseParent(parent, parentCVersion, zxid);
+        znode.born(data, acls.acquire(acl), owner, zxid, timeMs);
+        return add(parent, utf8, slash, hash);
+    }
+
+    int create(
+            int parent, Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
+        raiseParent(parent, parentCVersion, zxid);
+        znode.born(data, acls.acquire(acl), owner, zxid, timeMs);
+        return add(parent, path.utf8(), path.lastSlash(), index.hash(path.utf8(), 0, path.length()));
+    }
+
+    void raiseParent(int parent, int parentCVersion, long zxid) {
+        int cversion = znodes.cversion(parent);
+        int raised = parentCVersion == -1 ? cversion + 1 : parentCVersion;
+        if (raised - cversion > 0) {
+            setFamily(parent, raised, zxid);
+        }
+    }
+
+    void raisePzxid(int n, long zxid) {
+        if (zxid > znodes.pzxid(n)) {
+            setFamily(n, znodes.cversion(n), zxid);
+        }
+    }
+
+    void delete(int n, long zxid) {
+        int length = loadPath(n);
+        byte[] packed = znodes.packed(n);
+        int parent = znodes.parent(n);
+        quotas.onDeleted(n, scratch, length);
+        owned.remove(Znode.owner(packed), n);
+        acls.release(Znode.aclId(packed));
+        digest -= Integer.toUnsignedLong(znodes.digest(n));
+        dataSize -= length + Znode.dataLength(packed);
+        index.remove(index.hash(scratch, 0, length), n);
+        znodes.remove(n);
+        size--;
+        if (n == lastParent) {
+            lastParent = Znodes.NONE;
+        }
+        raisePzxid(parent, zxid);
+    }
+
+    void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
+        znode.unpack(znodes.packed(n));
+        int oldLength = znode.dataLength;
+        znode.data(data);
+        znode.version = version;
+        znode.mzxid = zxid;
+        znode.mtime = timeMs;
+        int length = n == Znodes.ROOT ? 0 : path.length();
+        replace(n, path.utf8(), length);
+        dataSize += znode.dataLength - oldLength;
+        quotas.onData(n, path.utf8(), length, oldLength);
+    }
+
+    void setAcl(int n, List<Acl> acl, int aversion) {
+        znode.unpack(znodes.packed(n));
+        int oldId = znode.aclId;
+        znode.aclId = acls.acquire(acl);
+        acls.release(oldId);
+        flipDigest(n, NodeDigest.ofAversionChange(znode.aversion ^ aversion));
+        znode.aversion = aversion;
+        znodes.replace(n, znode.pack());
+    }
+
+    void restore(Path path, byte[] data, List<Acl> acl, StatPersisted stat) {
+        int n = path.isRoot() ? restoreRoot(data, acl, stat) : restoreChild(path, data, acl, stat);
+        if (stat.cversion() != znodes.cversion(n) || stat.pzxid() != znodes.pzxid(n)) {
+            setFamily(n, stat.cversion(), stat.pzxid());
+        }
+    }
+
+    private int restoreChild(Path path, byte[] data, List<Acl> acl, StatPersisted stat) {
+        int parent = parentOf(path);
+        if (parent == Znodes.NONE) {
+            throw new IllegalArgumentException("the parent of " + path + " is missing");
+        }
+        long hash = index.hash(path.utf8(), 0, path.length());
+        if (index.find(hash, path.utf8(), path.length()) != Znodes.NONE) {
+            throw new IllegalArgumentException(path + " is there already");
+        }
+        load(data, acl, stat);
+        return add(parent, path.utf8(), path.lastSlash(), hash);
+    }
+
+    private int restoreRoot(byte[] data, List<Acl> acl, StatPersisted stat) {
+        if (size > 1) {
+            throw new IllegalArgumentException("the root is there already");
+        }
+        byte[] bare = znodes.packed(Znodes.ROOT);
+        owned.remove(Znode.owner(bare), Znodes.ROOT);
+        acls.release(Znode.aclId(bare));
+        load(data, acl, stat);
+        znode.name(NO_DATA, 0, 0);
+        znode.leftOut = false;
+        replace(Znodes.ROOT, NO_DATA, 0);
+        owned.add(znode.owner, Znodes.ROOT);
+        dataSize += znode.dataLength - Znode.dataLength(bare);
+        return Znodes.ROOT;
+    }
+
+    /** Counts a znode that was put among the others, here or by a {@link TreeLoader}. The bytes are those of path and data. */
+    void onAdded(int n, long owner, int nodeDigest, int bytes) {
+        owned.add(owner, n);
+        size++;
+        digest += Integer.toUnsignedLong(nodeDigest);
+        dataSize += bytes;
+    }
+
+    /** Adds what {@link #znode} holds, but for name and place. */
+    private int add(int parent, byte[] path, int slash, long hash) {
+        znode.name(path, slash + 1, path.length - slash - 1);
+        znode.leftOut = NodeDigest.isLeftOut(path);
+        int nodeDigest = znode.digest(path, 0, path.length, 0, znode.czxid);
+        int n = znodes.add(parent, znode.pack(), nodeDigest);
+        index.add(hash, n);
+        onAdded(n, znode.owner, nodeDigest, path.length + znode.dataLength);
+        quotas.onCreated(n, path, path.length);
+        return n;
+    }
+
+    /** Puts what {@link #znode} holds in the place of that one. */
+    private void replace(int n, byte[] path, int length) {
+        znodes.replace(n, znode.pack());
+        setDigest(n, znode.digest(path, 0, length, znodes.cversion(n), znodes.pzxid(n)));
+    }
+
+    private void setFamily(int n, int cversion, long pzxid) {
+        flipDigest(n, NodeDigest.ofFamilyChange(znodes.cversion(n) ^ cversion, znodes.pzxid(n) ^ pzxid));
+        znodes.family(n, cversion, pzxid);
+    }
+
+    private void flipDigest(int n, int bits) {
+        if (!Znode.isLeftOut(znodes.packed(n))) {
+            setDigest(n, znodes.digest(n) ^ bits);
+        }
+    }
+
+    private void setDigest(int n, int nodeDigest) {
+        digest += Integer.toUnsignedLong(nodeDigest) - Integer.toUnsignedLong(znodes.digest(n));
+        znodes.digest(n, nodeDigest);
+    }
+
+    /** Puts the path of the znode into {@link #scratch}; returns its length. */
+    private int loadPath(int n) {
+        int length = znodes.pathLength(n);
+        if (length > scratch.length) {
+            scratch = new byte[2 * length];
+        }
+        znodes.writePath(n, length, scratch);
+        return length;
+    }
+
+    /** Puts data, list and stat into {@link #znode}. */
+    private void load(byte[] data, List<Acl> acl, StatPersisted stat) {
+        znode.data(data);
+        znode.aclId = acls.acquire(acl);
+        znode.owner = stat.ephemeralOwner();
+        znode.czxid = stat.czxid();
+        znode.mzxid = stat.mzxid();
+        znode.ctime = stat.ctime();
+        znode.mtime = stat.mtime();
+        znode.version = stat.version();
+        znode.aversion = stat.aversion();
+    }
+
+    /** Replaces data below {@code /zookeeper/}, and nothing else: no stat, no digest. */
+    private void setText(byte[] text, int n) {
+        znode.unpack(znodes.packed(n));
+        dataSize += text.length - znode.dataLength;
+        znode.data(text);
+        znodes.replace(n, znode.pack());
+    }
+}
