@@ -1,7 +1,9 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
 
 /**
@@ -32,6 +34,11 @@ public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
     /** Without what only they need who carry it out: its header and what is sent of it. */
     public Proposal toBeSent() {
         return new Proposal(new LoggedTxn(txn.header(), null, null), payload, null);
+    }
+
+    /** As {@link #toBeSent()}, of a payload that is known to be a transaction. */
+    public static Proposal toBeSent(byte[] payload) {
+        return new Proposal(new LoggedTxn(TxnHeader.read(new WireInput(payload)), null, null), payload, null);
     }
 
     public long zxid() {

@@ -16,7 +16,6 @@ import java.util.List;
  */
 public final class RecentTxns {
 
-    private static final int CAPACITY_FIRST = 64;
     /** What a transaction takes besides its payload, about. */
     private static final int ENTRY_BYTES = 128;
     /** What is sent of a transaction besides its payload: the heads of its PROPOSAL and of its COMMIT. */
@@ -27,12 +26,8 @@ public final class RecentTxns {
     private final long bytesMost;
     private long bytesWorth = Long.MAX_VALUE;
 
-    /** A ring, by ascending zxid. */
-    private Proposal[] ring = new Proposal[CAPACITY_FIRST];
+    private PayloadRing ring = new PayloadRing();
 
-    private int head;
-    private int size;
-    private long bytes;
     /** The history up to here precedes the first transaction. Known to be a state that this history went through. */
     private long base;
 
@@ -65,61 +60,33 @@ public final class RecentTxns {
             base = proposal.zxid(); // Nobody will ever need it.
             return;
         }
-        assert size == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
-        if (size == ring.length) {
-            grow();
-        }
-        ring[head + size & ring.length - 1] = proposal.toBeSent();
-        size++;
-        bytes += bytes(proposal);
+        assert ring.size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
+        ring.add(proposal.zxid(), proposal.payload());
         while (isTooMuch()) {
-            base = removeFirst().zxid();
+            base = ring.zxid(0);
+            ring.removeFirst();
         }
     }
 
     private boolean isTooMuch() {
-        return size > least && (bytes > bytesMax || bytesToSend() > bytesWorth) || size > 1 && bytes > bytesMost;
+        long bytes = ring.bytes() + (long) ring.size() * ENTRY_BYTES;
+        return ring.size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
+                || ring.size() > 1 && bytes > bytesMost;
     }
 
     private long bytesToSend() {
-        return bytes - (long) size * (ENTRY_BYTES - SENT_BYTES);
-    }
-
-    private void grow() {
-        Proposal[] larger = new Proposal[2 * ring.length];
-        copy(0, size, larger);
-        ring = larger;
-        head = 0;
-    }
-
-    private Proposal removeFirst() {
-        Proposal first = ring[head];
-        ring[head] = null;
-        head = head + 1 & ring.length - 1;
-        size--;
-        bytes -= bytes(first);
-        return first;
-    }
-
-    private static long bytes(Proposal proposal) {
-        return ENTRY_BYTES + proposal.payload().length;
+        return ring.bytes() + (long) ring.size() * SENT_BYTES;
     }
 
     /** Starts anew behind that zxid. */
     void reset(long newBase) {
-        ring = new Proposal[CAPACITY_FIRST];
-        head = 0;
-        size = 0;
-        bytes = 0;
+        ring = new PayloadRing();
         base = newBase;
     }
 
     void truncate(long zxid) {
-        while (size > 0 && get(size - 1).zxid() > zxid) {
-            size--;
-            int last = head + size & ring.length - 1;
-            bytes -= bytes(ring[last]);
-            ring[last] = null;
+        while (ring.size() > 0 && ring.zxid(ring.size() - 1) > zxid) {
+            ring.removeLast();
         }
         if (zxid < base) {
             reset(zxid);
@@ -131,15 +98,20 @@ public final class RecentTxns {
     }
 
     long end() {
-        return size == 0 ? base : get(size - 1).zxid();
+        return ring.size() == 0 ? base : ring.zxid(ring.size() - 1);
     }
 
     int size() {
-        return size;
+        return ring.size();
     }
 
     long newestTimeMs() {
-        return size == 0 ? 0 : get(size - 1).txn().header().timeMs();
+        return ring.size() == 0
+                ? 0
+                : Proposal.toBeSent(ring.payload(ring.size() - 1))
+                        .txn()
+                        .header()
+                        .timeMs();
     }
 
     /**
@@ -152,7 +124,7 @@ public final class RecentTxns {
 
     private boolean isHere(long zxid) {
         int index = firstFrom(zxid);
-        return index < size && get(index).zxid() == zxid;
+        return index < ring.size() && ring.zxid(index) == zxid;
     }
 
     /** The last transaction before that zxid, or the base; -1 if that would have to be before the base. */
@@ -161,34 +133,24 @@ public final class RecentTxns {
             return -1;
         }
         int index = firstFrom(zxid);
-        return index == 0 ? base : get(index - 1).zxid();
+        return index == 0 ? base : ring.zxid(index - 1);
     }
 
     /** What follows that zxid. */
     List<Proposal> after(long zxid) {
-        int from = zxid == Long.MAX_VALUE ? size : firstFrom(zxid + 1);
-        Proposal[] following = new Proposal[size - from];
-        copy(from, size, following);
+        int from = zxid == Long.MAX_VALUE ? ring.size() : firstFrom(zxid + 1);
+        Proposal[] following = new Proposal[ring.size() - from];
+        Arrays.setAll(following, i -> Proposal.toBeSent(ring.payload(from + i)));
         return Arrays.asList(following);
-    }
-
-    private Proposal get(int index) {
-        return ring[head + index & ring.length - 1];
-    }
-
-    private void copy(int from, int to, Proposal[] into) {
-        for (int index = from; index < to; index++) {
-            into[index - from] = get(index);
-        }
     }
 
     /** The index of the first transaction with that zxid or a higher one; the size if there is none. */
     private int firstFrom(long zxid) {
         int low = 0;
-        int high = size;
+        int high = ring.size();
         while (low < high) {
             int middle = low + high >>> 1;
-            if (get(middle).zxid() < zxid) {
+            if (ring.zxid(middle) < zxid) {
                 low = middle + 1;
             } else {
                 high = middle;
