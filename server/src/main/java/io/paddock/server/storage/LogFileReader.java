@@ -122,6 +122,11 @@ final class LogFileReader implements Closeable {
         return Arrays.copyOfRange(buffer, payloadStart(), payloadStart() + payloadBytes);
     }
 
+    /** The payload where it lies, until the next record is read. */
+    ByteBuffer borrowPayload() {
+        return ByteBuffer.wrap(buffer, payloadStart(), payloadBytes);
+    }
+
     /** All of the record: checksum int64, length int32, payload, end mark int8. */
     byte[] frame() {
         int start = payloadStart() - LogFormat.PREFIX_BYTES;

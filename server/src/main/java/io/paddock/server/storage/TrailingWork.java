@@ -51,21 +51,30 @@ final class TrailingWork implements AutoCloseable {
 
     /** Waits for the step that runs, and answers how far all is done. Throws what any step has thrown. */
     long await() throws IOException {
-        try {
-            running.join();
-            return to;
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof UncheckedIOException failure) {
-                throw failure.getCause();
-            }
-            throw e;
-        }
+        outcome(running);
+        return to;
     }
 
     /** Waits for the step that runs, whatever becomes of it. */
     @Override
     public void close() {
         running.exceptionally(failure -> null).join();
+    }
+
+    /** Waits for work of another thread, and throws what that has thrown. */
+    static <T> T outcome(CompletableFuture<T> work) throws IOException {
+        try {
+            return work.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            } else if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error failure) {
+                throw failure;
+            }
+            throw e;
+        }
     }
 
     private boolean isIdle() {

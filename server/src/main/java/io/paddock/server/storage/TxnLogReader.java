@@ -3,6 +3,7 @@ package io.paddock.server.storage;
 import io.paddock.common.Zxid;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +117,11 @@ public final class TxnLogReader implements Closeable {
     /** A copy of the record's payload. */
     public byte[] payload() {
         return current.payload();
+    }
+
+    /** The same without a copy, until the next record is read. */
+    ByteBuffer borrowPayload() {
+        return current.borrowPayload();
     }
 
     /** Where the record stands, for messages. */
