@@ -14,11 +14,13 @@ enum Contender {
     /** A floor: an {@link EchoServer} that has writes on disk before it answers. */
     FORCING,
     /** A floor: as {@link #FORCING}, with a thread for the disk, so that it hears clients meanwhile as a real server must. */
-    LOGGING;
+    LOGGING,
+    /** A floor: as {@link #LOGGING}, and it keeps what is set in a map and in snapshots. */
+    STORING;
 
     static final List<Contender> REAL = List.of(APACHE, PADDOCK);
 
     boolean isFloor() {
-        return this == ECHO || this == FORCING || this == LOGGING;
+        return this == ECHO || this == FORCING || this == LOGGING || this == STORING;
     }
 }

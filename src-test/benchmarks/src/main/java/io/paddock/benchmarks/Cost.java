@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** What the servers of a contender have used up to a moment, or between two. */
-record Cost(long nanos, long cpuNanos, double pausedMillis, long stolenNanos) {
+record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, long stolenNanos) {
 
     private static final Path TIMES = Path.of("/proc/stat");
     private static final int STEAL_COLUMN = 8;
@@ -14,12 +14,14 @@ record Cost(long nanos, long cpuNanos, double pausedMillis, long stolenNanos) {
 
     static Cost soFar(List<BenchedServer> processes) throws IOException {
         long cpuNanos = 0;
+        long compilerNanos = 0;
         double pausedMillis = 0;
         for (BenchedServer process : processes) {
             cpuNanos += process.cpuNanos();
+            compilerNanos += CompilerTime.of(process.pid());
             pausedMillis += process.pausedMillis();
         }
-        return new Cost(System.nanoTime(), cpuNanos, pausedMillis, stolenSoFar());
+        return new Cost(System.nanoTime(), cpuNanos, compilerNanos, pausedMillis, stolenSoFar());
     }
 
     /** What the host of a virtual machine has given to others; 0 where the system does not tell. */
@@ -33,6 +35,7 @@ record Cost(long nanos, long cpuNanos, double pausedMillis, long stolenNanos) {
         return new Cost(
                 nanos - before.nanos,
                 cpuNanos - before.cpuNanos,
+                Math.max(0, compilerNanos - before.compilerNanos),
                 pausedMillis - before.pausedMillis,
                 stolenNanos - before.stolenNanos);
     }
@@ -41,8 +44,14 @@ record Cost(long nanos, long cpuNanos, double pausedMillis, long stolenNanos) {
         return new Cost(
                 nanos + other.nanos,
                 cpuNanos + other.cpuNanos,
+                compilerNanos + other.compilerNanos,
                 pausedMillis + other.pausedMillis,
                 stolenNanos + other.stolenNanos);
+    }
+
+    /** Of the CPU time. */
+    double compilerShare() {
+        return (double) compilerNanos / Math.max(1, cpuNanos);
     }
 
     double pausedMillisPerSecond() {

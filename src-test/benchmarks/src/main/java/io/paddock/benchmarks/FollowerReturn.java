@@ -5,7 +5,9 @@ import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /** From the start of a follower's process to its first answered read: after it has missed writes, and after it has lost its disk. */
 final class FollowerReturn implements Workload {
@@ -23,27 +25,39 @@ final class FollowerReturn implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Path data = LargeData.asSnapshot(options, ZNODES);
         Readings readings = new Readings();
-        for (Contender contender : options.realServers()) {
-            try (BenchedEnsemble ensemble = new BenchedEnsemble(contender, options)) {
+        Map<Contender, BenchedEnsemble> ensembles = new EnumMap<>(Contender.class);
+        try {
+            for (Contender contender : options.realServers()) {
+                BenchedEnsemble ensemble = new BenchedEnsemble(contender, options);
+                ensembles.put(contender, ensemble);
                 for (BenchedServer member : ensemble.members()) {
                     Directories.copy(data, member.dataDirectory());
                 }
                 ensemble.start();
-                BenchedServer leader = ensemble.leader();
-                BenchedServer follower = ensemble.follower();
-                for (int round = 0; round < options.rounds(); round++) {
-                    follower.kill();
-                    write(leader);
-                    follower.launch();
-                    readings.add(contender, "50,000 missed writes, ms", follower.awaitServed() / 1e6, AIM);
-                    follower.kill();
-                    Directories.remove(follower.dataDirectory());
-                    follower.launch();
-                    readings.add(contender, "disk wiped, ms", follower.awaitServed() / 1e6, AIM);
-                }
+            }
+            Rounds.alternate(
+                    options.realServers(),
+                    options.rounds(),
+                    contender -> round(contender, ensembles.get(contender), readings));
+        } finally {
+            for (BenchedEnsemble ensemble : ensembles.values()) {
+                ensemble.close();
             }
         }
         return readings.figures(name());
+    }
+
+    private static void round(Contender contender, BenchedEnsemble ensemble, Readings readings) throws IOException {
+        BenchedServer leader = ensemble.leader();
+        BenchedServer follower = ensemble.follower();
+        follower.kill();
+        write(leader);
+        follower.launch();
+        readings.add(contender, "50,000 missed writes, ms", follower.awaitServed() / 1e6, AIM);
+        follower.kill();
+        Directories.remove(follower.dataDirectory());
+        follower.launch();
+        readings.add(contender, "disk wiped, ms", follower.awaitServed() / 1e6, AIM);
     }
 
     private static void write(BenchedServer leader) throws IOException {

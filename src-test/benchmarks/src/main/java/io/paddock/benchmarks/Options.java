@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param servers that are measured
  * @param seconds of one round of load
  * @param rounds of each workload, for each server; the figures are their medians
+ * @param warmSeconds for so long at most a load is repeated uncounted, while the compilers of its server are busy
  * @param javaHomes the JDKs of both servers: everything is measured with one, then with the next
  * @param heap the largest heap of both servers, as {@code -Xmx} wants it
  * @param jvm further arguments for the virtual machines of both servers
@@ -25,6 +26,7 @@ record Options(
         List<Contender> servers,
         double seconds,
         int rounds,
+        double warmSeconds,
         List<Path> javaHomes,
         String heap,
         List<String> jvm,
@@ -35,10 +37,11 @@ record Options(
     static final String USAGE = """
             Usage: ServerBenchmark [options] [workload ...]
 
-              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other) and the floors echo, forcing and logging,
-                               with commas (apache,paddock)
+              --servers LIST   of apache, paddock, other (the build in -Dpaddock.other) and the floors echo, forcing, logging and
+                               storing, with commas (apache,paddock)
               --seconds N      length of a round of load (2)
               --rounds N       rounds of each server, alternating; figures are medians (3)
+              --warm N         seconds at most that a load is repeated uncounted, until Java's compilers are quiet (30)
               --java-home DIR  JDK of both servers (the one that runs this); if repeated, a table for each
               --heap SIZE      heap of both servers, as for -Xmx (1g)
               --jvm ARGUMENT   one more argument for both virtual machines; may be repeated
@@ -55,6 +58,7 @@ record Options(
         List<Contender> servers = Contender.REAL;
         double seconds = 2;
         int rounds = 3;
+        double warmSeconds = 30;
         List<Path> javaHomes = new ArrayList<>();
         String heap = "1g";
         int znodes = 1_000_000;
@@ -68,6 +72,7 @@ record Options(
                             .toList();
                 case "--seconds" -> seconds = Double.parseDouble(value(args, ++i));
                 case "--rounds" -> rounds = Integer.parseInt(value(args, ++i));
+                case "--warm" -> warmSeconds = Double.parseDouble(value(args, ++i));
                 case "--java-home" -> javaHomes.add(Path.of(value(args, ++i)).toAbsolutePath());
                 case "--heap" -> heap = value(args, ++i);
                 case "--jvm" -> jvm.add(value(args, ++i));
@@ -96,7 +101,17 @@ record Options(
             }
         }
         return new Options(
-                works, servers, seconds, rounds, List.copyOf(javaHomes), heap, jvm, znodes, directory, markdown);
+                works,
+                servers,
+                seconds,
+                rounds,
+                warmSeconds,
+                List.copyOf(javaHomes),
+                heap,
+                jvm,
+                znodes,
+                directory,
+                markdown);
     }
 
     private static String value(String[] args, int i) {
@@ -129,7 +144,17 @@ record Options(
     Stream<Options> perJdk() {
         return javaHomes.stream()
                 .map(home -> new Options(
-                        works, servers, seconds, rounds, List.of(home), heap, jvm, znodes, directory, markdown));
+                        works,
+                        servers,
+                        seconds,
+                        rounds,
+                        warmSeconds,
+                        List.of(home),
+                        heap,
+                        jvm,
+                        znodes,
+                        directory,
+                        markdown));
     }
 
     /** The first JDK. */

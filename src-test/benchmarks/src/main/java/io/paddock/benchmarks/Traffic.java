@@ -32,6 +32,11 @@ final class Traffic implements Workload {
         LoadResult run(List<Target> targets, long nanos) throws IOException;
     }
 
+    /** A server is warm when its compilers have had less of its CPU time than this, in so many rounds in a row. */
+    private static final double QUIET_SHARE = 0.05;
+
+    private static final int QUIET_ROUNDS = 2;
+
     private final Servers servers;
     private final String name;
     private final Load load;
@@ -62,9 +67,7 @@ final class Traffic implements Workload {
     public List<Figure> measure(Options options) throws IOException {
         Readings readings = new Readings();
         Map<Contender, Cost> costs = new EnumMap<>(Contender.class);
-        // Not counted: the virtual machines warm up.
-        Rounds.alternate(
-                servers.contenders(), 1, contender -> load.run(servers.targets(contender), options.roundNanos()));
+        Rounds.alternate(servers.contenders(), 1, contender -> warm(contender, options));
         Rounds.alternate(servers.contenders(), options.rounds(), contender -> {
             List<Target> targets = servers.targets(contender);
             Cost before = Cost.soFar(servers.processes(contender));
@@ -73,6 +76,7 @@ final class Traffic implements Workload {
             costs.merge(contender, cost, Cost::plus);
             readings.add(contender, "operations/s", result.perSecond(), aims.operations);
             readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations(), aims.cpu);
+            readings.add(contender, "of it compilers, %", 100 * cost.compilerShare(), null);
             readings.add(contender, "median latency, us", result.latencyMicros(50), aims.latency);
             readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
@@ -83,5 +87,19 @@ final class Traffic implements Workload {
         costs.forEach((contender, cost) ->
                 readings.add(contender, "GC pauses, ms/s", cost.pausedMillisPerSecond(), aims.pauses));
         return readings.figures(name);
+    }
+
+    /** Rounds that are not counted: one at least. */
+    private void warm(Contender contender, Options options) throws IOException {
+        List<Target> targets = servers.targets(contender);
+        long endNanos = System.nanoTime() + (long) (options.warmSeconds() * 1e9);
+        int quiet = 0;
+        do {
+            Cost before = Cost.soFar(servers.processes(contender));
+            load.run(targets, options.roundNanos());
+            quiet = Cost.soFar(servers.processes(contender)).since(before).compilerShare() < QUIET_SHARE
+                    ? quiet + 1
+                    : 0;
+        } while (quiet < QUIET_ROUNDS && System.nanoTime() - endNanos < 0);
     }
 }

@@ -100,7 +100,7 @@ final class Answering {
                         .writeZero(REPLY_BYTES - 16); // Version, timeout, session.
             }
             if (keeper != null && (!connected || type.kind() == OpCode.Kind.WRITE)) {
-                writes.writeBytes(frame);
+                writes.writeInt(frame.readableBytes()).writeBytes(frame);
             }
             connected = true;
             closing = type == OpCode.CLOSE_SESSION;

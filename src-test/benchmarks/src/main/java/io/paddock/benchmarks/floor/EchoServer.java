@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 /**
  * A server on one loop of the same Netty that looks at nothing. {@code ECHO} only answers. {@code LOGGING} has a thread force the writes
  * first. With {@code FORCING} the loop does that itself, which a real server cannot: nobody would be heard while its disk hangs.
+ * {@code STORING} logs, and {@link Storing keeps the values} too.
  *
  * <p>Arguments: the port, the kind, a folder; for one of three its number, and the leader's port for the others.
  */
@@ -54,6 +55,7 @@ public final class EchoServer {
         return switch (kind) {
             case "FORCING" -> new GroupCommit(folder, loop, Runnable::run);
             case "LOGGING" -> new GroupCommit(folder, Executors.newSingleThreadExecutor(), loop);
+            case "STORING" -> new Storing(keeper("LOGGING", folder), folder, loop);
             default -> null;
         };
     }

@@ -4,6 +4,6 @@ package io.paddock.benchmarks.floor;
 @FunctionalInterface
 interface Keeper {
 
-    /** Runs {@code kept} on the loop, in the order of the calls. */
+    /** Takes frames, each behind its length. Runs {@code kept} on the loop, in the order of the calls. */
     void keep(byte[] writes, Runnable kept);
 }

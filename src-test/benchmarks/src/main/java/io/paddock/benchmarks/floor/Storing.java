@@ -1,0 +1,94 @@
+package io.paddock.benchmarks.floor;
+
+import io.paddock.common.OpCode;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.zip.CRC32;
+
+/**
+ * What ZooKeeper's defaults ask of a setData besides the log: its value is kept under its path, goes into a digest, and is in a snapshot
+ * now and then. It is stored while the disk works, which is sooner than a real server may show it.
+ *
+ * <p>Owned by the loop.
+ */
+final class Storing implements Keeper {
+
+    /** The mean distance of snapshots with the default snapCount. */
+    private static final int SNAPSHOT_WRITES = 75_000;
+
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    // In a frame.
+    private static final int TYPE_AT = 4;
+    private static final int PATH_AT = 12;
+
+    private final Keeper log;
+    private final Path folder;
+    private final Executor loop;
+    private final Executor snapshots = Executors.newSingleThreadExecutor();
+    private final Map<String, byte[]> values = new HashMap<>();
+    private final CRC32 digest = new CRC32();
+    private long stored;
+
+    Storing(Keeper log, Path folder, Executor loop) {
+        this.log = log;
+        this.folder = folder;
+        this.loop = loop;
+    }
+
+    @Override
+    public void keep(byte[] writes, Runnable kept) {
+        log.keep(writes, kept);
+        loop.execute(() -> store(writes)); // Behind what is sent to other servers.
+    }
+
+    private void store(byte[] writes) {
+        ByteBuffer frames = ByteBuffer.wrap(writes);
+        while (frames.hasRemaining()) {
+            int length = frames.getInt();
+            int from = frames.position();
+            if (frames.getInt(from + TYPE_AT) == OpCode.SET_DATA.code()) {
+                int pathLength = frames.getInt(from + PATH_AT - Integer.BYTES);
+                put(
+                        new String(writes, from + PATH_AT, pathLength, StandardCharsets.ISO_8859_1),
+                        Arrays.copyOfRange(writes, from, from + length));
+            }
+            frames.position(from + length);
+        }
+    }
+
+    private void put(String path, byte[] value) {
+        values.put(path, value);
+        digest.update(value);
+        if (++stored % SNAPSHOT_WRITES == 0) {
+            List<byte[]> image = List.copyOf(values.values());
+            Path file = folder.resolve("snapshot." + stored);
+            snapshots.execute(() -> write(image, file));
+        }
+    }
+
+    private static void write(List<byte[]> image, Path path) {
+        try (FileOutputStream file = new FileOutputStream(path.toFile())) {
+            OutputStream out = new BufferedOutputStream(file, BUFFER_BYTES);
+            for (byte[] value : image) {
+                out.write(value);
+            }
+            out.flush();
+            file.getChannel().force(false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
