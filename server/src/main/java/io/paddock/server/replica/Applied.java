@@ -7,7 +7,7 @@ import java.util.List;
  * What one step did that others can see: a link of the stream that the replica extends, behind the gate, and that every
  * client loop follows with a cursor of its own.
  *
- * <p>Immutable but for {@link #next}, which is written and read behind the gate.
+ * <p>Immutable but for {@link #next}, which is written behind the gate: who is inside sees the stream end where the tree does.
  */
 public final class Applied {
 
@@ -17,7 +17,7 @@ public final class Applied {
     private final List<Answer> answers;
     private final List<Long> closedSessions;
     private final RecentChanges recent;
-    private Applied next;
+    private volatile Applied next;
 
     Applied(
             long lastZxid,
@@ -72,7 +72,7 @@ public final class Applied {
         return recent;
     }
 
-    /** The step after this one, or null. Only behind the gate. */
+    /** The step after this one, or null. */
     public Applied next() {
         return next;
     }

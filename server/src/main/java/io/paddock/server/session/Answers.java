@@ -12,7 +12,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Outcome;
 
 /**
- * Writes the reply to a request that is due. Only behind the gate.
+ * Writes the reply to a request that is due. Reads only behind the gate.
  *
  * <p>Owned by the event loop of its shard.
  */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Tells the watchers of a shard what the replica has applied. Only behind the gate.
+ * Tells the watchers of a shard what the replica has applied. It needs no tree.
  *
  * <p>Owned by the event loop of its shard.
  */

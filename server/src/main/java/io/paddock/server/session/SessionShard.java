@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 /**
  * The connections of one event loop.
  *
- * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then passes the gate once: it follows the {@code
- * Applied} stream to its end (events, answers to writes), serves the reads that are due, and, the gate being left, submits
- * writes and sends what there is to send. So the order within a connection is that of its two queues:
+ * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then follows the {@code Applied} stream to its end (events,
+ * answers to writes). If reads are due it passes the gate once, follows what has come meanwhile, and serves them. The gate being left, it
+ * submits writes and sends what there is to send. So the order within a connection is that of its two queues:
  *
  * <ol>
  *   <li>A write is submitted when no read stands before it: a read must not see a later write of its own connection.
@@ -235,7 +235,10 @@ public final class SessionShard {
             if (throttle.isOn()) {
                 admit();
             }
-            passGate();
+            workBeforeGate();
+            if (!dirty.isEmpty()) {
+                passGate();
+            }
             if (!submissions.isEmpty() && !writesWait()) {
                 List<Submission> batch = submissions;
                 submissions = new ArrayList<>();
@@ -284,6 +287,26 @@ public final class SessionShard {
         endOfBurst();
     }
 
+    /** What needs no tree: so a loop that has only writes never waits for the replica, nor keeps it waiting. */
+    private void workBeforeGate() {
+        advance();
+        while (!dirty.isEmpty() && !needsTree(dirty.peek()) && gate.isOpen()) {
+            drain(takeDirty());
+        }
+    }
+
+    /** Nothing is read behind a write that is in flight, or is about to be. */
+    private boolean needsTree(Connection connection) {
+        Pending due = connection.inFlight.isEmpty() ? connection.waiting.peek() : null;
+        return connection.phase == Connection.Phase.KNOCKING || (due != null && (checksAclsEagerly || !due.isWrite()));
+    }
+
+    private Connection takeDirty() {
+        Connection taken = dirty.remove();
+        taken.dirty = false;
+        return taken;
+    }
+
     private void passGate() {
         served = 0;
         gate.enter();
@@ -296,8 +319,7 @@ public final class SessionShard {
             advance();
             int round = dirty.size();
             while (round-- > 0 && served < PASSAGE_REQUESTS) {
-                Connection connection = dirty.remove();
-                connection.dirty = false;
+                Connection connection = takeDirty();
                 if (connection.phase == Connection.Phase.KNOCKING) {
                     open(connection);
                 } else {
@@ -317,8 +339,9 @@ public final class SessionShard {
         }
     }
 
+    /** A link is looked at before the term is: one of a later term is never told. */
     private void advance() {
-        for (Applied next = cursor.next(); next != null; next = cursor.next()) {
+        for (Applied next = cursor.next(); next != null && gate.isOpen(); next = cursor.next()) {
             cursor = next;
             next.opened().forEach(this::onOpened);
             events.tell(next, this::onAnswer);

@@ -63,6 +63,38 @@ class OrderTest {
     }
 
     @Test
+    void writesAndTheirEventsNeedNoPassageOfTheGateButTheReadBehindThemDoes() {
+        client.ok(create("/a"));
+        Client watcher = bench.connected();
+        watcher.ok(Client.watchData("/a"));
+        int before = bench.gate.passages;
+        client.ok(setData("/a", "one"));
+        assertThat(watcher.taken()).hasSize(1);
+        client.send(11, setData("/a", "two"));
+        client.send(12, getData("/a"));
+        client.endBurst();
+        assertThat(bench.gate.passages).isEqualTo(before);
+        bench.settle();
+        assertThat(data(client.takenFrames().get(1))).isEqualTo("two");
+        assertThat(bench.gate.passages).isEqualTo(before + 1);
+    }
+
+    @Test
+    void whoHasCeasedToServeTellsNoEventAndSubmitsNoWrite() {
+        client.ok(create("/a"));
+        client.ok(Client.watchData("/a"));
+        client.send(11, setData("/a", "one"));
+        client.endBurst();
+        bench.deliver();
+        bench.gate.open = false;
+        bench.sync();
+        client.send(12, setData("/a", "two"));
+        client.endBurst();
+        assertThat(client.taken()).isEmpty();
+        assertThat(bench.submitted).isEmpty();
+    }
+
+    @Test
     void aReadBeforeAWriteDoesNotSeeIt() {
         client.ok(create("/a"));
         client.send(11, getData("/a"));

@@ -36,7 +36,6 @@ final class ShardBench {
 
         @Override
         public boolean isOpen() {
-            assertThat(entered).isTrue();
             return open;
         }
 
