@@ -20,6 +20,12 @@ public final class LogThread implements Runnable {
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * A batch ends at so many bytes for each millisecond that the last force took, or a part of one. A quick disk gains nothing by larger ones,
+     * and they would move all requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
+     */
+    static final long BATCH_BYTES_PER_MS = 256 << 10;
+
     private record Batch(List<Proposal> proposals, long postedNanos) {}
 
     /** Something else that is done to the files, in its turn. */
@@ -41,6 +47,7 @@ public final class LogThread implements Runnable {
     private final LongConsumer onSynced;
     private final FailureHandler onFailure;
     private volatile int batchMax;
+    private long batchBytesMax = BATCH_BYTES_PER_MS;
     private final Counters counters;
     private volatile boolean stopping;
 
@@ -105,6 +112,7 @@ public final class LogThread implements Runnable {
         long oldestNanos = startNanos;
         long lastZxid = -1;
         int appended = 0;
+        long bytes = 0;
         Task task = null;
         Object entry = mailbox.poll();
         while (entry != null) {
@@ -119,8 +127,9 @@ public final class LogThread implements Runnable {
                 log.append(proposal.zxid(), proposal.payload());
                 lastZxid = proposal.zxid();
                 appended++;
+                bytes += proposal.payload().length;
             }
-            if (appended >= batchMax) {
+            if (appended >= batchMax || bytes >= batchBytesMax) {
                 break;
             }
             entry = mailbox.poll();
@@ -128,6 +137,7 @@ public final class LogThread implements Runnable {
         if (appended > 0) {
             long flushNanos = System.nanoTime();
             log.force();
+            batchBytesMax = Math.max(BATCH_BYTES_PER_MS, BATCH_BYTES_PER_MS * ms(System.nanoTime() - flushNanos));
             measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
             onSynced.accept(lastZxid);
         }

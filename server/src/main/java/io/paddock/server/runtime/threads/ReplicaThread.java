@@ -385,6 +385,9 @@ public final class ReplicaThread implements Runnable {
                 break;
             }
             submitted += take(entry, now);
+            if (entry instanceof Synced && replica.hasNews()) {
+                break; // Its clients are answered while the rest is prepared.
+            }
         }
         measurePrepared(submitted, now);
         if (now - nextTickNanos >= 0) {

@@ -102,6 +102,21 @@ class LogThreadTest {
     }
 
     @Test
+    void aCrowdOfLongRecordsIsReportedInParts() throws Exception {
+        LogThread thread = thread(Integer.MAX_VALUE);
+        byte[] data = new byte[(int) LogThread.BATCH_BYTES_PER_MS / 4];
+        for (long zxid = 1; zxid <= 10; zxid++) {
+            Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
+            thread.append(List.of(
+                    Proposal.of(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
+        }
+        thread.start();
+        assertThat(reportsUpTo(10)).startsWith(4L);
+        thread.stop();
+        assertThat(onDisk()).hasSize(10);
+    }
+
+    @Test
     void aFailedForceIsFatalAndNothingIsReportedAfterIt() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         thread.start();
