@@ -10,8 +10,11 @@ import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.Proposal;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +60,33 @@ class LongLogRecoveryTest {
     void aForceThatFailsBehindTheReaderEndsTheStart() {
         disk.failForceAfter(0);
         assertThatThrownBy(this::recover).isInstanceOf(IOException.class).hasMessage("Input/output error");
+    }
+
+    @Test
+    void theNewestTransactionsAreKeptForLearnersWhicheverThreadHasReadThem() throws IOException {
+        assertThat(recover().tail())
+                .extracting(Proposal::zxid)
+                .isEqualTo(LongStream.rangeClosed(1, RECORDS).boxed().toList());
+    }
+
+    @Test
+    void damageThatIsFoundAheadOfTheReplayEndsTheStartAndCutsNothing() throws IOException {
+        long size = disk.size(LOG);
+        try (DiskFile file = disk.edit(LOG)) {
+            file.write(size - 250_000, ByteBuffer.allocate(64));
+        }
+        assertThatThrownBy(this::recover)
+                .isInstanceOf(DamagedData.class)
+                .hasMessageContaining("the valid transaction 0x63 follows");
+        assertThat(disk.size(LOG)).isEqualTo(size);
+    }
+
+    @Test
+    void aLateRecordThatIsNoTransactionIsNamed() throws IOException {
+        try (DiskFile file = disk.edit(LOG)) {
+            file.write(file.size(), Records.frame(Records.of(RECORDS + 1, 40)));
+        }
+        assertThatThrownBy(this::recover).isInstanceOf(DamagedData.class).hasMessageContaining("0x65");
     }
 
     private RecoveredState recover() throws IOException {

@@ -44,6 +44,22 @@ class NodeDigestTest {
     }
 
     @Test
+    void theBitsThatChangeInTheStatSayWhichChangeInTheDigest() {
+        Random random = new Random(2);
+        for (int i = 0; i < 1000; i++) {
+            int prefix = random.nextInt();
+            long pzxid = random.nextLong() >>> i;
+            int cversion = random.nextInt() >>> i;
+            int aversion = random.nextInt() >>> i;
+            int before = (int) NodeDigest.of(prefix, 1, 2, 3, 4, 5, 6, 7, 8, 9);
+            assertThat(before
+                            ^ NodeDigest.ofFamilyChange(7 ^ cversion, 3 ^ pzxid)
+                            ^ NodeDigest.ofAversionChange(8 ^ aversion))
+                    .isEqualTo((int) NodeDigest.of(prefix, 1, 2, pzxid, 4, 5, 6, cversion, aversion, 9));
+        }
+    }
+
+    @Test
     void nullDataAddsNothing() {
         byte[] path = "/a".getBytes(StandardCharsets.US_ASCII);
         assertThat(NodeDigest.prefix(path, null)).isEqualTo(NodeDigest.prefix(path, new byte[0]));

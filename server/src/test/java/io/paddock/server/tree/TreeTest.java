@@ -45,6 +45,21 @@ class TreeTest {
     }
 
     @Test
+    void aParentThatIsGoneIsNotTakenForTheZnodeThatGotItsNumber() {
+        int a = create("/a", "", 0, 1, 1);
+        tree.delete(create("/a/x", "", 0, 2, 1), 3);
+        tree.delete(a, 4);
+        assertThat(create("/b", "", 0, 5, 1)).isEqualTo(a);
+        long digest = tree.digest();
+        for (String refused : List.of("/a/y", "/b", "/b/", "b", "/", "")) {
+            assertThat(tree.tryCreate(Path.of(refused), null, BOB, 0, -1, 6, 1))
+                    .as(refused)
+                    .isEqualTo(Tree.NONE);
+        }
+        assertThat(tree.digest()).isEqualTo(digest);
+    }
+
+    @Test
     void aParentIsRaisedOnlyToAGreaterCversion() {
         int a = create("/a", "", 0, 1, 1);
         tree.create(Path.of("/a/b"), null, null, 0, 5, 2, 1);

@@ -1,0 +1,36 @@
+package io.paddock.server.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.zab.Proposal;
+import java.util.ArrayDeque;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LogTailTest {
+
+    @ParameterizedTest
+    @CsvSource({"0,1000000", "1,1000000", "500,1", "500,50000", "500,100000000", "100000,100000000"})
+    void itKeepsWhatAQueueOfCopiesWould(int countMax, long bytesMax) {
+        Random random = new Random(countMax + bytesMax);
+        for (int records : new int[] {0, 1, 2, 499, 500, 501, 3_000}) {
+            LogTail tail = new LogTail(countMax, bytesMax);
+            ArrayDeque<byte[]> queue = new ArrayDeque<>();
+            long bytes = 0;
+            for (int zxid = 1; zxid <= records; zxid++) {
+                byte[] payload = Records.of(zxid, random.nextInt(random.nextInt(50) == 0 ? 40_000 : 300));
+                byte[] window = new byte[payload.length + 2];
+                System.arraycopy(payload, 0, window, 1, payload.length);
+                tail.add(window, 1, payload.length);
+                queue.add(payload);
+                bytes += payload.length;
+                while (queue.size() > countMax || (queue.size() > 1 && bytes > bytesMax)) {
+                    bytes -= queue.remove().length;
+                }
+            }
+            assertThat(tail.proposals().stream().map(Proposal::payload).toArray(byte[][]::new))
+                    .isDeepEqualTo(queue.toArray(byte[][]::new));
+        }
+    }
+}
