@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 
 /**
  * The ways of ZAB among three servers, with one message for a whole batch: all keep it, and it is answered when two have. Only who has
- * asked hears of the commit.
+ * asked hears of the commit, unless values are kept: then all do, as their clients could read them.
  *
  * <p>Owned by the loop.
  */
@@ -29,18 +29,24 @@ public final class Replication implements Keeper {
     private static final byte PROPOSAL = 2;
     private static final byte ACK = 3;
     private static final byte COMMIT = 4;
+    private static final byte STORE = 5;
     private static final byte[] NOTHING = {};
 
     private final boolean leads;
     private final Keeper own;
+    /** Null if none are kept. */
+    private final Values values;
+
+    private final ArrayDeque<byte[]> proposed = new ArrayDeque<>();
     private final Executor loop;
     private final List<Link> links = new ArrayList<>();
     private final CompletableFuture<Void> linked = new CompletableFuture<>();
     private boolean flushDue;
 
-    Replication(boolean leads, Keeper own, Executor loop) {
+    Replication(boolean leads, Keeper own, Values values, Executor loop) {
         this.leads = leads;
         this.own = own;
+        this.values = values;
         this.loop = loop;
     }
 
@@ -65,11 +71,19 @@ public final class Replication implements Keeper {
         int[] acks = {0};
         Runnable acked = () -> {
             if (++acks[0] == QUORUM) {
+                store(writes);
                 kept.run();
             }
         };
         links.forEach(link -> link.ask(PROPOSAL, writes, acked));
         own.keep(writes, acked);
+    }
+
+    private void store(byte[] writes) {
+        if (values != null) {
+            values.store(writes);
+            links.forEach(link -> link.send(STORE, NOTHING));
+        }
     }
 
     private void flush() {
@@ -97,9 +111,17 @@ public final class Replication implements Keeper {
         protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
             switch (message.readByte()) {
                 case REQUEST -> keep(ByteBufUtil.getBytes(message), () -> send(COMMIT, NOTHING));
-                case PROPOSAL -> own.keep(ByteBufUtil.getBytes(message), () -> send(ACK, NOTHING));
+                case PROPOSAL -> onProposal(ByteBufUtil.getBytes(message));
+                case STORE -> values.store(proposed.remove());
                 default -> unanswered.remove().run();
             }
+        }
+
+        private void onProposal(byte[] writes) {
+            if (values != null) {
+                proposed.add(writes);
+            }
+            own.keep(writes, () -> send(ACK, NOTHING));
         }
 
         void ask(byte type, byte[] body, Runnable answered) {

@@ -19,11 +19,11 @@ import java.util.zip.CRC32;
 
 /**
  * What ZooKeeper's defaults ask of a setData besides the log: its value is kept under its path, goes into a digest, and is in a snapshot
- * now and then. It is stored while the disk works, which is sooner than a real server may show it.
+ * now and then. Nothing is checked.
  *
  * <p>Owned by the loop.
  */
-final class Storing implements Keeper {
+final class Values {
 
     /** The mean distance of snapshots with the default snapCount. */
     private static final int SNAPSHOT_WRITES = 75_000;
@@ -34,27 +34,18 @@ final class Storing implements Keeper {
     private static final int TYPE_AT = 4;
     private static final int PATH_AT = 12;
 
-    private final Keeper log;
     private final Path folder;
-    private final Executor loop;
     private final Executor snapshots = Executors.newSingleThreadExecutor();
     private final Map<String, byte[]> values = new HashMap<>();
     private final CRC32 digest = new CRC32();
     private long stored;
 
-    Storing(Keeper log, Path folder, Executor loop) {
-        this.log = log;
+    Values(Path folder) {
         this.folder = folder;
-        this.loop = loop;
     }
 
-    @Override
-    public void keep(byte[] writes, Runnable kept) {
-        log.keep(writes, kept);
-        loop.execute(() -> store(writes)); // Behind what is sent to other servers.
-    }
-
-    private void store(byte[] writes) {
+    /** Takes what a {@link Keeper} has kept. */
+    void store(byte[] writes) {
         ByteBuffer frames = ByteBuffer.wrap(writes);
         while (frames.hasRemaining()) {
             int length = frames.getInt();
