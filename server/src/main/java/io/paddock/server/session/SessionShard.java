@@ -48,6 +48,9 @@ public final class SessionShard {
     /** Output of one connection above which no more reads are served for it in one passage. */
     private static final int PASSAGE_OUTPUT_BYTES = 1 << 20;
 
+    /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
+    private static final int LINKS_BEFORE_GATE = 4;
+
     private final ReadGate gate;
     private final Submission.Port replica;
     private final ShardClock clock;
@@ -236,7 +239,7 @@ public final class SessionShard {
                 admit();
             }
             workBeforeGate();
-            if (!dirty.isEmpty()) {
+            if (!dirty.isEmpty() || cursor.next() != null) {
                 passGate();
             }
             if (!submissions.isEmpty() && !writesWait()) {
@@ -287,9 +290,9 @@ public final class SessionShard {
         endOfBurst();
     }
 
-    /** What needs no tree: so a loop that has only writes never waits for the replica, nor keeps it waiting. */
+    /** What needs no tree: so a loop that has only writes, and keeps up, neither waits for the replica nor keeps it waiting. */
     private void workBeforeGate() {
-        advance();
+        advance(LINKS_BEFORE_GATE);
         while (!dirty.isEmpty() && !needsTree(dirty.peek()) && gate.isOpen()) {
             drain(takeDirty());
         }
@@ -311,12 +314,12 @@ public final class SessionShard {
         served = 0;
         gate.enter();
         try {
-            if (!gate.isOpen()) {
+            advance(Integer.MAX_VALUE);
+            if (!gate.isOpen()) { // Asked last: the end of the term may have cut the stream short.
                 dirty.forEach(connection -> connection.dirty = false);
                 dirty.clear();
                 return;
             }
-            advance();
             int round = dirty.size();
             while (round-- > 0 && served < PASSAGE_REQUESTS) {
                 Connection connection = takeDirty();
@@ -340,8 +343,9 @@ public final class SessionShard {
     }
 
     /** A link is looked at before the term is: one of a later term is never told. */
-    private void advance() {
-        for (Applied next = cursor.next(); next != null && gate.isOpen(); next = cursor.next()) {
+    private void advance(int linksMax) {
+        for (int links = 0; links < linksMax && cursor.next() != null && gate.isOpen(); links++) {
+            Applied next = cursor.next();
             cursor = next;
             next.opened().forEach(this::onOpened);
             events.tell(next, this::onAnswer);

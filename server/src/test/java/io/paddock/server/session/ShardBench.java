@@ -34,8 +34,13 @@ final class ShardBench {
         boolean open = true;
         int passages;
 
+        // What another thread does at that moment.
+        Runnable onAsked = () -> {};
+        Runnable onEntering = () -> {};
+
         @Override
         public boolean isOpen() {
+            onAsked.run();
             return open;
         }
 
@@ -44,6 +49,7 @@ final class ShardBench {
             assertThat(entered).as("the gate is not reentrant").isFalse();
             entered = true;
             passages++;
+            onEntering.run();
         }
 
         @Override
