@@ -21,10 +21,10 @@ public final class LogThread implements Runnable {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * A batch ends at so many bytes for each millisecond that the last force took, or a part of one. A quick disk gains nothing by larger ones,
-     * and they would move all requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
+     * Ends a batch if the force before it took less than a millisecond. Such a disk gains little by larger ones, and they would move all
+     * requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
      */
-    static final long BATCH_BYTES_PER_MS = 256 << 10;
+    static final long QUICK_BATCH_BYTES = 256 << 10;
 
     private record Batch(List<Proposal> proposals, long postedNanos) {}
 
@@ -47,7 +47,7 @@ public final class LogThread implements Runnable {
     private final LongConsumer onSynced;
     private final FailureHandler onFailure;
     private volatile int batchMax;
-    private long batchBytesMax = BATCH_BYTES_PER_MS;
+    private boolean diskIsQuick = true;
     private final Counters counters;
     private volatile boolean stopping;
 
@@ -129,7 +129,7 @@ public final class LogThread implements Runnable {
                 appended++;
                 bytes += proposal.payload().length;
             }
-            if (appended >= batchMax || bytes >= batchBytesMax) {
+            if (appended >= batchMax || (diskIsQuick && bytes >= QUICK_BATCH_BYTES)) {
                 break;
             }
             entry = mailbox.poll();
@@ -137,7 +137,7 @@ public final class LogThread implements Runnable {
         if (appended > 0) {
             long flushNanos = System.nanoTime();
             log.force();
-            batchBytesMax = Math.max(BATCH_BYTES_PER_MS, BATCH_BYTES_PER_MS * ms(System.nanoTime() - flushNanos));
+            diskIsQuick = ms(System.nanoTime() - flushNanos) == 0;
             measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
             onSynced.accept(lastZxid);
         }

@@ -104,7 +104,7 @@ class LogThreadTest {
     @Test
     void aCrowdOfLongRecordsIsReportedInParts() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
-        byte[] data = new byte[(int) LogThread.BATCH_BYTES_PER_MS / 4];
+        byte[] data = new byte[(int) LogThread.QUICK_BATCH_BYTES / 4];
         for (long zxid = 1; zxid <= 10; zxid++) {
             Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
             thread.append(List.of(
