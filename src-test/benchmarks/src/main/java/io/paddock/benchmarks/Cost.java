@@ -35,7 +35,7 @@ record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, 
         return new Cost(
                 nanos - before.nanos,
                 cpuNanos - before.cpuNanos,
-                Math.max(0, compilerNanos - before.compilerNanos),
+                compilerNanos - before.compilerNanos,
                 pausedMillis - before.pausedMillis,
                 stolenNanos - before.stolenNanos);
     }
@@ -49,7 +49,7 @@ record Cost(long nanos, long cpuNanos, long compilerNanos, double pausedMillis, 
                 stolenNanos + other.stolenNanos);
     }
 
-    /** Of the CPU time. */
+    /** Of the CPU time. May be negative if a thread of theirs has ended. */
     double compilerShare() {
         return (double) compilerNanos / Math.max(1, cpuNanos);
     }

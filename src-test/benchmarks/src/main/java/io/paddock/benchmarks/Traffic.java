@@ -41,6 +41,7 @@ final class Traffic implements Workload {
     private final String name;
     private final Load load;
     private final Aims aims;
+    private boolean growsTheTree;
 
     Traffic(Servers servers, String name, Load load, Aims aims) {
         this.servers = servers;
@@ -56,6 +57,12 @@ final class Traffic implements Workload {
                 operation + "-" + connections + "x" + outstanding,
                 Loads.closedLoop(work, connections, outstanding),
                 aims);
+    }
+
+    /** Each round makes the next one harder, so all servers get the same number of them. */
+    Traffic growingTheTree() {
+        growsTheTree = true;
+        return this;
     }
 
     @Override
@@ -76,7 +83,7 @@ final class Traffic implements Workload {
             costs.merge(contender, cost, Cost::plus);
             readings.add(contender, "operations/s", result.perSecond(), aims.operations);
             readings.add(contender, "server CPU, us/operation", cost.cpuNanos() / 1e3 / result.operations(), aims.cpu);
-            readings.add(contender, "of it compilers, %", 100 * cost.compilerShare(), null);
+            readings.add(contender, "of it compilers, %", 100 * Math.max(0, cost.compilerShare()), null);
             readings.add(contender, "median latency, us", result.latencyMicros(50), aims.latency);
             readings.add(contender, "p99 latency, us", result.latencyMicros(99), null);
             readings.add(contender, "p999 latency, us", result.latencyMicros(99.9), aims.tail);
@@ -97,9 +104,9 @@ final class Traffic implements Workload {
         do {
             Cost before = Cost.soFar(servers.processes(contender));
             load.run(targets, options.roundNanos());
-            quiet = Cost.soFar(servers.processes(contender)).since(before).compilerShare() < QUIET_SHARE
-                    ? quiet + 1
-                    : 0;
-        } while (quiet < QUIET_ROUNDS && System.nanoTime() - endNanos < 0);
+            double share =
+                    Cost.soFar(servers.processes(contender)).since(before).compilerShare();
+            quiet = share >= 0 && share < QUIET_SHARE ? quiet + 1 : 0;
+        } while (!growsTheTree && quiet < QUIET_ROUNDS && System.nanoTime() - endNanos < 0);
     }
 }

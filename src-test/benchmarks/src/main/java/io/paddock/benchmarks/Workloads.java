@@ -86,7 +86,7 @@ final class Workloads {
                         50,
                         16,
                         new Aims(Aim.ratioAtLeast(4), null, null)),
-                new Traffic(servers, "create", Requests::create, 50, 16, NONE),
+                new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(
                         encrypted,
                         "tls-getData",

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.zip.CRC32;
@@ -39,6 +40,7 @@ final class Values {
     private final Map<String, byte[]> values = new HashMap<>();
     private final CRC32 digest = new CRC32();
     private long stored;
+    private CompletableFuture<Void> snapshot = CompletableFuture.completedFuture(null);
 
     Values(Path folder) {
         this.folder = folder;
@@ -63,10 +65,11 @@ final class Values {
     private void put(String path, byte[] value) {
         values.put(path, value);
         digest.update(value);
-        if (++stored % SNAPSHOT_WRITES == 0) {
+        if (++stored % SNAPSHOT_WRITES == 0 && snapshot.isDone()) {
+            snapshot.join(); // Throws if it has failed.
             List<byte[]> image = List.copyOf(values.values());
             Path file = folder.resolve("snapshot." + stored);
-            snapshots.execute(() -> write(image, file));
+            snapshot = CompletableFuture.runAsync(() -> write(image, file), snapshots);
         }
     }
 
