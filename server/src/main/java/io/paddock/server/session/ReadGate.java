@@ -1,5 +1,7 @@
 package io.paddock.server.session;
 
+import io.paddock.server.replica.Applied;
+
 /** Between {@link #enter} and {@link #leave} the tree stands still. Never held over I/O. */
 public interface ReadGate {
 
@@ -9,9 +11,14 @@ public interface ReadGate {
 
     /**
      * Whether what is behind the gate may still be shown: not when this server has ceased to serve. Then
-     * nothing is answered any more, and the connections end. It is asked inside for the tree, and for a link of the stream once that is in hand.
+     * nothing is read any more, and the connections end. Asked inside.
      */
     default boolean isOpen() {
         return true;
+    }
+
+    /** Whether the link behind this one may be told. Asked once that link has been seen, inside or not. */
+    default boolean leadsBeyond(Applied cursor) {
+        return isOpen();
     }
 }

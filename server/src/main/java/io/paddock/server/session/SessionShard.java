@@ -344,7 +344,7 @@ public final class SessionShard {
 
     /** A link is looked at before the term is: one of a later term is never told. */
     private void advance(int linksMax) {
-        for (int links = 0; links < linksMax && cursor.next() != null && gate.isOpen(); links++) {
+        for (int links = 0; links < linksMax && cursor.next() != null && gate.leadsBeyond(cursor); links++) {
             Applied next = cursor.next();
             cursor = next;
             next.opened().forEach(this::onOpened);

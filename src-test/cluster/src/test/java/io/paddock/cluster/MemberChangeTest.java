@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +75,40 @@ class MemberChangeTest {
                 ensemble.awaitServing(LIMIT);
                 awaitMembers(ensemble, left);
                 scribe.awaitMore(20, LIMIT);
+                scribe.finish();
+            }
+        }
+    }
+
+    /** Whoever asks is at the leader that leaves, at its successor or at a third one. */
+    @Test
+    void eachHandOverIsAnswered() throws Exception {
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory,
+                Collections.nCopies(3, Installation.paddock()),
+                0,
+                setup -> setup.config("reconfigEnabled", "true").config("skipACL", "yes"))) {
+            ensemble.start(LIMIT);
+            try (Scribe scribe = new Scribe(ensemble.connectString(), "/a")) {
+                for (int round = 0; round < Integer.getInteger("handOvers", 6); round++) {
+                    long leader = ensemble.leader();
+                    long asked = 1 + (leader + round) % 3;
+                    for (String role : List.of("observer", "participant")) {
+                        String line = ensemble.memberLine(leader, role);
+                        try (Client client = Client.open(ensemble.server(asked).connectString())) {
+                            assertThat(client.blocking()
+                                            .reconfig(Reconfiguration.incremental(List.of(line), List.of()))
+                                            .text())
+                                    .contains(line);
+                        }
+                        Eventually.eventually(
+                                LIMIT,
+                                () -> assertThat(ensemble.mode(leader))
+                                        .isEqualTo(role.replace("participant", "follower")));
+                        awaitMembers(ensemble, List.of(1L, 2L, 3L));
+                        scribe.awaitMore(20, LIMIT);
+                    }
+                }
                 scribe.finish();
             }
         }

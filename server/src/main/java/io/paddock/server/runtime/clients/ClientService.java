@@ -59,6 +59,12 @@ public final class ClientService {
     /** Null between two terms. */
     private StreamCursors cursors;
 
+    /** Null between two terms. */
+    private TermGate termGate;
+
+    /** Whose stream the last term has followed. */
+    private Replica served;
+
     private volatile boolean open;
 
     /** @param gate of the replica thread */
@@ -118,6 +124,8 @@ public final class ClientService {
         TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
         StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
         cursors = ofTerm;
+        termGate = passage;
+        served = replica;
         port.serve(meter -> {
             SessionShard shard = shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter);
             shard.reportCursorTo(ofTerm.ofNextLoop());
@@ -129,6 +137,7 @@ public final class ClientService {
     public void stopServing() {
         replicaThread.accept(NOBODY);
         cursors = null;
+        termGate = null;
         port.stopServing();
     }
 
@@ -137,11 +146,15 @@ public final class ClientService {
      * changes in another way than by what was committed. Replica thread.
      */
     public void finishServing() {
+        if (termGate != null) {
+            termGate.endWith(served.tail());
+        }
         cursors = null;
+        termGate = null;
         port.finishServing();
     }
 
-    /** Nobody sees anything any more, even who has not heard yet that the term is over. Replica thread. */
+    /** Nobody sees the tree any more, even who has not heard yet that the term is over. Replica thread. */
     public void endTerm() {
         replicaThread.accept(NOBODY);
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.clients;
 
+import io.paddock.server.replica.Applied;
 import io.paddock.server.runtime.threads.TreeGate;
 import io.paddock.server.session.ReadGate;
 import java.util.function.BooleanSupplier;
@@ -12,6 +13,9 @@ final class TermGate implements ReadGate {
 
     private final TreeGate gate;
     private final BooleanSupplier lasts;
+
+    /** The last link of a term that ends in order; else null. */
+    private volatile Applied last;
 
     /** @param lasts whether the term has not ended; false before the tree is changed for another reason than its commits */
     TermGate(TreeGate gate, BooleanSupplier lasts) {
@@ -32,5 +36,16 @@ final class TermGate implements ReadGate {
     @Override
     public boolean isOpen() {
         return lasts.getAsBoolean();
+    }
+
+    @Override
+    public boolean leadsBeyond(Applied cursor) {
+        Applied end = last;
+        return end == null ? isOpen() : cursor != end;
+    }
+
+    /** The stream up to here is told however late a loop comes to it, and nothing behind. To be called before the stream grows again. */
+    void endWith(Applied link) {
+        last = link;
     }
 }
