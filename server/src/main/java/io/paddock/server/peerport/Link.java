@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.socket.DuplexChannel;
+import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.net.InetSocketAddress;
@@ -191,11 +193,23 @@ final class Link {
             } else {
                 writeBatch();
                 ending = true;
-                channel.write(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+                channel.write(Unpooled.EMPTY_BUFFER).addListener(sent -> hangUp());
             }
         }
         writeBatch();
         channel.flush();
+    }
+
+    /**
+     * A learner is left to close first. A closed socket answers what still comes with a reset, which may cost the learner the last packets: it
+     * would not know who leads next.
+     */
+    private void hangUp() {
+        if (dialled == EnsembleRole.INBOUND && channel instanceof DuplexChannel duplex) {
+            duplex.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        } else {
+            channel.close();
+        }
     }
 
     private void write(QuorumPacket packet) {

@@ -1,6 +1,7 @@
 package io.paddock.server.peerport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.AuthId;
@@ -133,6 +134,24 @@ class QuorumPortTest {
         List<Told.Packet> received = links.learnerTold.all(Told.Packet.class);
         assertThat(received.get(received.size() - 1).packet().zxid()).isEqualTo(1_000);
         assertThat(links.leaderTold.all(Told.Unlinked.class)).isEmpty();
+    }
+
+    /** A learner whose acknowledgement fails closes without reading on, and the last packet may be the one that names the next leader. */
+    @Test
+    void aLearnerThatIsSentAwayCanStillSendWhatItHadUnderWay() throws IOException {
+        PeerPort leader = links.leader();
+        try (RawPeer raw = links.rawLearner(1)) {
+            byte[] greeting = LinkBench.followerInfo(1).data();
+            long link = links.leaderTold
+                    .await(
+                            Told.Packet.class,
+                            told -> Arrays.equals(told.packet().data(), greeting))
+                    .link();
+            leader.unlink(link, "for a test");
+            assertThat(raw.awaitEnd()).isTrue();
+            byte[] ack = RawPeer.bytes(QuorumPacket.of(PacketType.ACK, 1));
+            assertThatNoException().isThrownBy(() -> raw.send(ack).send(ack).send(ack));
+        }
     }
 
     @Test
