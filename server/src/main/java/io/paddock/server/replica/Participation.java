@@ -132,6 +132,7 @@ final class Participation {
             HistoryEnd vote = new HistoryEnd(
                     notification.vote().peerEpoch(), notification.vote().zxid());
             role.onLookingHeard(from, vote, election.absent(), nowMs);
+            role.onVoteHeard(from, notification.vote().leader(), nowMs);
         }
         if (notification.state() == PeerState.LEADING) {
             self.silenceLimit().onLeading(from, nowMs);

@@ -263,6 +263,11 @@ public final class Establishing implements EnsembleRole {
         }
     }
 
+    @Override
+    public void onVoteHeard(long sid, long candidate, long nowMs) {
+        lookingVoters.onVote(sid, candidate == self.sid() || isHere(sid), nowMs);
+    }
+
     private boolean isHere(long sid) {
         return sid == self.sid() || learners.follower(sid) != null;
     }
@@ -272,6 +277,7 @@ public final class Establishing implements EnsembleRole {
         if (nowMs - Math.max(stepStartMs, movedMs) > self.options().initLimitMs()) {
             return resign("no quorum came within " + self.options().initLimitMs() + " ms", effects);
         }
+        lookingVoters.onTick(nowMs);
         if (lookingVoters.leaveNoQuorum(this::isHere)) {
             return resign(lookingVoters.toString(), effects);
         }

@@ -29,6 +29,9 @@ final class LookingVoters {
     /** When it was first heard late. */
     private final TreeMap<Long, Long> heardMs = new TreeMap<>();
 
+    /** Whose last word was a vote for another, and when. If that one is elected they fall silent. */
+    private final TreeMap<Long, Long> turnedAwayMs = new TreeMap<>();
+
     private final TreeSet<Long> looking = new TreeSet<>();
     private final TreeSet<Long> absent = new TreeSet<>();
 
@@ -51,7 +54,24 @@ final class LookingVoters {
         absent.remove(sid);
     }
 
+    void onVote(long sid, boolean forOurLeader, long nowMs) {
+        if (forOurLeader) {
+            turnedAwayMs.remove(sid);
+        } else if (quorums.isVoter(sid)) {
+            turnedAwayMs.put(sid, nowMs);
+        }
+    }
+
+    void onTick(long nowMs) {
+        turnedAwayMs.forEach((sid, sinceMs) -> {
+            if (nowMs - sinceMs > LATE_MS) {
+                looking.add(sid);
+            }
+        });
+    }
+
     void onCame(long sid) {
+        turnedAwayMs.remove(sid);
         heardMs.remove(sid);
         looking.remove(sid);
         absent.remove(sid);

@@ -17,6 +17,19 @@ class LookingVotersTest {
     private final LookingVoters lookingVoters = new LookingVoters(fiveVoters(), 0);
 
     @Test
+    void whoHasVotedForAnotherIsCountedOutUnlessItTurnsBackOrComes() {
+        for (long sid = 2; sid <= 6; sid++) {
+            lookingVoters.onVote(sid, false, 0);
+        }
+        lookingVoters.onTick(LATE - 1);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
+        lookingVoters.onVote(2, true, LATE - 1);
+        lookingVoters.onCame(3);
+        lookingVoters.onTick(LATE);
+        assertThat(lookingVoters).hasToString("voters [4, 5] look for another leader");
+    }
+
+    @Test
     void whoLooksIsCountedOutTogetherWithWhoIsNotHeard() {
         looks(2, Set.of(5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();

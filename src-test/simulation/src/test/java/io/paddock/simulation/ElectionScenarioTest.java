@@ -40,6 +40,26 @@ class ElectionScenarioTest {
         stage.leaderOf(1, 2, 3, 4);
     }
 
+    /** H17: the only voter of an elected leader hears of a better one, and the two go on without another word. */
+    @Test
+    void anElectedLeaderDoesNotWaitForWhoHasChangedItsVote() {
+        Stage stage = new Stage(3, 0, NEVER_TOO_LONG);
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        for (long sid = 1; sid <= 3; sid++) {
+            stage.peer(sid).kill("test");
+        }
+        stage.boot(2);
+        stage.pass(100);
+        SimNetwork network = stage.simulation().world().network();
+        network.notify(1, 2, Notification.of(PeerState.LOOKING, new Vote(2, 0, 1), 1, ""));
+        stage.await("it is elected", stage.peer(2)::listens);
+        long electedMs = stage.nowMs();
+        stage.boot(1, 3);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(3);
+        assertThat(stage.nowMs() - electedMs).isLessThan(3_000);
+    }
+
     /** An observer follows, and is never needed. */
     @Test
     void anObserverSeesWhatIsCommittedAndDecidesNothing() {
