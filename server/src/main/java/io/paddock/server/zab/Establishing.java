@@ -265,7 +265,7 @@ public final class Establishing implements EnsembleRole {
 
     @Override
     public void onVoteHeard(long sid, long candidate, long nowMs) {
-        lookingVoters.onVote(sid, candidate == self.sid() || isHere(sid), nowMs);
+        lookingVoters.onVote(sid, byOracle || candidate == self.sid() || isHere(sid), nowMs);
     }
 
     private boolean isHere(long sid) {

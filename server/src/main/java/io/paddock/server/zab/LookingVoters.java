@@ -49,8 +49,10 @@ final class LookingVoters {
         if (nowMs - heardMs.get(sid) >= AGAIN_MS) {
             looking.add(sid);
         }
-        absent.clear();
-        absent.addAll(nowAbsent);
+        if (!looking.isEmpty()) {
+            absent.clear();
+            absent.addAll(nowAbsent);
+        }
         absent.remove(sid);
     }
 

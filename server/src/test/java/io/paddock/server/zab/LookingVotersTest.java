@@ -29,6 +29,15 @@ class LookingVotersTest {
         assertThat(lookingVoters).hasToString("voters [4, 5] look for another leader");
     }
 
+    /** To an appointed leader all are absent: there was no election. */
+    @Test
+    void oneLateVoteCountsNobodyElseOut() {
+        lookingVoters.onLookingHeard(2, Set.of(2L, 3L, 4L, 5L), LATE);
+        lookingVoters.onVote(2, false, LATE);
+        lookingVoters.onTick(2 * LATE);
+        assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
+    }
+
     @Test
     void whoLooksIsCountedOutTogetherWithWhoIsNotHeard() {
         looks(2, Set.of(5L));
