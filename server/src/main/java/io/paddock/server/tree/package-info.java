@@ -3,7 +3,8 @@
  * it gets changed or who may look at it.
  *
  * <p>{@link Tree} hides a dense packing: one byte array per znode, everything else in chunks of int columns, one index
- * over the hashes of full paths. {@link TreeCapture} is an exact image of one moment that another thread may read
+ * over the hashes of full paths. {@link TreeWriter} makes its changes.
+ * {@link TreeCapture} is an exact image of one moment that another thread may read
  * while the tree moves on.
  *
  * <p><b>Owner:</b> the replica thread, for writing; others read while they hold the gate. <b>Uses:</b> {@code common}.
