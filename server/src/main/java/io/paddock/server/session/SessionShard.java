@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 /**
  * The connections of one event loop.
  *
- * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then follows the {@code Applied} stream to its end (events,
- * answers to writes). If reads are due it passes the gate once, follows what has come meanwhile, and serves them. The gate being left, it
+ * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then follows the {@code Applied} stream (events,
+ * answers to writes). If reads are due, or it is still behind, it passes the gate once, follows the stream to its end, and serves them.
+ * The gate being left, it
  * submits writes and sends what there is to send. So the order within a connection is that of its two queues:
  *
  * <ol>

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * The thread that owns the transaction log: it writes everything that has been handed to it, forces it once, and says so.
+ * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says so.
  * While one force runs the next batch gathers; a quiet log delays nobody.
  */
 public final class LogThread implements Runnable {
