@@ -1,11 +1,10 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.wire.BigEndian;
+import io.paddock.common.wire.WireOutput;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.Adler32;
 
@@ -15,8 +14,6 @@ import java.util.zip.Adler32;
  */
 final class LogFileReader implements Closeable {
 
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final LogFile log;
@@ -94,7 +91,7 @@ final class LogFileReader implements Closeable {
 
     /** Whether the checksum of the current record is that of its content, after {@link #passUnsound}. */
     boolean hasRightChecksum() {
-        return (long) LONG.get(buffer, payloadStart() - LogFormat.PREFIX_BYTES) == summed;
+        return BigEndian.int64(buffer, payloadStart() - LogFormat.PREFIX_BYTES) == summed;
     }
 
     /** Why {@link #next} returned false. */
@@ -115,16 +112,15 @@ final class LogFileReader implements Closeable {
     }
 
     int type() {
-        return (int) INT.get(buffer, payloadStart() + LogFormat.TYPE_OFFSET);
+        return BigEndian.int32(buffer, payloadStart() + LogFormat.TYPE_OFFSET);
     }
 
     byte[] payload() {
         return Arrays.copyOfRange(buffer, payloadStart(), payloadStart() + payloadBytes);
     }
 
-    /** The payload where it lies, until the next record is read. */
-    ByteBuffer borrowPayload() {
-        return ByteBuffer.wrap(buffer, payloadStart(), payloadBytes);
+    void copyPayload(WireOutput out) {
+        out.raw(buffer, payloadStart(), payloadBytes);
     }
 
     /** All of the record: checksum int64, length int32, payload, end mark int8. */
@@ -163,14 +159,14 @@ final class LogFileReader implements Closeable {
         for (long at = from; at + LogFormat.FRAME_BYTES + LogFormat.TXN_HEADER_BYTES <= size; at++) {
             need(at, LogFormat.PREFIX_BYTES + LogFormat.TXN_HEADER_BYTES);
             int index = (int) (at - bufferStart);
-            long checksum = (long) LONG.get(buffer, index);
-            int length = (int) INT.get(buffer, index + 8);
+            long checksum = BigEndian.int64(buffer, index);
+            int length = BigEndian.int32(buffer, index + 8);
             if (checksum >>> 32 != 0
                     || length < LogFormat.TXN_HEADER_BYTES
                     || length > size - at - LogFormat.FRAME_BYTES) {
                 continue;
             }
-            long candidateZxid = (long) LONG.get(buffer, index + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET);
+            long candidateZxid = BigEndian.int64(buffer, index + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET);
             if (candidateZxid > lastZxid && isRecord(at, checksum, length)) {
                 return new Found(at, candidateZxid);
             }
@@ -189,7 +185,7 @@ final class LogFileReader implements Closeable {
                     LogFileEnd.Kind.NO_HEADER, 0, "the file has " + size + " bytes, less than a header", true);
         }
         need(0, LogFormat.HEADER_BYTES);
-        int magic = (int) INT.get(buffer, 0);
+        int magic = BigEndian.int32(buffer, 0);
         if (magic == LogFormat.MAGIC) {
             return null;
         }
@@ -213,8 +209,8 @@ final class LogFileReader implements Closeable {
                     : torn(at, "the file ends after " + left + " bytes of a record");
         }
         need(at, LogFormat.PREFIX_BYTES);
-        long checksum = (long) LONG.get(buffer, (int) (at - bufferStart));
-        int length = (int) INT.get(buffer, (int) (at - bufferStart) + 8);
+        long checksum = BigEndian.int64(buffer, (int) (at - bufferStart));
+        int length = BigEndian.int32(buffer, (int) (at - bufferStart) + 8);
         if (length == 0) {
             return zerosFrom(at)
                     ? new LogFileEnd(LogFileEnd.Kind.PADDING, at, "", true)
@@ -253,7 +249,7 @@ final class LogFileReader implements Closeable {
         offset = at;
         payloadBytes = length;
         nextOffset = at + LogFormat.FRAME_BYTES + length;
-        zxid = (long) LONG.get(buffer, payloadStart() + LogFormat.ZXID_OFFSET);
+        zxid = BigEndian.int64(buffer, payloadStart() + LogFormat.ZXID_OFFSET);
     }
 
     private LogFileEnd mismatch(long at, int length, long checksum) throws IOException {

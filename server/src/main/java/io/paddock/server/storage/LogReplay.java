@@ -1,20 +1,29 @@
 package io.paddock.server.storage;
 
 import io.paddock.common.ErrorCode;
-import io.paddock.server.storage.DecodedLog.Entry;
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.PlainTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Carries the log out on the tree of a snapshot, a few records at a time, and keeps the newest ones. Owned by its {@link Recovery}. */
 final class LogReplay {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
+
+    private final PlainTxn[] batch = new PlainTxn[Lookahead.PATHS_MAX];
     private final DigestCheck digestCheck;
     private final LogTail tail;
     private long replayed;
@@ -23,20 +32,23 @@ final class LogReplay {
     LogReplay(RecoveryOptions options, DigestCheck digestCheck) {
         this.tail = new LogTail(options.commitLogCount(), options.commitLogBytesMost());
         this.digestCheck = digestCheck;
+        Arrays.setAll(batch, i -> new PlainTxn());
     }
 
     /** Replays all that the reader has, and tells how far the newest file was found to be sound. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
         Lookahead lookahead = new Lookahead(tree);
-        try (DecodedLog log = new DecodedLog(reader, tail)) {
-            DecodedLog.Stretch stretch;
+        try (LogStretches log = new LogStretches(reader, tail)) {
+            LogStretch stretch;
             do {
                 stretch = log.next();
-                for (Entry[] batch : stretch.batches()) {
-                    applyBatch(tree, batch, lookahead);
+                for (int first = 0; first < stretch.count(); first += batch.length) {
+                    int count = Math.min(batch.length, stretch.count() - first);
+                    readBatch(stretch, first, count, lookahead);
+                    applyBatch(tree, stretch, first, count);
                 }
                 onNewestFile.reached(stretch.offsetInNewest());
-            } while (!stretch.last());
+            } while (!stretch.isLast());
         }
     }
 
@@ -54,29 +66,45 @@ final class LogReplay {
         return tail.proposals();
     }
 
-    private void applyBatch(Tree tree, Entry[] batch, Lookahead lookahead) {
-        for (Entry entry : batch) {
-            lookahead.add(entry.logged().txn().path());
+    private void readBatch(LogStretch stretch, int first, int count, Lookahead lookahead) {
+        for (int i = 0; i < count; i++) {
+            batch[i].read(stretch.payloads(), stretch.start(first + i), stretch.start(first + i + 1));
+            lookahead.add(batch[i].path());
         }
         lookahead.fetch();
-        for (Entry entry : batch) {
-            apply(tree, entry);
-        }
     }
 
-    private void apply(Tree tree, Entry entry) {
-        LoggedTxn logged = entry.logged();
-        Outcome outcome;
-        try {
-            outcome = Apply.replay(tree, logged);
-        } catch (RuntimeException e) {
-            throw DecodedLog.damage(entry.file(), entry.offset(), logged.zxid(), e);
+    private void applyBatch(Tree tree, LogStretch stretch, int first, int count) {
+        for (int i = 0; i < count; i++) {
+            int record = first + i;
+            try {
+                TxnDigest digest = batch[i].tryReplay(tree) ? batch[i].digest() : applyDecoded(tree, stretch, record);
+                digestCheck.onReplayed(tree, stretch.zxid(record), digest);
+            } catch (RuntimeException e) {
+                throw stretch.damage(record, problem(stretch.zxid(record), e));
+            }
         }
-        replayed++;
+        replayed += count;
+    }
+
+    /** Answers its digest, or null. */
+    private TxnDigest applyDecoded(Tree tree, LogStretch stretch, int record) {
+        LoggedTxn logged = LoggedTxn.decode(stretch.payloads(), stretch.start(record), stretch.start(record + 1));
+        Outcome outcome = Apply.replay(tree, logged);
         if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
             foundDone++;
         }
-        digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
+        return logged.digest();
+    }
+
+    private static String problem(long zxid, RuntimeException cause) {
+        if (cause instanceof MalformedRecord) {
+            return cause.getMessage();
+        } else if (cause instanceof IllegalArgumentException || cause instanceof IllegalStateException) {
+            return "it cannot be applied: " + cause.getMessage();
+        }
+        LOG.error("Transaction {} cannot be applied", Zxid.toHex(zxid), cause);
+        return "it cannot be applied: " + cause;
     }
 
     private static boolean wasDone(Txn txn, Outcome outcome) {

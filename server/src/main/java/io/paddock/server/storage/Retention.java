@@ -49,10 +49,15 @@ public final class Retention {
         if (keep < KEEP_MIN) {
             throw new IllegalArgumentException("count should be greater than or equal to " + KEEP_MIN);
         }
-        long oldestKept = oldestKept(keep);
-        if (oldestKept < 0) {
-            return List.of();
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
+        if (snapshots.isEmpty() || needlessFrom(snapshots.get(0).zxid()).isEmpty()) {
+            return List.of(); // Whichever stay: so none is read.
         }
+        long oldestKept = oldestKept(snapshots, keep);
+        return oldestKept < 0 ? List.of() : needlessFrom(oldestKept);
+    }
+
+    private List<Path> needlessFrom(long oldestKept) throws IOException {
         List<Path> removable = new ArrayList<>();
         for (String name : disk.list(snapDirectory)) {
             if (SnapshotFile.isNamed(name)
@@ -120,10 +125,10 @@ public final class Retention {
     }
 
     /** The zxid of the oldest of the newest usable snapshots; -1 if there is none. */
-    private long oldestKept(int keep) throws IOException {
+    private long oldestKept(List<SnapshotFile> snapshots, int keep) throws IOException {
         Set<Long> usable = new LinkedHashSet<>();
         long oldest = -1;
-        for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
+        for (SnapshotFile snapshot : snapshots) {
             if (usable.size() == keep) {
                 break;
             }

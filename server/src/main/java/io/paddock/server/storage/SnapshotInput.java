@@ -1,13 +1,11 @@
 package io.paddock.server.storage;
 
 import io.paddock.common.Acl;
+import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -19,8 +17,6 @@ import java.util.zip.Adler32;
  */
 final class SnapshotInput {
 
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int ACL_BYTES_MAX = 1 << 30;
 
@@ -77,11 +73,11 @@ final class SnapshotInput {
     }
 
     int peekInt32(int ahead) {
-        return (int) INT.get(buffer, position + ahead);
+        return BigEndian.int32(buffer, position + ahead);
     }
 
     long peekInt64(int ahead) {
-        return (long) LONG.get(buffer, position + ahead);
+        return BigEndian.int64(buffer, position + ahead);
     }
 
     int int32() throws IOException {

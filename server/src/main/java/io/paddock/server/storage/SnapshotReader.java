@@ -105,7 +105,7 @@ public final class SnapshotReader {
     static ReceivedSnapshot readFromLeader(SnapshotInput in, long hashSeed, long zxid) throws IOException {
         TreeSink sink = new TreeSink(hashSeed, zxid);
         sessions(in, sink);
-        nodes(in, acls(in), sink);
+        new SnapshotNodes(in, acls(in), sink).passAll();
         in.signature();
         sink.tree.lastZxid(zxid);
         try {
@@ -178,7 +178,7 @@ public final class SnapshotReader {
         in.int32();
         in.int64();
         sessions(in, sink);
-        nodes(in, acls(in), sink);
+        new SnapshotNodes(in, acls(in), sink).passAll();
         in.seal();
         return trailer(in);
     }
@@ -206,70 +206,6 @@ public final class SnapshotReader {
             throw new DamagedSnapshot("the number of " + what + " is " + count);
         }
         return count;
-    }
-
-    private static void nodes(SnapshotInput in, Map<Long, List<Acl>> acls, SnapshotSink sink) throws IOException {
-        long lastAclId = SnapshotFormat.OPEN_ACL_ID;
-        List<Acl> acl = Acl.OPEN;
-        while (true) {
-            in.need(5);
-            int pathLength = in.peekInt32(0);
-            if (pathLength == 1 && in.buffer()[in.position() + 4] == '/') {
-                end(in, sink);
-                in.skip(5);
-                return;
-            }
-            if (pathLength < 0 || pathLength > Integer.MAX_VALUE / 4) {
-                throw in.unreasonable(pathLength);
-            }
-            in.need(4 + pathLength + 4);
-            int dataLength = in.peekInt32(4 + pathLength);
-            if (dataLength < -1 || dataLength > Integer.MAX_VALUE / 4) {
-                throw in.unreasonable(dataLength);
-            }
-            int fixed = 4 + pathLength + 4 + Math.max(0, dataLength);
-            in.need(fixed + 8 + StatPersisted.BYTES);
-            long aclId = in.peekInt64(fixed);
-            if (aclId != lastAclId) {
-                acl = acls.get(aclId);
-                lastAclId = aclId;
-            }
-            if (acl == null) {
-                throw new DamagedSnapshot("the znode at byte " + in.streamPosition() + " has the ACL " + aclId
-                        + ", which is not in the table");
-            }
-            int start = in.position();
-            int data = start + 4 + pathLength + 4;
-            place(in, sink, start + 4, pathLength, data, dataLength, acl, start + fixed + 8);
-            in.skip(fixed + 8 + StatPersisted.BYTES);
-        }
-    }
-
-    private static void place(
-            SnapshotInput in,
-            SnapshotSink sink,
-            int path,
-            int pathLength,
-            int data,
-            int dataLength,
-            List<Acl> acl,
-            int stat)
-            throws IOException {
-        try {
-            sink.node(in.buffer(), path, pathLength, data, dataLength, acl, stat);
-        } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot("the znode at byte " + in.streamPosition()
-                    + ", or one shortly before, cannot be there: " + e.getMessage());
-        }
-    }
-
-    private static void end(SnapshotInput in, SnapshotSink sink) throws IOException {
-        try {
-            sink.endOfNodes();
-        } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot(
-                    "a znode before byte " + in.streamPosition() + " cannot be there: " + e.getMessage());
-        }
     }
 
     private static Trailer trailer(SnapshotInput in) throws IOException {

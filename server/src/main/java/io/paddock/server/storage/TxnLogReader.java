@@ -1,9 +1,9 @@
 package io.paddock.server.storage;
 
 import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireOutput;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,9 +119,9 @@ public final class TxnLogReader implements Closeable {
         return current.payload();
     }
 
-    /** The same without a copy, until the next record is read. */
-    ByteBuffer borrowPayload() {
-        return current.borrowPayload();
+    /** The same, behind what that has. */
+    void copyPayload(WireOutput out) {
+        current.copyPayload(out);
     }
 
     /** Where the record stands, for messages. */

@@ -29,10 +29,14 @@ final class Generations {
 
     /** True if a chunk of this generation belongs to an open image. */
     boolean isHeld(int generation) {
+        return isAnyOpen() && generation <= images.peekLast().generation;
+    }
+
+    boolean isAnyOpen() {
         while (!images.isEmpty() && images.peekLast().closed) {
             images.removeLast();
         }
-        return !images.isEmpty() && generation <= images.peekLast().generation;
+        return !images.isEmpty();
     }
 
     static final class Image {

@@ -40,6 +40,7 @@ public final class NodeDigest {
 
     static boolean isLeftOut(byte[] in, int path, int pathLength) {
         return pathLength >= LEFT_OUT.length
+                && in[path + 1] == LEFT_OUT[1]
                 && Arrays.equals(in, path, path + LEFT_OUT.length, LEFT_OUT, 0, LEFT_OUT.length);
     }
 
@@ -95,6 +96,17 @@ public final class NodeDigest {
         crc = int64(crc, (long) aversion << 32 | owner >>> 32);
         crc = int32(crc, (int) owner);
         return ~crc & 0xFFFFFFFFL;
+    }
+
+    /** The same of a znode that lies in a snapshot, whose {@link StatPersisted} starts there. */
+    static int ofPersisted(CRC32 crc, byte[] in, int path, int pathLength, int data, int dataLength, int stat) {
+        crc.reset();
+        crc.update(in, path, pathLength);
+        crc.update(in, data, dataLength);
+        crc.update(in, stat, StatPersisted.CTIME);
+        crc.update(in, stat + StatPersisted.PZXID, Long.BYTES);
+        crc.update(in, stat + StatPersisted.CTIME, StatPersisted.PZXID - StatPersisted.CTIME);
+        return (int) crc.getValue();
     }
 
     /** The bits of a digest that flip if those of cversion and pzxid do. */

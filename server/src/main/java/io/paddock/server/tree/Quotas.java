@@ -276,7 +276,10 @@ final class Quotas {
 
     private static boolean startsWithBase(byte[] path, int from, int to) {
         int end = from + BASE.length;
-        return to >= end && Arrays.equals(path, from, end, BASE, 0, BASE.length) && (to == end || path[end] == '/');
+        return to >= end
+                && path[from + 1] == BASE[1]
+                && Arrays.equals(path, from, end, BASE, 0, BASE.length)
+                && (to == end || path[end] == '/');
     }
 
     /** True if the first bytes name the mirror of a path that may have a quota: not the root, nor quotas themselves. */

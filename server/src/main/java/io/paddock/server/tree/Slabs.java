@@ -22,6 +22,9 @@ final class Slabs {
         final int[] ints;
         final byte[][] blobs;
 
+        /** A bit for each blob that the chunk of which this is a copy has too. */
+        final long[] inherited = new long[CHUNK / Long.SIZE];
+
         Chunk(int generation, int[] ints, byte[][] blobs) {
             this.generation = generation;
             this.ints = ints;
@@ -29,7 +32,9 @@ final class Slabs {
         }
 
         Chunk copy(int newGeneration) {
-            return new Chunk(newGeneration, ints.clone(), blobs == null ? null : blobs.clone());
+            Chunk copy = new Chunk(newGeneration, ints.clone(), blobs == null ? null : blobs.clone());
+            Arrays.fill(copy.inherited, -1L);
+            return copy;
         }
     }
 
@@ -80,7 +85,14 @@ final class Slabs {
     }
 
     void blob(int n, byte[] blob) {
-        writable(n).blobs[n & MASK] = blob;
+        Chunk chunk = writable(n);
+        chunk.blobs[n & MASK] = blob;
+        chunk.inherited[(n & MASK) / Long.SIZE] &= ~(1L << n);
+    }
+
+    /** True if no open image has the blob of this record, which is about to change: then its bytes may be overwritten. */
+    boolean ownsBlob(int n) {
+        return !generations.isAnyOpen() || (writable(n).inherited[(n & MASK) / Long.SIZE] & 1L << n) == 0;
     }
 
     /** The number of a record whose columns hold anything. */

@@ -257,6 +257,12 @@ public final class Tree {
     /** As {@link #create}, if the parent exists and the znode does not. Otherwise nothing changes, and it returns {@link #NONE}. */
     public int tryCreate(
             Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
+        return tryCreateFrom(path, Slice.of(data), acl, owner, parentCVersion, zxid, timeMs);
+    }
+
+    /** The same, with data that is part of an array. */
+    public int tryCreateFrom(
+            Path path, Slice data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
         return writer.tryCreate(path, data, acl, owner, parentCVersion, zxid, timeMs);
     }
 
@@ -302,6 +308,11 @@ public final class Tree {
 
     /** The same, where the path of that znode is at hand. */
     public void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
+        setDataFrom(n, path, Slice.of(data), version, zxid, timeMs);
+    }
+
+    /** The same, with data that is part of an array. */
+    public void setDataFrom(int n, Path path, Slice data, int version, long zxid, long timeMs) {
         writer.setData(n, path, data, version, zxid, timeMs);
     }
 

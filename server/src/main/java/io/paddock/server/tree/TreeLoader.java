@@ -2,12 +2,11 @@ package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
+import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.WireInput;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32;
 
 /**
  * Fills a tree with the znodes of a snapshot, a million in less than a second: from the bytes of the file straight into
@@ -25,16 +24,13 @@ import java.util.List;
  */
 public final class TreeLoader {
 
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-
     private static final int BATCH = 64;
 
     private final Tree tree;
     private final Znodes znodes;
     private final PathIndex index;
     private final long nameZxid;
-    private final Znode znode = new Znode();
+    private final CRC32 crc = new CRC32();
 
     /** The parent of the znode before, under its path. */
     private byte[] parentPath = new byte[128];
@@ -78,9 +74,9 @@ public final class TreeLoader {
      *     useless then
      */
     public void node(byte[] in, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat) {
-        long czxid = (long) LONG.get(in, stat + StatPersisted.CZXID);
-        long mzxid = (long) LONG.get(in, stat + StatPersisted.MZXID);
-        long pzxid = (long) LONG.get(in, stat + StatPersisted.PZXID);
+        long czxid = BigEndian.int64(in, stat + StatPersisted.CZXID);
+        long mzxid = BigEndian.int64(in, stat + StatPersisted.MZXID);
+        long pzxid = BigEndian.int64(in, stat + StatPersisted.PZXID);
         if (czxid > nameZxid || mzxid > nameZxid || pzxid > nameZxid) {
             newerNodes++;
         }
@@ -92,26 +88,24 @@ public final class TreeLoader {
         if (slash != parentLength || !Arrays.equals(in, path, path + slash, parentPath, 0, slash)) {
             findParent(in, path, pathLength, slash);
         }
-        int cversion = (int) INT.get(in, stat + StatPersisted.CVERSION);
-        znode.name(in, path + slash + 1, pathLength - slash - 1);
-        znode.dataIn = dataLength < 0 ? null : in;
-        znode.dataFrom = data;
-        znode.dataLength = Math.max(0, dataLength);
-        znode.aclId = tree.acls().acquire(acl);
-        znode.owner = (long) LONG.get(in, stat + StatPersisted.OWNER);
-        znode.czxid = czxid;
-        znode.mzxid = mzxid;
-        znode.ctime = (long) LONG.get(in, stat + StatPersisted.CTIME);
-        znode.mtime = (long) LONG.get(in, stat + StatPersisted.MTIME);
-        newestTimeMs = Math.max(newestTimeMs, znode.mtime);
-        znode.version = (int) INT.get(in, stat + StatPersisted.VERSION);
-        znode.aversion = (int) INT.get(in, stat + StatPersisted.AVERSION);
-        int digest = znode.digest(in, path, pathLength, cversion, pzxid);
-        int n = znodes.add(parent, znode.pack(), digest);
+        int cversion = BigEndian.int32(in, stat + StatPersisted.CVERSION);
+        long owner = BigEndian.int64(in, stat + StatPersisted.OWNER);
+        newestTimeMs = Math.max(newestTimeMs, BigEndian.int64(in, stat + StatPersisted.MTIME));
+        int dataBytes = Math.max(0, dataLength);
+        int digest = NodeDigest.ofPersisted(crc, in, path, pathLength, data, dataBytes, stat);
+        byte[] packed = Znode.packPersisted(
+                in,
+                path + slash + 1,
+                pathLength - slash - 1,
+                data,
+                dataLength,
+                tree.acls().acquire(acl),
+                stat);
+        int n = znodes.add(parent, packed, digest);
         if (cversion != 0 || pzxid != czxid) {
             znodes.family(n, cversion, pzxid);
         }
-        tree.writer().onAdded(n, znode.owner, digest, pathLength + znode.dataLength);
+        tree.writer().onAdded(n, owner, digest, pathLength + dataBytes);
         hashes[waitingCount] = index.hash(in, path, pathLength);
         waiting[waitingCount++] = n;
         if (waitingCount == BATCH) {

@@ -87,7 +87,7 @@ final class TreeWriter {
         return lastParent;
     }
 
-    int tryCreate(Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
+    int tryCreate(Path path, Slice data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
         byte[] utf8 = path.utf8();
         int slash = path.lastSlash();
         int parent = parentOf(utf8, slash);
@@ -96,14 +96,16 @@ final class TreeWriter {
             return Znodes.NONE;
         }
         raiseParent(parent, parentCVersion, zxid);
-        znode.born(data, acls.acquire(acl), owner, zxid, timeMs);
+        znode.data(data.in(), data.from(), data.length());
+        znode.born(acls.acquire(acl), owner, zxid, timeMs);
         return add(parent, utf8, slash, hash);
     }
 
     int create(
             int parent, Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
         raiseParent(parent, parentCVersion, zxid);
-        znode.born(data, acls.acquire(acl), owner, zxid, timeMs);
+        znode.data(data);
+        znode.born(acls.acquire(acl), owner, zxid, timeMs);
         return add(parent, path.utf8(), path.lastSlash(), index.hash(path.utf8(), 0, path.length()));
     }
 
@@ -139,15 +141,18 @@ final class TreeWriter {
         raisePzxid(parent, zxid);
     }
 
-    void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
+    void setData(int n, Path path, Slice data, int version, long zxid, long timeMs) {
         znode.unpack(znodes.packed(n));
         int oldLength = znode.dataLength;
-        znode.data(data);
+        znode.data(data.in(), data.from(), data.length());
         znode.version = version;
         znode.mzxid = zxid;
         znode.mtime = timeMs;
         int length = n == Znodes.ROOT ? 0 : path.length();
-        replace(n, path.utf8(), length);
+        if (!znodes.mayOverwrite(n) || !znode.tryOverwrite(znodes.packed(n))) {
+            znodes.replace(n, znode.pack());
+        }
+        digestAnew(n, path.utf8(), length);
         dataSize += znode.dataLength - oldLength;
         quotas.onData(n, path.utf8(), length, oldLength);
     }
@@ -192,7 +197,8 @@ final class TreeWriter {
         load(data, acl, stat);
         znode.name(NO_DATA, 0, 0);
         znode.leftOut = false;
-        replace(Znodes.ROOT, NO_DATA, 0);
+        znodes.replace(Znodes.ROOT, znode.pack());
+        digestAnew(Znodes.ROOT, NO_DATA, 0);
         owned.add(znode.owner, Znodes.ROOT);
         dataSize += znode.dataLength - Znode.dataLength(bare);
         return Znodes.ROOT;
@@ -218,15 +224,13 @@ final class TreeWriter {
         return n;
     }
 
-    /** Puts what {@link #znode} holds in the place of that one. */
-    private void replace(int n, byte[] path, int length) {
-        znodes.replace(n, znode.pack());
+    /** That one has become what {@link #znode} holds. */
+    private void digestAnew(int n, byte[] path, int length) {
         setDigest(n, znode.digest(path, 0, length, znodes.cversion(n), znodes.pzxid(n)));
     }
 
     private void setFamily(int n, int cversion, long pzxid) {
-        flipDigest(n, NodeDigest.ofFamilyChange(znodes.cversion(n) ^ cversion, znodes.pzxid(n) ^ pzxid));
-        znodes.family(n, cversion, pzxid);
+        flipDigest(n, znodes.family(n, cversion, pzxid));
     }
 
     private void flipDigest(int n, int bits) {

@@ -1,11 +1,12 @@
 package io.paddock.server.tree;
 
+import io.paddock.common.wire.BigEndian;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * A znode outside and inside its packed form. The form is one byte array that is never changed: flags int8; length of
+ * A znode outside and inside its packed form. The form is one byte array: flags int8; length of
  * the name int8 (int32 with {@link #LONG_NAME}); name; czxid, ctime int64; then, each if its flag is set, ACL id int32,
  * owner int64, {version int32, mzxid, mtime int64}, aversion int32; the data up to the end. What is absent has the value
  * it was born with. The name comes first since every look-up compares it.
@@ -62,14 +63,17 @@ final class Znode {
     }
 
     void data(byte[] data) {
-        dataIn = data;
-        dataFrom = 0;
-        dataLength = data == null ? 0 : data.length;
+        data(data, 0, data == null ? 0 : data.length);
     }
 
-    /** All but the name, as a creation leaves it. */
-    void born(byte[] data, int newAclId, long newOwner, long zxid, long timeMs) {
-        data(data);
+    void data(byte[] in, int from, int length) {
+        dataIn = in;
+        dataFrom = from;
+        dataLength = length;
+    }
+
+    /** All but name and data, as a creation leaves it. */
+    void born(int newAclId, long newOwner, long zxid, long timeMs) {
         aclId = newAclId;
         owner = newOwner;
         czxid = zxid;
@@ -111,18 +115,9 @@ final class Znode {
                 | (owner != 0 ? OWNER : 0)
                 | (version != 0 || mzxid != czxid || mtime != ctime ? CHANGED : 0)
                 | (aversion != 0 ? AVERSION : 0)
-                | (nameLength > SHORT_NAME_MAX ? LONG_NAME : 0)
                 | (leftOut ? LEFT_OUT : 0);
-        int nameAt = nameLength > SHORT_NAME_MAX ? 5 : 2;
-        int at = nameAt + nameLength;
-        byte[] packed = new byte[at + dataOffset(flags) + dataLength];
-        packed[0] = (byte) flags;
-        if (nameLength > SHORT_NAME_MAX) {
-            INT.set(packed, 1, nameLength);
-        } else {
-            packed[1] = (byte) nameLength;
-        }
-        System.arraycopy(nameIn, nameFrom, packed, nameAt, nameLength);
+        byte[] packed = withoutStat(flags, nameIn, nameFrom, nameLength, dataIn, dataFrom, dataLength);
+        int at = fields(packed);
         LONG.set(packed, at, czxid);
         LONG.set(packed, at + 8, ctime);
         if ((flags & ACL) != 0) {
@@ -132,16 +127,83 @@ final class Znode {
             LONG.set(packed, at + ownerOffset(flags), owner);
         }
         if ((flags & CHANGED) != 0) {
-            int changed = at + changedOffset(flags);
-            INT.set(packed, changed, version);
-            LONG.set(packed, changed + 4, mzxid);
-            LONG.set(packed, changed + 12, mtime);
+            packChange(packed, at + changedOffset(flags));
         }
         if ((flags & AVERSION) != 0) {
             INT.set(packed, at + aversionOffset(flags), aversion);
         }
+        return packed;
+    }
+
+    /** Writes what a setData changes into the form that was unpacked. False, and nothing is written, if it does not fit exactly. */
+    boolean tryOverwrite(byte[] packed) {
+        if ((packed[0] & CHANGED) == 0 || !hasData(packed) || dataIn == null || dataLength(packed) != dataLength) {
+            return false;
+        }
+        packChange(packed, fields(packed) + changedOffset(packed[0]));
+        System.arraycopy(dataIn, dataFrom, packed, packed.length - dataLength, dataLength);
+        return true;
+    }
+
+    private void packChange(byte[] packed, int at) {
+        INT.set(packed, at, version);
+        LONG.set(packed, at + 4, mzxid);
+        LONG.set(packed, at + 12, mtime);
+    }
+
+    /**
+     * Packs a znode of a snapshot that is not left out. Its numbers are copied as they are.
+     *
+     * @param dataLength -1 if the data is null
+     * @param stat where the encoded {@link StatPersisted} starts
+     */
+    static byte[] packPersisted(byte[] in, int name, int nameLength, int data, int dataLength, int aclId, int stat) {
+        long change = BigEndian.int32(in, stat + StatPersisted.VERSION)
+                | (BigEndian.int64(in, stat + StatPersisted.MZXID) ^ BigEndian.int64(in, stat + StatPersisted.CZXID))
+                | (BigEndian.int64(in, stat + StatPersisted.MTIME) ^ BigEndian.int64(in, stat + StatPersisted.CTIME));
+        int flags = (dataLength >= 0 ? DATA : 0)
+                | (aclId != AclTable.OPEN ? ACL : 0)
+                | (BigEndian.int64(in, stat + StatPersisted.OWNER) != 0 ? OWNER : 0)
+                | (change != 0 ? CHANGED : 0)
+                | (BigEndian.int32(in, stat + StatPersisted.AVERSION) != 0 ? AVERSION : 0);
+        byte[] packed = withoutStat(flags, in, name, nameLength, in, data, Math.max(0, dataLength));
+        int at = fields(packed);
+        System.arraycopy(in, stat + StatPersisted.CZXID, packed, at, Long.BYTES);
+        System.arraycopy(in, stat + StatPersisted.CTIME, packed, at + 8, Long.BYTES);
+        if ((flags & ACL) != 0) {
+            BigEndian.setInt32(packed, at + 16, aclId);
+        }
+        if ((flags & OWNER) != 0) {
+            System.arraycopy(in, stat + StatPersisted.OWNER, packed, at + ownerOffset(flags), Long.BYTES);
+        }
+        if ((flags & CHANGED) != 0) {
+            int changed = at + changedOffset(flags);
+            System.arraycopy(in, stat + StatPersisted.VERSION, packed, changed, Integer.BYTES);
+            System.arraycopy(in, stat + StatPersisted.MZXID, packed, changed + 4, Long.BYTES);
+            System.arraycopy(in, stat + StatPersisted.MTIME, packed, changed + 12, Long.BYTES);
+        }
+        if ((flags & AVERSION) != 0) {
+            System.arraycopy(in, stat + StatPersisted.AVERSION, packed, at + aversionOffset(flags), Integer.BYTES);
+        }
+        return packed;
+    }
+
+    /** A packed form with flags, name and data, and room between them. */
+    private static byte[] withoutStat(
+            int flags, byte[] nameIn, int name, int nameLength, byte[] dataIn, int data, int dataLength) {
+        int nameAt = nameLength > SHORT_NAME_MAX ? 5 : 2;
+        int dataAt = nameAt + nameLength + dataOffset(flags);
+        byte[] packed = new byte[dataAt + dataLength];
+        if (nameLength > SHORT_NAME_MAX) {
+            packed[0] = (byte) (flags | LONG_NAME);
+            INT.set(packed, 1, nameLength);
+        } else {
+            packed[0] = (byte) flags;
+            packed[1] = (byte) nameLength;
+        }
+        System.arraycopy(nameIn, name, packed, nameAt, nameLength);
         if (dataIn != null) {
-            System.arraycopy(dataIn, dataFrom, packed, at + dataOffset(flags), dataLength);
+            System.arraycopy(dataIn, data, packed, dataAt, dataLength);
         }
         return packed;
     }

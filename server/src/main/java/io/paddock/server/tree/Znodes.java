@@ -191,17 +191,16 @@ final class Znodes {
     /** Adds a znode; the root, which comes first, is its own parent. */
     int add(int parent, byte[] packed, int digest) {
         int n = nodes.allocate();
+        int previous = n == ROOT ? n : link(parent, n);
         int[] row = nodes.writableInts(n);
         int at = Slabs.firstColumn(n);
         row[at + PARENT] = parent;
         row[at + NEXT] = NONE;
-        row[at + PREVIOUS] = n;
+        row[at + PREVIOUS] = previous;
         row[at + FAMILY] = NONE;
         row[at + DIGEST] = digest;
         nodes.blob(n, packed);
-        if (n != ROOT) {
-            link(parent, n);
-        }
+
         return n;
     }
 
@@ -215,6 +214,11 @@ final class Znodes {
         nodes.free(n);
     }
 
+    /** Whether its packed form may be changed where it is. */
+    boolean mayOverwrite(int n) {
+        return nodes.ownsBlob(n);
+    }
+
     void replace(int n, byte[] packed) {
         nodes.blob(n, packed);
     }
@@ -223,42 +227,53 @@ final class Znodes {
         nodes.set(n, DIGEST, digest);
     }
 
-    void family(int n, int cversion, long pzxid) {
+    /** Answers the bits of a digest that flip by this. */
+    int family(int n, int cversion, long pzxid) {
         int family = family(n);
         int[] row = families.writableInts(family);
         int at = Slabs.firstColumn(family);
+        long formerPzxid = (long) row[at + PZXID_HIGH] << 32 | Integer.toUnsignedLong(row[at + PZXID_LOW]);
+        int flipped = NodeDigest.ofFamilyChange(row[at + CVERSION] ^ cversion, formerPzxid ^ pzxid);
         row[at + CVERSION] = cversion;
         row[at + PZXID_HIGH] = (int) (pzxid >>> 32);
         row[at + PZXID_LOW] = (int) pzxid;
+        return flipped;
     }
 
     private int family(int n) {
         int family = nodes.get(n, FAMILY);
-        if (family == NONE) {
-            long czxid = Znode.czxid(packed(n));
-            family = families.allocate();
-            families.set(family, FIRST, NONE);
-            families.set(family, COUNT, 0);
-            families.set(family, CVERSION, 0);
-            families.set(family, PZXID_HIGH, (int) (czxid >>> 32));
-            families.set(family, PZXID_LOW, (int) czxid);
-            nodes.set(n, FAMILY, family);
-        }
+        return family != NONE ? family : newFamily(n);
+    }
+
+    private int newFamily(int n) {
+        long czxid = Znode.czxid(packed(n));
+        int family = families.allocate();
+        int[] row = families.writableInts(family);
+        int at = Slabs.firstColumn(family);
+        row[at + FIRST] = NONE;
+        row[at + COUNT] = 0;
+        row[at + CVERSION] = 0;
+        row[at + PZXID_HIGH] = (int) (czxid >>> 32);
+        row[at + PZXID_LOW] = (int) czxid;
+        nodes.set(n, FAMILY, family);
         return family;
     }
 
-    private void link(int parent, int n) {
+    /** Puts it behind the last child, and answers that one; the znode itself if it is the first. */
+    private int link(int parent, int n) {
         int family = family(parent);
-        int first = families.get(family, FIRST);
+        int[] row = families.writableInts(family);
+        int at = Slabs.firstColumn(family);
+        int first = row[at + FIRST];
+        row[at + COUNT]++;
         if (first == NONE) {
-            families.set(family, FIRST, n);
-        } else {
-            int last = nodes.get(first, PREVIOUS);
-            nodes.set(last, NEXT, n);
-            nodes.set(n, PREVIOUS, last);
-            nodes.set(first, PREVIOUS, n);
+            row[at + FIRST] = n;
+            return n;
         }
-        families.set(family, COUNT, families.get(family, COUNT) + 1);
+        int last = nodes.get(first, PREVIOUS);
+        nodes.set(last, NEXT, n);
+        nodes.set(first, PREVIOUS, n);
+        return last;
     }
 
     private void unlink(int n) {

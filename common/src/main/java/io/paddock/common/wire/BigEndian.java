@@ -1,0 +1,31 @@
+package io.paddock.common.wire;
+
+/**
+ * Numbers in arrays of bytes, for code that does most of its work while a process starts. A {@code VarHandle} is one instruction once
+ * Java's second compiler has seen it, and until then ten calls that are all counted; these are a few shifts from the beginning.
+ */
+public final class BigEndian {
+    private BigEndian() {}
+
+    public static int int32(byte[] in, int at) {
+        return in[at] << 24 | (in[at + 1] & 0xFF) << 16 | (in[at + 2] & 0xFF) << 8 | (in[at + 3] & 0xFF);
+    }
+
+    public static long int64(byte[] in, int at) {
+        return (long) in[at] << 56
+                | (in[at + 1] & 0xFFL) << 48
+                | (in[at + 2] & 0xFFL) << 40
+                | (in[at + 3] & 0xFFL) << 32
+                | (in[at + 4] & 0xFFL) << 24
+                | (in[at + 5] & 0xFFL) << 16
+                | (in[at + 6] & 0xFFL) << 8
+                | (in[at + 7] & 0xFFL);
+    }
+
+    public static void setInt32(byte[] out, int at, int value) {
+        out[at] = (byte) (value >>> 24);
+        out[at + 1] = (byte) (value >>> 16);
+        out[at + 2] = (byte) (value >>> 8);
+        out[at + 3] = (byte) value;
+    }
+}

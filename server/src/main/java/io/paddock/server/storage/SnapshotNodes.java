@@ -1,0 +1,95 @@
+package io.paddock.server.storage;
+
+import io.paddock.common.Acl;
+import io.paddock.server.tree.StatPersisted;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Gives the znodes of a snapshot to a sink, where they lie in the window. Used once, by one thread. */
+final class SnapshotNodes {
+    private static final int LENGTH_MAX = Integer.MAX_VALUE / 4;
+
+    /** The path "/" behind its length. */
+    private static final int END_BYTES = Integer.BYTES + 1;
+
+    /** The id of its ACL, and its stat. */
+    private static final int BEHIND_DATA_BYTES = Long.BYTES + StatPersisted.BYTES;
+
+    private final SnapshotInput in;
+    private final Map<Long, List<Acl>> acls;
+    private final SnapshotSink sink;
+
+    /** Of the znode before. */
+    private long aclId = SnapshotFormat.OPEN_ACL_ID;
+
+    private List<Acl> acl = Acl.OPEN;
+
+    SnapshotNodes(SnapshotInput in, Map<Long, List<Acl>> acls, SnapshotSink sink) {
+        this.in = in;
+        this.acls = acls;
+        this.sink = sink;
+    }
+
+    /** A loop that is entered once is interpreted for its first 60,000 turns: so it does nothing but call. */
+    void passAll() throws IOException {
+        while (hasNext()) {
+            passNext();
+        }
+        try {
+            sink.endOfNodes();
+        } catch (IllegalArgumentException e) {
+            throw new DamagedSnapshot(
+                    "a znode before byte " + in.streamPosition() + " cannot be there: " + e.getMessage());
+        }
+        in.skip(END_BYTES);
+    }
+
+    private boolean hasNext() throws IOException {
+        in.need(END_BYTES);
+        return in.peekInt32(0) != 1 || in.buffer()[in.position() + Integer.BYTES] != '/';
+    }
+
+    private void passNext() throws IOException {
+        int pathLength = in.peekInt32(0);
+        if (pathLength < 0 || pathLength > LENGTH_MAX) {
+            throw in.unreasonable(pathLength);
+        }
+        int data = Integer.BYTES + pathLength + Integer.BYTES;
+        in.need(data);
+        int dataLength = in.peekInt32(data - Integer.BYTES);
+        if (dataLength < -1 || dataLength > LENGTH_MAX) {
+            throw in.unreasonable(dataLength);
+        }
+        int dataEnd = data + Math.max(0, dataLength);
+        in.need(dataEnd + BEHIND_DATA_BYTES);
+        long id = in.peekInt64(dataEnd);
+        if (id != aclId) {
+            findAcl(id);
+        }
+        int start = in.position();
+        try {
+            sink.node(
+                    in.buffer(),
+                    start + Integer.BYTES,
+                    pathLength,
+                    start + data,
+                    dataLength,
+                    acl,
+                    start + dataEnd + Long.BYTES);
+        } catch (IllegalArgumentException e) {
+            throw new DamagedSnapshot("the znode at byte " + in.streamPosition()
+                    + ", or one shortly before, cannot be there: " + e.getMessage());
+        }
+        in.skip(dataEnd + BEHIND_DATA_BYTES);
+    }
+
+    private void findAcl(long id) throws DamagedSnapshot {
+        aclId = id;
+        acl = acls.get(id);
+        if (acl == null) {
+            throw new DamagedSnapshot(
+                    "the znode at byte " + in.streamPosition() + " has the ACL " + id + ", which is not in the table");
+        }
+    }
+}
