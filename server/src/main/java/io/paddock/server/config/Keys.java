@@ -98,6 +98,7 @@ final class Keys {
     static final Key COMMIT_LOG_COUNT = property(Form.INT, "commitLogCount", "500");
     static final Key PREALLOC_SIZE = property(Form.LONG, "preAllocSize", "65536");
     static final Key TXN_LOG_SIZE_LIMIT = property(Form.LONG, "txnLogSizeLimitInKb", "-1");
+    static final Key UNCACHED_LOG = add("paddock.uncachedLog", Scope.BARE, Form.FLAG, "true", true);
     static final Key FORCE_SYNC = property(Form.TEXT, "forceSync", "yes");
     static final Key FSYNC_WARNING = add("fsync.warningthresholdms", Scope.PREFIXED_OR_BARE, Form.LONG, "1000", false);
     static final Key SNAPSHOT_COMPRESSION = property(Form.TEXT, "snapshot.compression.method", "");

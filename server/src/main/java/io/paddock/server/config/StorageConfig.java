@@ -23,6 +23,7 @@ import java.util.Locale;
  * @param batchTxnsMax transactions per force
  * @param commitLogTxns committed transactions kept in memory for peers, at least 500
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
+ * @param uncachedLog a busy log may be written past the cache of the system
  */
 public record StorageConfig(
         Path dataDir,
@@ -42,7 +43,50 @@ public record StorageConfig(
         boolean closeSessionListsPaths,
         int batchTxnsMax,
         int commitLogTxns,
-        long commitLogBytes) {
+        long commitLogBytes,
+        boolean uncachedLog) {
+
+    /** With a log that may be uncached. */
+    public StorageConfig(
+            Path dataDir,
+            Path dataLogDir,
+            int snapshotTxns,
+            long snapshotLogKb,
+            Compression compression,
+            long preallocateKb,
+            long rollLogKb,
+            boolean forceSync,
+            long fsyncWarnMs,
+            boolean trustEmpty,
+            boolean createDirectories,
+            boolean createDatabase,
+            boolean digests,
+            boolean lastZxidInSnapshot,
+            boolean closeSessionListsPaths,
+            int batchTxnsMax,
+            int commitLogTxns,
+            long commitLogBytes) {
+        this(
+                dataDir,
+                dataLogDir,
+                snapshotTxns,
+                snapshotLogKb,
+                compression,
+                preallocateKb,
+                rollLogKb,
+                forceSync,
+                fsyncWarnMs,
+                trustEmpty,
+                createDirectories,
+                createDatabase,
+                digests,
+                lastZxidInSnapshot,
+                closeSessionListsPaths,
+                batchTxnsMax,
+                commitLogTxns,
+                commitLogBytes,
+                true);
+    }
 
     /** How snapshots are compressed. */
     public enum Compression {
@@ -79,7 +123,8 @@ public record StorageConfig(
                 settings.flag(Keys.CLOSE_SESSION_TXN),
                 Math.max(1, settings.int32(Keys.MAX_BATCH_SIZE)),
                 commitLogTxns(settings),
-                commitLogBytes(settings));
+                commitLogBytes(settings),
+                settings.flag(Keys.UNCACHED_LOG));
     }
 
     /** The directory of this key, null if there is none. */

@@ -24,6 +24,14 @@ public interface Disk {
     /** Makes a new, empty file. Throws {@link java.nio.file.FileAlreadyExistsException} if the name is taken. */
     DiskFile create(Path file) throws IOException;
 
+    /**
+     * As {@link #create}, for a file that is only written, if possible past the cache of the system. It has to be forced all the same, and
+     * may take {@linkplain DiskFile#blockBytes whole blocks} only.
+     */
+    default DiskFile createUncached(Path file) throws IOException {
+        return create(file);
+    }
+
     boolean exists(Path file) throws IOException;
 
     long size(Path file) throws IOException;

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
-import java.util.zip.Adler32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +39,8 @@ public final class TxnLog implements Closeable {
     /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
     static final int LARGE_BATCH_BYTES = 96 << 10;
 
-    private static final int BUFFER_BYTES_MIN = 64 << 10;
+    /** A file that is begun while batches are of this size is written past the cache (decision 0026). */
+    static final int UNCACHED_BATCH_BYTES = 2 * DiskFile.BLOCK_BYTES_MAX;
 
     private final Disk disk;
     private final Path directory;
@@ -49,10 +49,9 @@ public final class TxnLog implements Closeable {
     private final LongSupplier nanoClock;
     private final int zeroStep;
     private final ByteBuffer zeros;
-    private final Adler32 adler = new Adler32();
 
     /** Records that are not written yet. */
-    private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES_MIN);
+    private final LogBuffer buffer = new LogBuffer();
 
     private DiskFile file;
     private Path path;
@@ -100,7 +99,7 @@ public final class TxnLog implements Closeable {
         this.listener = listener;
         this.nanoClock = nanoClock;
         this.zeroStep = (int) Math.max(0, Math.min(PREALLOCATION_STEP_BYTES, options.preAllocBytes()));
-        this.zeros = ByteBuffer.allocateDirect(zeroStep);
+        this.zeros = LogBuffer.aligned(zeroStep).slice(0, zeroStep);
     }
 
     /**
@@ -119,13 +118,13 @@ public final class TxnLog implements Closeable {
                 force(); // A repetition of the last zxid may have come after the roll.
                 open(zxid);
             }
-            reserve(LogFormat.FRAME_BYTES + payload.length);
+            if (buffer.unwritten() > 0 && buffer.unwritten() + (long) payload.length > BUFFER_BYTES_MAX) {
+                write();
+            }
         } catch (IOException e) {
             throw fail("writing to", e);
         }
-        adler.reset();
-        adler.update(payload);
-        buffer.putLong(adler.getValue()).putInt(payload.length).put(payload).put(LogFormat.END_MARK);
+        buffer.add(payload);
         lastZxid = zxid;
         records++;
         unforcedRecords++;
@@ -138,8 +137,8 @@ public final class TxnLog implements Closeable {
             return;
         }
         try {
+            long startNanos = nanoClock.getAsLong(); // An uncached write waits for the disk, too.
             write();
-            long startNanos = nanoClock.getAsLong();
             if (options.forceSync()) {
                 file.force();
             }
@@ -153,6 +152,20 @@ public final class TxnLog implements Closeable {
         }
         if (options.sizeLimitBytes() > 0 && allocated > options.sizeLimitBytes()) {
             rollPending = true;
+        }
+    }
+
+    /** For when nothing waits to be written: takes the next step of zeros if that is near, so that no batch has to. */
+    public void preallocate() {
+        needSound();
+
+        if (file != null && !rollPending && options.forceSync() && lacksZeros(zeroStep / 2)) {
+            try {
+                extend();
+                file.force();
+            } catch (IOException e) {
+                throw fail("writing to", e);
+            }
         }
     }
 
@@ -209,10 +222,10 @@ public final class TxnLog implements Closeable {
         removeHollow(log);
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
-        file = disk.create(path);
-        file.write(0, LogFormat.header());
+        file = wantsUncached() ? disk.createUncached(path) : disk.create(path);
+        buffer.beginFile();
+        allocated = buffer.writeTo(file, 0);
         written = LogFormat.HEADER_BYTES;
-        allocated = LogFormat.HEADER_BYTES;
         extend();
         if (options.forceSync()) {
             file.force();
@@ -220,6 +233,13 @@ public final class TxnLog implements Closeable {
         }
         rollPending = false;
         listener.created(path);
+    }
+
+    private boolean wantsUncached() {
+        return options.uncached()
+                && options.forceSync()
+                && usualBatchBytes >= UNCACHED_BATCH_BYTES
+                && zeroStep % DiskFile.BLOCK_BYTES_MAX == 0;
     }
 
     /** A file of this name may be left from a start that ended before its first record. */
@@ -241,31 +261,18 @@ public final class TxnLog implements Closeable {
         disk.delete(log.path());
     }
 
-    private void reserve(int count) throws IOException {
-        if (count <= buffer.remaining()) {
-            return;
-        }
-        if (buffer.position() + (long) count > BUFFER_BYTES_MAX) {
-            write();
-        }
-        if (count > buffer.remaining()) {
-            int wanted = buffer.position() + count;
-            ByteBuffer larger = ByteBuffer.allocateDirect(Math.max(wanted, Math.min(2 * wanted, BUFFER_BYTES_MAX)));
-            buffer = larger.put(buffer.flip());
+    private void write() throws IOException {
+        int count = buffer.unwritten();
+        allocated = Math.max(allocated, buffer.writeTo(file, written));
+        written += count;
+        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
+        if (lacksZeros(zeroStep / 4)) {
+            extend();
         }
     }
 
-    private void write() throws IOException {
-        buffer.flip();
-        int count = buffer.remaining();
-        file.write(written, buffer);
-        buffer.clear();
-        written += count;
-        allocated = Math.max(allocated, written);
-        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
-        if (usualBatchBytes < LARGE_BATCH_BYTES && zeroStep > 0 && allocated - written < zeroStep / 4) {
-            extend();
-        }
+    private boolean lacksZeros(int count) {
+        return usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < count;
     }
 
     private void extend() throws IOException {

@@ -8,8 +8,14 @@ package io.paddock.server.storage;
  * @param slowForceMs a force that takes at least this long is reported ({@code fsync.warningthresholdms})
  * @param sizeLimitBytes a log that has grown beyond it is followed by a new one ({@code txnLogSizeLimitInKb}); 0 or
  *     less = no limit
+ * @param uncached whether a file that is begun while batches are large is written past the cache of the system
  */
-public record TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
+public record TxnLogOptions(
+        long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean uncached) {
 
     public static final TxnLogOptions DEFAULTS = new TxnLogOptions(64L << 20, true, 1000, -1);
+
+    public TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
+        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true);
+    }
 }

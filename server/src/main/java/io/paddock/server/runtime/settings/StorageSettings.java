@@ -47,7 +47,8 @@ public final class StorageSettings {
                 Math.max(0, storage.preallocateKb() * KB),
                 storage.forceSync(),
                 storage.fsyncWarnMs(),
-                storage.rollLogKb() * KB);
+                storage.rollLogKb() * KB,
+                storage.uncachedLog());
     }
 
     public static SnapshotOptions snapshots(ServerConfig config) {
