@@ -9,6 +9,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.net.InetSocketAddress;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,6 +66,11 @@ final class Link {
 
     /** When it was last told that a snapshot gets on. */
     private long movedToldNanos = System.nanoTime();
+
+    private final CommitWait commitWait = new CommitWait(madeNanos);
+
+    /** Null unless COMMITs wait. */
+    private ScheduledFuture<?> lateFlush;
 
     private ByteBuf batch;
     private long batchBytes;
@@ -197,7 +203,23 @@ final class Link {
             }
         }
         writeBatch();
-        channel.flush();
+        flushUnlessCommitsWait();
+    }
+
+    private void flushUnlessCommitsWait() {
+        if (lateFlush != null) {
+            lateFlush.cancel(false);
+            lateFlush = null;
+        }
+        if (commitWait.waits(System.nanoTime()) && !ending && sending == null && channel.isWritable()) {
+            lateFlush = channel.eventLoop().schedule(this::drain, CommitWait.WAIT_NANOS_MAX, TimeUnit.NANOSECONDS);
+        } else {
+            channel.flush();
+        }
+    }
+
+    void onReceived(QuorumPacket packet) {
+        commitWait.onReceived(packet);
     }
 
     /**
@@ -218,6 +240,7 @@ final class Link {
             batch = channel.alloc().ioBuffer(Math.max(bytes, (int) Math.min(BATCH_BYTES, untakenBytes.get())));
         }
         PacketCodec.write(packet, batch);
+        commitWait.onWritten(packet);
         synchronizationSent |= packet.type() == PacketType.NEW_LEADER;
         batchBytes += bytes;
         if (batchBytes >= BATCH_BYTES) {

@@ -371,6 +371,7 @@ final class QuorumPort {
 
     void tell(Link link, QuorumPacket packet, ReceivedSnapshot snapshot) {
         if (!link.ended()) {
+            link.onReceived(packet);
             events.onPacket(link.number(), packet, snapshot);
             endBurstLater();
         }
