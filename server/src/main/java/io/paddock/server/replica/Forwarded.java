@@ -23,6 +23,7 @@ final class Forwarded {
     record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
 
     private final long link;
+    private final WireOutput scratch = new WireOutput();
     private final ArrayDeque<Waiting> writes = new ArrayDeque<>();
     private final ArrayDeque<WriteRequest.Origin> resumes = new ArrayDeque<>();
     private final ArrayDeque<WriteRequest.Origin> syncs = new ArrayDeque<>();
@@ -45,20 +46,17 @@ final class Forwarded {
 
     QuorumPacket write(WriteRequest request) {
         writes.add(new Waiting(request, null));
-        WireOutput body = new WireOutput();
+        return packet(request);
+    }
+
+    private QuorumPacket packet(WriteRequest request) {
+        scratch.clear();
+        ForwardedRequest.writeHeader(
+                scratch, request.sessionId(), request.cxid(), request.type().code());
         if (request.body() != null) {
-            request.body().write(body);
+            request.body().write(scratch);
         }
-        return new QuorumPacket(
-                PacketType.REQUEST.code(),
-                -1,
-                new ForwardedRequest(
-                                request.sessionId(),
-                                request.cxid(),
-                                request.type().code(),
-                                body.toByteArray())
-                        .toBytes(),
-                request.identities());
+        return new QuorumPacket(PacketType.REQUEST.code(), -1, scratch.toByteArray(), request.identities());
     }
 
     QuorumPacket resume(Resumption resumption) {
@@ -69,11 +67,7 @@ final class Forwarded {
 
     QuorumPacket sync(WriteRequest request) {
         syncs.add(request.origin());
-        WireOutput body = new WireOutput();
-        request.body().write(body);
-        ForwardedRequest forwarded =
-                new ForwardedRequest(request.sessionId(), request.cxid(), OpCode.SYNC.code(), body.toByteArray());
-        return new QuorumPacket(PacketType.REQUEST.code(), -1, forwarded.toBytes(), request.identities());
+        return packet(request);
     }
 
     /** The leader answers in the order of the questions, whoever has asked. */

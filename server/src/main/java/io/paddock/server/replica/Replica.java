@@ -20,6 +20,7 @@ import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
+import io.paddock.server.zab.ForwardedRequest;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
@@ -368,6 +369,13 @@ public final class Replica {
                                     && write.request().body() != null
                             ? write.request().body().path()
                             : null);
+        }
+    }
+
+    /** The same for REQUESTs of learners. */
+    public void expectForwarded(List<QuorumPacket> coming) {
+        if (serving.leads()) {
+            lookahead.fetch(coming, ForwardedRequest::likelyPath);
         }
     }
 

@@ -100,7 +100,7 @@ final class Answers {
         Replies.end(out, start);
         long nowNanos = clock.nanos();
         long latencyMs = (nowNanos - pending.receivedNanos) / 1_000_000;
-        pending.connection.stats.answered(pending.type, pending.xid, zxid, clock.nowMs(), latencyMs);
+        pending.connection.stats.answered(pending.type, pending.xid, zxid, clock.nowMs(nowNanos), latencyMs);
         int bytes = out.size() - start - Integer.BYTES;
         meter.answered(pending.type, latencyMs, bytes);
         meter.served(pending, bytes, nowNanos);

@@ -51,8 +51,9 @@ final class Intake {
         if (type == OpCode.AUTH) {
             return takeAuth(connection, xid, in);
         }
+        long nowNanos = clock.nanos();
         if (type != OpCode.SASL) { // A client that only logs in, again and again, loses its session.
-            connection.heard(clock.nowMs());
+            connection.heard(clock.nowMs(nowNanos));
         }
         if (!backlog.hasRoomFor(connection, bytes)) {
             return "with this request of " + bytes + " bytes there would be more bytes of large requests in work than"
@@ -61,7 +62,7 @@ final class Intake {
         if (type == OpCode.SASL) {
             return takeLogin(connection, xid, in, bytes);
         }
-        Pending pending = new Pending(connection, xid, type, body(type, in), bytes, clock.nanos());
+        Pending pending = new Pending(connection, xid, type, body(type, in), bytes, nowNanos);
         judge(pending);
         sink.enqueue(pending);
         return null;

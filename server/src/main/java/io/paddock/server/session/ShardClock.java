@@ -6,6 +6,11 @@ public interface ShardClock {
     /** Monotonic milliseconds. */
     long nowMs();
 
+    /** The same, for who has just read {@link #nanos}: that may spare a second look at the clock. */
+    default long nowMs(long nanos) {
+        return nowMs();
+    }
+
     /** Monotonic nanoseconds, for latencies. */
     long nanos();
 

@@ -20,7 +20,12 @@ public final class NodeDigest {
     private static final byte[] LEFT_OUT = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
 
     // Bytes of the stat that are digested behind a field.
+    private static final int BEHIND_CZXID = 52;
+    private static final int BEHIND_MZXID = 44;
     private static final int BEHIND_PZXID = 36;
+    private static final int BEHIND_CTIME = 28;
+    private static final int BEHIND_MTIME = 20;
+    private static final int BEHIND_VERSION = 16;
     private static final int BEHIND_CVERSION = 12;
     private static final int BEHIND_AVERSION = 8;
 
@@ -86,16 +91,17 @@ public final class NodeDigest {
             int cversion,
             int aversion,
             long owner) {
-        int crc = ~prefixCrc;
-        crc = int64(crc, czxid);
-        crc = int64(crc, mzxid);
-        crc = int64(crc, pzxid);
-        crc = int64(crc, ctime);
-        crc = int64(crc, mtime);
-        crc = int64(crc, (long) version << 32 | cversion & 0xFFFFFFFFL);
-        crc = int64(crc, (long) aversion << 32 | owner >>> 32);
-        crc = int32(crc, (int) owner);
-        return ~crc & 0xFFFFFFFFL;
+        // What the CRC has so far acts as if it were the next four bytes.
+        long first = czxid ^ (long) Integer.reverseBytes(~prefixCrc) << Integer.SIZE;
+        int crc = flipped(first, BEHIND_CZXID)
+                ^ flipped(mzxid, BEHIND_MZXID)
+                ^ flipped(ctime, BEHIND_CTIME)
+                ^ flipped(mtime, BEHIND_MTIME)
+                ^ flipped(Integer.toUnsignedLong(version), BEHIND_VERSION)
+                ^ ofFamilyChange(cversion, pzxid)
+                ^ ofAversionChange(aversion)
+                ^ flipped(owner, 0);
+        return Integer.toUnsignedLong(~crc);
     }
 
     /** The same of a znode that lies in a snapshot, whose {@link StatPersisted} starts there. */
@@ -128,30 +134,8 @@ public final class NodeDigest {
         return flipped;
     }
 
-    private static int int64(int crc, long bigEndian) {
-        long bytes = Long.reverseBytes(bigEndian) ^ crc & 0xFFFFFFFFL;
-        int low = (int) bytes;
-        int high = (int) (bytes >>> 32);
-        return TABLE[1792 + (low & 0xFF)]
-                ^ TABLE[1536 + (low >>> 8 & 0xFF)]
-                ^ TABLE[1280 + (low >>> 16 & 0xFF)]
-                ^ TABLE[1024 + (low >>> 24)]
-                ^ TABLE[768 + (high & 0xFF)]
-                ^ TABLE[512 + (high >>> 8 & 0xFF)]
-                ^ TABLE[256 + (high >>> 16 & 0xFF)]
-                ^ TABLE[high >>> 24];
-    }
-
-    private static int int32(int crc, int bigEndian) {
-        int bytes = Integer.reverseBytes(bigEndian) ^ crc;
-        return TABLE[768 + (bytes & 0xFF)]
-                ^ TABLE[512 + (bytes >>> 8 & 0xFF)]
-                ^ TABLE[256 + (bytes >>> 16 & 0xFF)]
-                ^ TABLE[bytes >>> 24];
-    }
-
     private static int[] table() {
-        int[] table = new int[(BEHIND_PZXID + Long.BYTES) * 256];
+        int[] table = new int[StatPersisted.BYTES * 256];
         for (int b = 0; b < 256; b++) {
             int crc = b;
             for (int bit = 0; bit < 8; bit++) {

@@ -92,7 +92,7 @@ public final class Prepare {
             txn = undone(ErrorCode.MARSHALLING_ERROR);
         }
         LoggedTxn logged = logged(txn);
-        proposed.seal(zxid);
+        proposed.seal();
         quotas.seal(zxid);
         ephemeralBytes.seal();
         return logged;

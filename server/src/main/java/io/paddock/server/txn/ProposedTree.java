@@ -21,17 +21,16 @@ import java.util.Set;
  */
 public final class ProposedTree {
 
-    /** The form that a znode had before a change; null if it was not in the overlay. */
-    private record Undo(Path path, ProposedZnode former) {}
-
-    /** All paths that one transaction put into the overlay. */
-    private record Footprint(long zxid, List<Path> paths) {}
-
     private final Tree tree;
     private final Map<Path, ProposedZnode> nodes = new HashMap<>();
     private final Map<Long, Set<Path>> createdEphemerals = new HashMap<>();
-    private final ArrayDeque<Footprint> footprints = new ArrayDeque<>();
-    private final ArrayList<Undo> undo = new ArrayList<>();
+
+    /** All forms that were put and are not applied, the oldest first. */
+    private final ArrayDeque<ProposedZnode> changes = new ArrayDeque<>();
+
+    /** What the last of these, those of the transaction being prepared, have replaced in the overlay; null for nothing. */
+    private final ArrayList<ProposedZnode> undo = new ArrayList<>();
+
     private long digest;
     private long queued;
     private long removed;
@@ -59,9 +58,11 @@ public final class ProposedTree {
     /** Gives a znode a new form. The former one must be what {@link #find} answered, null for none. */
     void put(Path path, ProposedZnode former, ProposedZnode now, long zxid) {
         now.changedBy = zxid;
+        now.path = path;
         queued++;
         digest += now.digest() - (former == null ? 0 : former.digest());
-        undo.add(new Undo(path, nodes.put(path, now)));
+        changes.add(now);
+        undo.add(nodes.put(path, now));
         indexEphemeral(path, former, now);
     }
 
@@ -100,53 +101,40 @@ public final class ProposedTree {
     /** Takes back every change since the last {@link #seal}. */
     void undo() {
         for (int i = undo.size() - 1; i >= 0; i--) {
-            Undo step = undo.get(i);
-            ProposedZnode undone = nodes.get(step.path);
-            ProposedZnode former = step.former;
-            ProposedZnode before = former != null ? former : fromTree(step.path);
+            ProposedZnode undone = changes.removeLast();
+            ProposedZnode former = undo.get(i);
+            ProposedZnode before = former != null ? former : fromTree(undone.path);
             digest += digestOf(before) - undone.digest();
             if (undone.exists && EphemeralOwner.isSession(undone.owner) && !existed(before)) {
-                forgetEphemeral(undone.owner, step.path);
+                forgetEphemeral(undone.owner, undone.path);
             } else if (!undone.exists && former != null && former.exists && EphemeralOwner.isSession(former.owner)) {
                 createdEphemerals
                         .computeIfAbsent(former.owner, id -> new LinkedHashSet<>())
-                        .add(step.path);
+                        .add(undone.path);
             }
             if (former == null) {
-                nodes.remove(step.path);
+                nodes.remove(undone.path);
             } else {
-                nodes.put(step.path, former);
+                nodes.put(undone.path, former);
             }
         }
         removed += undo.size();
         undo.clear();
     }
 
-    /** The transaction with this zxid is complete: its changes stay until it has been applied. */
-    void seal(long zxid) {
-        if (undo.isEmpty()) {
-            return;
-        }
-        List<Path> paths = new ArrayList<>(undo.size());
-        for (Undo step : undo) {
-            paths.add(step.path);
-        }
+    /** The transaction is complete: its changes stay until it has been applied. */
+    void seal() {
         undo.clear();
-        footprints.add(new Footprint(zxid, paths));
     }
 
     /** The tree now shows everything up to this zxid: forget what is in it. */
     public void applied(long zxid) {
-        while (!footprints.isEmpty() && footprints.peek().zxid <= zxid) {
-            for (Path path : footprints.remove().paths) {
-                removed++;
-                ProposedZnode znode = nodes.get(path);
-                if (znode != null && znode.changedBy <= zxid) {
-                    nodes.remove(path);
-                    if (znode.exists && EphemeralOwner.isSession(znode.owner)) {
-                        forgetEphemeral(znode.owner, path);
-                    }
-                }
+        while (!changes.isEmpty() && changes.peek().changedBy <= zxid) {
+            ProposedZnode znode = changes.remove();
+            removed++;
+            boolean wasLast = nodes.remove(znode.path, znode);
+            if (wasLast && znode.exists && EphemeralOwner.isSession(znode.owner)) {
+                forgetEphemeral(znode.owner, znode.path);
             }
         }
         assert !nodes.isEmpty() || digest == tree.digest()

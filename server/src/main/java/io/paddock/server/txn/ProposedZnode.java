@@ -15,6 +15,9 @@ final class ProposedZnode {
     /** Of the transaction that gave the node this form; 0 for one taken from the tree. */
     long changedBy;
 
+    /** Where it was put into the overlay; null for one taken from the tree. */
+    Path path;
+
     boolean exists = true;
     long czxid;
     long pzxid;

@@ -18,6 +18,11 @@ public final class ThreadClock implements ShardClock {
     }
 
     @Override
+    public long nowMs(long nanos) {
+        return clock.nowMs(nanos);
+    }
+
+    @Override
     public long nanos() {
         return System.nanoTime();
     }
