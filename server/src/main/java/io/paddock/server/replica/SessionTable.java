@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -69,7 +68,7 @@ final class SessionTable {
         if (session != null && session.owner == null) {
             session.owner = asking;
         }
-        return session == null || Objects.equals(session.owner, asking); // Spares a look into memory of a client loop.
+        return session == null || session.owner.equals(asking);
     }
 
     /** A client came back: false if there is no such session. */

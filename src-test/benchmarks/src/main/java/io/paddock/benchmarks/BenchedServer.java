@@ -134,7 +134,7 @@ final class BenchedServer implements AutoCloseable {
         ProcessBuilder builder = switch (contender) {
             case APACHE -> apache(jvm, file);
             case PADDOCK, OTHER -> paddock(jvm, file);
-            case ECHO, FORCING, LOGGING, STORING -> echo(jvm);
+            case ECHO, FORCING, LOGGING, STORING, APPLYING -> echo(jvm);
         };
         Runtime.getRuntime().addShutdownHook(reaper);
         launchedNanos = System.nanoTime();

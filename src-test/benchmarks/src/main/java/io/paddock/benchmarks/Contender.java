@@ -16,11 +16,13 @@ enum Contender {
     /** A floor: as {@link #FORCING}, with a thread for the disk, so that it hears clients meanwhile as a real server must. */
     LOGGING,
     /** A floor: as {@link #LOGGING}, and it keeps what is set in a map and in snapshots. */
-    STORING;
+    STORING,
+    /** A floor: as {@link #LOGGING}, with the tree and the transactions of Paddock. */
+    APPLYING;
 
     static final List<Contender> REAL = List.of(APACHE, PADDOCK);
 
     boolean isFloor() {
-        return this == ECHO || this == FORCING || this == LOGGING || this == STORING;
+        return this == ECHO || this == FORCING || this == LOGGING || this == STORING || this == APPLYING;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,6 +19,10 @@ public final class FreePorts {
 
     private static final int PORT_MIN = 11_000;
     private static final int PORT_MAX = 31_000;
+    private static final int REMEMBERED = 2_000;
+
+    /** The latest ones: their servers may not have bound them yet. Guarded by the class. */
+    private static final ArrayDeque<Integer> GIVEN = new ArrayDeque<>();
 
     private FreePorts() {}
 
@@ -25,15 +30,19 @@ public final class FreePorts {
         return some(1).get(0);
     }
 
-    /** All different. */
-    public static List<Integer> some(int count) {
+    /** All different, also from those that this process was given of late. */
+    public static synchronized List<Integer> some(int count) {
         Random random = new Random();
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
             int port = PORT_MIN + random.nextInt(PORT_MAX - PORT_MIN);
-            if (!ports.contains(port) && isFree(port)) {
+            if (!GIVEN.contains(port) && isFree(port)) {
                 ports.add(port);
+                GIVEN.add(port);
             }
+        }
+        while (GIVEN.size() > REMEMBERED) {
+            GIVEN.remove();
         }
         return ports;
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /**
  * A server on one loop of the same Netty that looks at nothing. {@code ECHO} only answers. {@code LOGGING} has a thread force the writes
  * first. With {@code FORCING} the loop does that itself, which a real server cannot: nobody would be heard while its disk hangs.
- * {@code STORING} logs, and each server keeps the {@link Values} that are committed.
+ * {@code STORING} logs, and each server keeps the {@link Values} that are committed; {@code APPLYING} makes {@link Transactions} of them.
  *
  * <p>Arguments: the port, the kind, a folder; for one of three its number, and the leader's port for the others.
  */
@@ -42,7 +42,11 @@ public final class EchoServer {
         NettySettings.apply();
         EchoServer server = new EchoServer();
         Keeper keeper = server.keeper(args[1], Path.of(args[2]));
-        Values values = args[1].equals("STORING") ? new Values(Path.of(args[2])) : null;
+        State values = switch (args[1]) {
+            case "STORING" -> new Values(Path.of(args[2]));
+            case "APPLYING" -> new Transactions(Path.of(args[2]));
+            default -> null;
+        };
         if (args.length > 3) {
             keeper = server.replicated(
                     keeper, values, Integer.parseInt(args[3]) == Replication.LEADER, Integer.parseInt(args[4]));
@@ -57,19 +61,22 @@ public final class EchoServer {
     private Keeper keeper(String kind, Path folder) {
         return switch (kind) {
             case "FORCING" -> new GroupCommit(folder, loop, Runnable::run);
-            case "LOGGING", "STORING" -> new GroupCommit(folder, Executors.newSingleThreadExecutor(), loop);
+            case "LOGGING", "STORING", "APPLYING" -> new GroupCommit(folder, Executors.newSingleThreadExecutor(), loop);
             default -> null;
         };
     }
 
-    private static Keeper storing(Keeper log, Values values) {
-        return (writes, kept) -> log.keep(writes, () -> {
-            values.store(writes);
-            kept.run();
-        });
+    private static Keeper storing(Keeper log, State values) {
+        return (writes, kept) -> {
+            byte[] decided = values.decide(writes);
+            log.keep(decided, () -> {
+                values.store(decided);
+                kept.run();
+            });
+        };
     }
 
-    private Keeper replicated(Keeper own, Values values, boolean leads, int port) {
+    private Keeper replicated(Keeper own, State values, boolean leads, int port) {
         Replication replication =
                 new Replication(leads, own == null ? (writes, kept) -> kept.run() : own, values, loop);
         if (leads) {

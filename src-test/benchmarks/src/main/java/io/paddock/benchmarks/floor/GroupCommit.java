@@ -14,6 +14,8 @@ import java.util.concurrent.Executor;
 /** Appends all that waits to a log, and forces it once. The log is owned by the writer, which may be the loop itself. */
 final class GroupCommit implements Keeper {
 
+    private static final long FILE_BYTES = 32 << 20;
+
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record Entry(byte[] writes, Runnable kept) {}
 
@@ -43,6 +45,16 @@ final class GroupCommit implements Keeper {
         if (!kept.isEmpty()) {
             log.force();
             loop.execute(() -> kept.forEach(Runnable::run));
+            tidy();
+        }
+    }
+
+    /** As a server does: only so the floor has all that its log can do, as files that are written past the cache. */
+    private void tidy() {
+        if (log.bytesSinceRoll() > FILE_BYTES) {
+            log.roll();
+        } else if (waiting.isEmpty()) {
+            log.preallocate();
         }
     }
 }

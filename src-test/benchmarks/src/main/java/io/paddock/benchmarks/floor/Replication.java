@@ -35,7 +35,7 @@ public final class Replication implements Keeper {
     private final boolean leads;
     private final Keeper own;
     /** Null if none are kept. */
-    private final Values values;
+    private final State values;
 
     private final ArrayDeque<byte[]> proposed = new ArrayDeque<>();
     private final Executor loop;
@@ -43,7 +43,7 @@ public final class Replication implements Keeper {
     private final CompletableFuture<Void> linked = new CompletableFuture<>();
     private boolean flushDue;
 
-    Replication(boolean leads, Keeper own, Values values, Executor loop) {
+    Replication(boolean leads, Keeper own, State values, Executor loop) {
         this.leads = leads;
         this.own = own;
         this.values = values;
@@ -68,15 +68,16 @@ public final class Replication implements Keeper {
             links.get(0).ask(REQUEST, writes, kept);
             return;
         }
+        byte[] decided = values == null ? writes : values.decide(writes);
         int[] acks = {0};
         Runnable acked = () -> {
             if (++acks[0] == QUORUM) {
-                store(writes);
+                store(decided);
                 kept.run();
             }
         };
-        links.forEach(link -> link.ask(PROPOSAL, writes, acked));
-        own.keep(writes, acked);
+        links.forEach(link -> link.ask(PROPOSAL, decided, acked));
+        own.keep(decided, acked);
     }
 
     private void store(byte[] writes) {

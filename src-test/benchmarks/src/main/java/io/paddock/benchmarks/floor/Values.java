@@ -24,10 +24,7 @@ import java.util.zip.CRC32;
  *
  * <p>Owned by the loop.
  */
-final class Values {
-
-    /** The mean distance of snapshots with the default snapCount. */
-    private static final int SNAPSHOT_WRITES = 75_000;
+final class Values implements State {
 
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -46,8 +43,8 @@ final class Values {
         this.folder = folder;
     }
 
-    /** Takes what a {@link Keeper} has kept. */
-    void store(byte[] writes) {
+    @Override
+    public void store(byte[] writes) {
         ByteBuffer frames = ByteBuffer.wrap(writes);
         while (frames.hasRemaining()) {
             int length = frames.getInt();
