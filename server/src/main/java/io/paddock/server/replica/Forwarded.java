@@ -22,6 +22,8 @@ final class Forwarded {
     /** An observer behind this follower waits for the answer. */
     record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
 
+    private static final int SCRATCH_BYTES_KEPT = 1 << 16;
+
     private final long link;
     private final WireOutput scratch = new WireOutput();
     private final ArrayDeque<Waiting> writes = new ArrayDeque<>();
@@ -56,7 +58,11 @@ final class Forwarded {
         if (request.body() != null) {
             request.body().write(scratch);
         }
-        return new QuorumPacket(PacketType.REQUEST.code(), -1, scratch.toByteArray(), request.identities());
+        byte[] data = scratch.toByteArray();
+        if (data.length > SCRATCH_BYTES_KEPT) {
+            scratch.release();
+        }
+        return new QuorumPacket(PacketType.REQUEST.code(), -1, data, request.identities());
     }
 
     QuorumPacket resume(Resumption resumption) {

@@ -24,10 +24,7 @@ public interface Disk {
     /** Makes a new, empty file. Throws {@link java.nio.file.FileAlreadyExistsException} if the name is taken. */
     DiskFile create(Path file) throws IOException;
 
-    /**
-     * As {@link #create}, for a file that is only written, if possible past the cache of the system. It has to be forced all the same, and
-     * may take {@linkplain DiskFile#blockBytes whole blocks} only.
-     */
+    /** As {@link #create}, for a file that grows by long writes, which need not stay in the cache of the system. */
     default DiskFile createUncached(Path file) throws IOException {
         return create(file);
     }

@@ -7,14 +7,6 @@ import java.nio.ByteBuffer;
 /** An open file. There is no cursor: reads and writes name their position. */
 public interface DiskFile extends Closeable {
 
-    /** A multiple of all {@link #blockBytes}. */
-    int BLOCK_BYTES_MAX = 4096;
-
-    /** Position and length of a write, and the address of a direct buffer, are to be multiples of this. */
-    default int blockBytes() {
-        return 1;
-    }
-
     long size() throws IOException;
 
     /** Reads at least one byte, if the buffer has room; -1 at or behind the end of the file. */

@@ -58,8 +58,9 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile createUncached(Path file) throws IOException {
-        FileChannel uncached = UncachedWrites.tryOpen(Files.createFile(file));
-        return uncached == null ? edit(file) : new OpenFile(uncached, DiskFile.BLOCK_BYTES_MAX);
+        DiskFile cached = create(file);
+        FileChannel direct = UncachedFile.tryOpenDirect(file);
+        return direct == null ? cached : new UncachedFile(cached, new OpenFile(direct));
     }
 
     @Override
@@ -126,20 +127,9 @@ public final class FileDisk implements Disk {
 
     private static final class OpenFile implements DiskFile {
         private final FileChannel channel;
-        private final int blockBytes;
 
         OpenFile(FileChannel channel) {
-            this(channel, 1);
-        }
-
-        OpenFile(FileChannel channel, int blockBytes) {
             this.channel = channel;
-            this.blockBytes = blockBytes;
-        }
-
-        @Override
-        public int blockBytes() {
-            return blockBytes;
         }
 
         @Override

@@ -22,6 +22,9 @@ final class LogStretch {
 
     /** Takes the next records of the reader in the place of those that it had. */
     void fill(TxnLogReader reader, LogTail tail) throws IOException {
+        if (payloads.size() > 4 * BYTES) {
+            payloads.release(); // Or each stretch would keep room for the longest record.
+        }
         payloads.clear();
         count = 0;
         while (count < RECORDS_MAX && payloads.size() < BYTES) {

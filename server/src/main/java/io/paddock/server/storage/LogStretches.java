@@ -17,7 +17,7 @@ final class LogStretches implements AutoCloseable {
     /** So many stretches are read by the caller. */
     static final int SHORT_STRETCHES = 32;
 
-    private static final int STRETCHES_AHEAD = 8;
+    private static final int STRETCHES_AHEAD = 4;
 
     private final TxnLogReader reader;
     private final LogTail tail;

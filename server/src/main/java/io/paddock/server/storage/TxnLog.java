@@ -39,9 +39,6 @@ public final class TxnLog implements Closeable {
     /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
     static final int LARGE_BATCH_BYTES = 96 << 10;
 
-    /** A file that is begun while batches are of this size is written past the cache (decision 0026). */
-    static final int UNCACHED_BATCH_BYTES = 2 * DiskFile.BLOCK_BYTES_MAX;
-
     private final Disk disk;
     private final Path directory;
     private final TxnLogOptions options;
@@ -99,7 +96,7 @@ public final class TxnLog implements Closeable {
         this.listener = listener;
         this.nanoClock = nanoClock;
         this.zeroStep = (int) Math.max(0, Math.min(PREALLOCATION_STEP_BYTES, options.preAllocBytes()));
-        this.zeros = LogBuffer.aligned(zeroStep).slice(0, zeroStep);
+        this.zeros = ByteBuffer.allocateDirect(zeroStep);
     }
 
     /**
@@ -118,7 +115,7 @@ public final class TxnLog implements Closeable {
                 force(); // A repetition of the last zxid may have come after the roll.
                 open(zxid);
             }
-            if (buffer.unwritten() > 0 && buffer.unwritten() + (long) payload.length > BUFFER_BYTES_MAX) {
+            if (buffer.size() > 0 && buffer.size() + (long) payload.length > BUFFER_BYTES_MAX) {
                 write();
             }
         } catch (IOException e) {
@@ -142,7 +139,7 @@ public final class TxnLog implements Closeable {
             if (options.forceSync()) {
                 file.force();
             }
-            long tookNanos = nanoClock.getAsLong() - startNanos;
+            long tookNanos = options.forceSync() ? nanoClock.getAsLong() - startNanos : 0;
             forcedZxid = lastZxid;
             listener.forced(unforcedRecords, tookNanos);
             unforcedRecords = 0;
@@ -161,8 +158,10 @@ public final class TxnLog implements Closeable {
 
         if (file != null && !rollPending && options.forceSync() && lacksZeros(zeroStep / 2)) {
             try {
+                long startNanos = nanoClock.getAsLong();
                 extend();
                 file.force();
+                reportIfSlow((nanoClock.getAsLong() - startNanos) / 1_000_000);
             } catch (IOException e) {
                 throw fail("writing to", e);
             }
@@ -222,10 +221,12 @@ public final class TxnLog implements Closeable {
         removeHollow(log);
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
-        file = wantsUncached() ? disk.createUncached(path) : disk.create(path);
-        buffer.beginFile();
-        allocated = buffer.writeTo(file, 0);
+        boolean uncached = options.uncached() && options.forceSync() && usualBatchBytes >= UncachedFile.BYTES_MIN;
+        file = uncached ? disk.createUncached(path) : disk.create(path);
+        file.write(0, LogFormat.header());
         written = LogFormat.HEADER_BYTES;
+        allocated = LogFormat.HEADER_BYTES;
+        buffer.beginAt(written);
         extend();
         if (options.forceSync()) {
             file.force();
@@ -233,13 +234,6 @@ public final class TxnLog implements Closeable {
         }
         rollPending = false;
         listener.created(path);
-    }
-
-    private boolean wantsUncached() {
-        return options.uncached()
-                && options.forceSync()
-                && usualBatchBytes >= UNCACHED_BATCH_BYTES
-                && zeroStep % DiskFile.BLOCK_BYTES_MAX == 0;
     }
 
     /** A file of this name may be left from a start that ended before its first record. */
@@ -262,9 +256,10 @@ public final class TxnLog implements Closeable {
     }
 
     private void write() throws IOException {
-        int count = buffer.unwritten();
-        allocated = Math.max(allocated, buffer.writeTo(file, written));
+        int count = buffer.size();
+        buffer.writeTo(file, written);
         written += count;
+        allocated = Math.max(allocated, written);
         usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
         if (lacksZeros(zeroStep / 4)) {
             extend();
