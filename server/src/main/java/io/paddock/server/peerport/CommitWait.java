@@ -12,7 +12,7 @@ import io.paddock.server.zab.QuorumPacket;
  */
 final class CommitWait {
     static final int COMMITS_MIN = 16;
-    static final long WAIT_NANOS_MAX = 1_000_000;
+    static final long WAIT_NANOS = 1_000_000;
 
     /** So long after its last request a follower is told of everything at once. */
     static final long ASKING_NANOS = 100_000_000;
@@ -41,7 +41,7 @@ final class CommitWait {
         }
     }
 
-    /** If so, this is to be asked again within {@link #WAIT_NANOS_MAX}, and then all goes. */
+    /** If so, this is to be asked again after {@link #WAIT_NANOS}, and then all goes. */
     boolean waits(long nowNanos) {
         if (asked) {
             askedNanos = nowNanos;

@@ -212,7 +212,7 @@ final class Link {
             lateFlush = null;
         }
         if (commitWait.waits(System.nanoTime()) && !ending && sending == null && channel.isWritable()) {
-            lateFlush = channel.eventLoop().schedule(this::drain, CommitWait.WAIT_NANOS_MAX, TimeUnit.NANOSECONDS);
+            lateFlush = channel.eventLoop().schedule(this::drain, CommitWait.WAIT_NANOS, TimeUnit.NANOSECONDS);
         } else {
             channel.flush();
         }

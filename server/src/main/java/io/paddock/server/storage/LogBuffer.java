@@ -35,9 +35,11 @@ final class LogBuffer {
             bytes = aligned(Math.max(wanted, Math.min(2 * wanted, TxnLog.BUFFER_BYTES_MAX)))
                     .put(bytes.flip());
         }
+        int record = bytes.position();
+        bytes.putLong(0).putInt(payload.length).put(payload).put(LogFormat.END_MARK);
         adler.reset();
-        adler.update(payload);
-        bytes.putLong(adler.getValue()).putInt(payload.length).put(payload).put(LogFormat.END_MARK);
+        adler.update(payload); // Second: the copy is quicker at fetching what another core has written.
+        bytes.putLong(record, adler.getValue());
     }
 
     /** Writes all, and begins anew behind it. */

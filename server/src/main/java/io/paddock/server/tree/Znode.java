@@ -9,7 +9,8 @@ import java.nio.ByteOrder;
  * A znode outside and inside its packed form. The form is one byte array: flags int8; length of
  * the name int8 (int32 with {@link #LONG_NAME}); name; czxid, ctime int64; then, each if its flag is set, ACL id int32,
  * owner int64, {version int32, mzxid, mtime int64}, aversion int32; the data up to the end. What is absent has the value
- * it was born with. The name comes first since every look-up compares it.
+ * it was born with. The name comes first since every look-up compares it. Only {@link #tryOverwrite} changes an array, so nobody
+ * keeps one beyond the gate but a frozen image.
  *
  * <p>An object of this class is the form taken apart, to be changed and packed again; its owner reuses it. Reading goes
  * through the static methods, which take the packed form as it is.

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A create or a setData of the usual form, replayed from where its bytes lie. Most of a log is such, and to make a {@link LoggedTxn} of each
- * is a third of a replay. It judges nothing: whatever is unusual, in the bytes or in the tree, is left to {@link LoggedTxn#decode} and
+ * A create or a setData of the usual form, replayed from where its bytes lie. Most of a log is such, and a {@link LoggedTxn} for each
+ * would be most of the garbage of a replay. It judges nothing: whatever is unusual, in the bytes or in the tree, is left to {@link LoggedTxn#decode} and
  * {@link Apply#replay}, and with all that it takes it does what these do.
  *
  * <p>Owned by one thread, which may read one transaction after the other into it.

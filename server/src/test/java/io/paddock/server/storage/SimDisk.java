@@ -53,6 +53,7 @@ public final class SimDisk implements Disk {
     private int forcesUntilFailure = -1;
     private int changesUntilPowerLoss = -1;
     private long forces;
+    private long directBytes;
 
     public SimDisk(long seed) {
         random = new Random(seed);
@@ -165,6 +166,28 @@ public final class SimDisk implements Disk {
         Inode inode = new Inode();
         change(new NameChange(file, inode, null));
         return new SimFile(inode);
+    }
+
+    /** Its direct part refuses what the system would. */
+    @Override
+    public DiskFile createUncached(Path file) throws IOException {
+        DiskFile cached = create(file);
+        return new UncachedFile(cached, new SimFile(seen.get(file)) {
+            @Override
+            public void write(long position, ByteBuffer from) throws IOException {
+                int block = UncachedFile.BLOCK_BYTES;
+                if ((position | from.remaining() | from.alignmentOffset(from.position(), block)) % block != 0
+                        || position != size()) {
+                    throw new AssertionError("no whole blocks at the end: " + from + " at " + position);
+                }
+                directBytes += from.remaining();
+                super.write(position, from);
+            }
+        });
+    }
+
+    long directBytes() {
+        return directBytes;
     }
 
     @Override
@@ -355,7 +378,7 @@ public final class SimDisk implements Disk {
         }
     }
 
-    private final class SimFile implements DiskFile {
+    private class SimFile implements DiskFile {
         private final Inode inode;
         private final int openedIn = era;
         private boolean closed;

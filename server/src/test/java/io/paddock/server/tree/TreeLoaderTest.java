@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class TreeLoaderTest {
@@ -121,5 +125,42 @@ class TreeLoaderTest {
         load(loader, Path.of("/c"), null, null, new StatPersisted(5, 5, 1, 1, 0, 1, 0, 0, 6));
         load(loader, Path.of("/d"), null, null, new StatPersisted(5, 5, 1, 1, 0, 1, 0, 0, 5));
         assertThat(loader.newerNodes()).isEqualTo(2);
+    }
+
+    @Test
+    void everyFormOfAZnodeIsPackedAndDigestedAsThePlainWayDoes() {
+        Tree plain = Tree.empty(7);
+        Random random = new Random(3);
+        load(loader, Path.of(""), null, null, STAT);
+        plain.restore(Path.ROOT, null, null, STAT);
+        List<Path> paths = new ArrayList<>();
+        for (int i = 0; i < 2_000; i++) {
+            LongUnaryOperator seldomOther = usual -> random.nextInt(3) == 0 ? random.nextLong() : usual;
+            long czxid = random.nextLong();
+            long ctime = random.nextLong();
+            StatPersisted stat = new StatPersisted(
+                    czxid,
+                    seldomOther.applyAsLong(czxid),
+                    ctime,
+                    seldomOther.applyAsLong(ctime),
+                    (int) seldomOther.applyAsLong(0),
+                    (int) seldomOther.applyAsLong(0),
+                    (int) seldomOther.applyAsLong(0),
+                    seldomOther.applyAsLong(0),
+                    seldomOther.applyAsLong(czxid));
+            Path path = Path.of("/" + i + "n".repeat(random.nextInt(300)));
+            byte[] data = i % 4 == 0 ? null : Arrays.copyOf(path.utf8(), random.nextInt(4));
+            List<Acl> acl = random.nextBoolean() ? Acl.OPEN : Acl.READ_ONLY;
+            load(loader, path, data, acl, stat);
+            plain.restore(path, data, acl, stat);
+            paths.add(path);
+        }
+        loader.end();
+
+        assertThat(tree.digest()).isEqualTo(plain.digest());
+        for (Path path : paths) {
+            assertThat(tree.znodes().packed(tree.find(path)))
+                    .isEqualTo(plain.znodes().packed(plain.find(path)));
+        }
     }
 }

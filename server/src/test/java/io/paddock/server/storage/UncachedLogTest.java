@@ -1,0 +1,99 @@
+package io.paddock.server.storage;
+
+import static io.paddock.server.storage.Records.LOGS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A log of large batches, which go past the cache. */
+class UncachedLogTest {
+    private static final TxnLogOptions CACHED = new TxnLogOptions(64L << 20, true, 1000, -1, false);
+
+    private final SimDisk disk = Records.disk();
+
+    @Test
+    void realFilesAreTheSameAsThroughTheCache(@TempDir Path uncached, @TempDir Path cached) throws IOException {
+        Disk real = new FileDisk();
+        writeRisingAndFalling(real, uncached, TxnLogOptions.DEFAULTS);
+        writeRisingAndFalling(real, cached, CACHED);
+
+        assertThat(real.list(uncached)).hasSize(2).isEqualTo(real.list(cached));
+        for (String name : real.list(cached)) {
+            assertThat(Files.mismatch(uncached.resolve(name), cached.resolve(name)))
+                    .as(name)
+                    .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void allThatWasForcedOutlastsALossOfPower() throws Exception {
+        long last = writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS);
+        disk.crash();
+
+        assertThat(disk.directBytes()).isGreaterThan(1 << 20);
+        assertThat(Records.recover(disk, 0))
+                .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
+    }
+
+    @Test
+    void itCanBeSwitchedOff() {
+        writeRisingAndFalling(disk, LOGS, CACHED);
+        assertThat(disk.directBytes()).isZero();
+    }
+
+    @Test
+    void withoutForcesNobodyWaitsForTheDisk() {
+        writeRisingAndFalling(disk, LOGS, new TxnLogOptions(64L << 20, false, 1000, -1));
+        assertThat(disk.directBytes()).isZero();
+        assertThat(disk.forces()).isZero();
+    }
+
+    @Test
+    void aDiskThatFillsWithinADirectWriteLosesNothingAcknowledged() throws Exception {
+        TxnLog log = new TxnLog(disk, LOGS, 0, TxnLogOptions.DEFAULTS, TxnLogListener.NONE);
+        Random random = new Random(2);
+        batches(log, random, 10, 400_000);
+        log.roll();
+        batches(log, random, 10, 400_000);
+        long directBefore = disk.directBytes();
+        disk.capacity(disk.usedBytes() + 50_000);
+        log.append(log.lastZxid() + 1, Records.of(log.lastZxid() + 1, 200_000));
+
+        assertThatThrownBy(log::force).isInstanceOf(StorageFailure.class).hasMessageContaining("No space left");
+        assertThat(disk.directBytes()).isGreaterThan(directBefore);
+        assertThat(Records.recover(disk, 0)).hasSize((int) log.forcedZxid());
+    }
+
+    /** The second file has batches with and without zeros ahead, and some that outgrow the buffer. Answers the last zxid. */
+    private static long writeRisingAndFalling(Disk disk, Path directory, TxnLogOptions options) {
+        Random random = new Random(1);
+        try (TxnLog log = new TxnLog(disk, directory, 0, options, TxnLogListener.NONE)) {
+            batches(log, random, 10, 400_000);
+            log.roll();
+            batches(log, random, 20, 400_000);
+            batches(log, random, 60, 10_000);
+            batches(log, random, 1, 3 * TxnLog.BUFFER_BYTES_MAX);
+            batches(log, random, 10, 400_000);
+            return log.forcedZxid();
+        }
+    }
+
+    /** Each has between half of those bytes and all. */
+    private static void batches(TxnLog log, Random random, int count, int bytes) {
+        for (int batch = 0; batch < count; batch++) {
+            for (int record = 0; record < 10; record++) {
+                long zxid = log.lastZxid() + 1;
+                log.append(zxid, Records.of(zxid, bytes / 20 + random.nextInt(bytes / 20)));
+            }
+            log.force();
+            log.preallocate();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.paddock.server.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** New data of the same length goes into the array of the old, unless an image has that. */
+class OverwriteTest {
+    private record Open(TreeCapture capture, Map<Path, Images.Image> seen) {}
+
+    private final Tree tree = new Tree(1);
+    private long zxid;
+
+    @Test
+    void anArrayIsUsedAgainUnlessAnImageHasIt() {
+        int node = create("/a");
+        byte[] first = set(node, new byte[] {1});
+        assertThat(set(node, new byte[] {2})).isSameAs(first);
+
+        try (TreeCapture capture = tree.capture()) {
+            byte[] second = set(node, new byte[] {3});
+            assertThat(second).isNotSameAs(first);
+            assertThat(set(node, new byte[] {4})).isSameAs(second);
+            assertThat(Images.of(capture).get(Path.of("/a")).data().get(0)).isEqualTo((byte) 2);
+        }
+    }
+
+    @Test
+    void emptyDataIsNotNullData() {
+        int node = create("/a");
+        for (byte[] data : new byte[][] {{}, {}, null, null, {}}) {
+            set(node, data);
+            assertThat(tree.data(node)).isEqualTo(data);
+        }
+    }
+
+    @Test
+    void imagesThatOverlapStayAsTheyWereInWhateverOrderTheyEnd() {
+        Random random = new Random(19);
+        int[] nodes = new int[1_200];
+        for (int i = 0; i < nodes.length; i++) {
+            nodes[i] = create("/n" + i);
+        }
+        List<Open> open = new ArrayList<>();
+        for (int step = 0; step < 300; step++) {
+            if (random.nextInt(4) >= open.size()) {
+                TreeCapture capture = tree.capture();
+                open.add(new Open(capture, Images.of(capture)));
+            } else {
+                Open ending = open.remove(random.nextInt(open.size()));
+                assertThat(Images.of(ending.capture())).as("step %d", step).isEqualTo(ending.seen());
+                assertThat(Images.digest(ending.seen()))
+                        .isEqualTo(ending.capture().digest());
+                ending.capture().close();
+            }
+            for (int left = random.nextInt(3) * 500; left > 0; left--) {
+                set(nodes[random.nextInt(nodes.length)], new byte[] {(byte) left});
+            }
+        }
+    }
+
+    private int create(String path) {
+        return tree.create(Path.of(path), null, null, 0, -1, ++zxid, 1);
+    }
+
+    /** Answers the packed form. */
+    private byte[] set(int node, byte[] data) {
+        tree.setData(node, data, tree.version(node) + 1, ++zxid, zxid);
+        return tree.znodes().packed(node);
+    }
+}
