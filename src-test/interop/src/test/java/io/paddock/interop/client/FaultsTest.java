@@ -109,11 +109,10 @@ class FaultsTest extends ClientSuite {
 
     @Test
     void aHalfOpenConnectionIsNoticedByItsSilence() throws Exception {
-        proxy.swallow();
+        proxy.swallowPresent();
         CompletableFuture<?> lost = client.async().getData(base);
         events.await("CONNECTING");
         assertThatThrownBy(() -> client.await(lost)).isInstanceOf(MayHaveHappenedException.class);
-        proxy.heal();
         events.await("CONNECTED");
         assertThat(client.getData(base).text()).isEmpty();
     }

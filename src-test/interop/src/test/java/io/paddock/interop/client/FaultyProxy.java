@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +34,10 @@ final class FaultyProxy implements AutoCloseable {
     private final ServerSocket listening;
     private final int serverPort;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+
+    /** Nothing is given to these, whatever the flow is. */
+    private final Set<Socket> halfOpen = ConcurrentHashMap.newKeySet();
+
     private final AtomicInteger accepted = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
 
@@ -74,14 +79,14 @@ final class FaultyProxy implements AutoCloseable {
         return requests.get();
     }
 
-    /** Ends all connections now. */
+    /** Ends all connections now, and not those that take their place meanwhile. */
     void cut() {
-        sockets.forEach(FaultyProxy::close);
+        List.copyOf(sockets).forEach(FaultyProxy::close);
     }
 
     /** Resets all connections now. */
     void reset() {
-        for (Socket socket : sockets) {
+        for (Socket socket : List.copyOf(sockets)) {
             try {
                 socket.setSoLinger(true, 0);
             } catch (IOException e) {
@@ -124,6 +129,11 @@ final class FaultyProxy implements AutoCloseable {
     void swallow() {
         toServer = Flow.SWALLOWED;
         toClient = Flow.SWALLOWED;
+    }
+
+    /** The same for the connections that are there now. A client that comes back is served, however soon it does. */
+    void swallowPresent() {
+        halfOpen.addAll(sockets);
     }
 
     /** Takes what the server sends and gives the client nothing. */
@@ -197,7 +207,7 @@ final class FaultyProxy implements AutoCloseable {
                         return;
                     }
                 }
-                if (toServer != Flow.SWALLOWED) {
+                if (toServer != Flow.SWALLOWED && !halfOpen.contains(server)) {
                     out.write(frame);
                 }
             }
@@ -233,7 +243,7 @@ final class FaultyProxy implements AutoCloseable {
                 if (count < 0) {
                     return;
                 }
-                if (toClient == Flow.SWALLOWED) {
+                if (toClient == Flow.SWALLOWED || halfOpen.contains(client)) {
                     swallowed.incrementAndGet();
                 } else if (toClient == Flow.CRUMBLED) {
                     for (int i = 0; i < count; i++) {
