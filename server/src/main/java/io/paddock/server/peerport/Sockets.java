@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -23,8 +24,14 @@ final class Sockets {
     /** What may have been handed to a socket that does not take it; the rest waits where it is shared by all links. */
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(256 << 10, 1 << 20);
 
-    /** Read at once; a connection on which more has come is read on at the next look. */
-    private static final int READ_BYTES_MAX = 256 << 10;
+    private static final int READ_BYTES_MIN = 4 << 10;
+    private static final int READ_BYTES_MAX = 128 << 10;
+
+    /**
+     * Of one connection in one look; what is left is read at the next. Behind ACKs and COMMITs Netty reads little at first, and sixteen
+     * times as much when that was not enough. With one read a batch would fall into two steps, and cost every server two forces.
+     */
+    private static final int READS_MAX = 2;
 
     private final PeerLoop peerLoop;
     private final EventLoop loop;
@@ -125,8 +132,9 @@ final class Sockets {
         return bootstrap;
     }
 
-    private static AdaptiveRecvByteBufAllocator readSizes() {
-        return new AdaptiveRecvByteBufAllocator(512, 4096, READ_BYTES_MAX);
+    private static RecvByteBufAllocator readSizes() {
+        return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX)
+                .maxMessagesPerRead(READS_MAX);
     }
 
     private ChannelInitializer<Channel> initializer(Consumer<Channel> told) {

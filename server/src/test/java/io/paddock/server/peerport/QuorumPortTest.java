@@ -11,6 +11,7 @@ import io.paddock.server.QuorumFixture.Message;
 import io.paddock.server.runtime.LogLines;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -41,6 +42,34 @@ class QuorumPortTest {
         pair.learner().flush();
         links.leaderTold.await(Told.Packet.class, told -> told.packet().zxid() == 100);
         links.leaderTold.awaitEndOfBurst(links.leaderTold.events().size());
+    }
+
+    /** Each burst is a step of the replica, and each step a force at every server. */
+    @Test
+    void aBatchBehindShortPacketsIsOneBurst() throws Exception {
+        links.leader();
+        try (RawPeer learner = links.rawLearner(1)) {
+            for (int zxid = 1; zxid <= 20; zxid++) {
+                learner.send(RawPeer.bytes(QuorumPacket.of(PacketType.ACK, zxid)));
+                awaitBurstWith(zxid);
+            }
+            int before = links.leaderTold.bursts();
+            ByteArrayOutputStream batch = new ByteArrayOutputStream();
+            for (int zxid = 21; zxid <= 70; zxid++) {
+                batch.write(RawPeer.bytes(QuorumPacket.of(PacketType.REQUEST, zxid, new byte[200])));
+            }
+
+            learner.send(batch.toByteArray());
+
+            awaitBurstWith(70);
+            assertThat(links.leaderTold.bursts()).isEqualTo(before + 1);
+        }
+    }
+
+    private void awaitBurstWith(long zxid) throws InterruptedException {
+        Told.Packet packet =
+                links.leaderTold.await(Told.Packet.class, told -> told.packet().zxid() == zxid);
+        links.leaderTold.awaitEndOfBurst(links.leaderTold.events().indexOf(packet) + 1);
     }
 
     // The bytes.

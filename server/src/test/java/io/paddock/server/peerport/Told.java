@@ -33,6 +33,8 @@ final class Told implements PeerEvents {
     /** How many events there were when a burst of packets last ended. */
     private int endOfBurst;
 
+    private int bursts;
+
     private synchronized void add(Event event) {
         events.add(event);
         notifyAll();
@@ -40,6 +42,10 @@ final class Told implements PeerEvents {
 
     synchronized List<Event> events() {
         return List.copyOf(events);
+    }
+
+    synchronized int bursts() {
+        return bursts;
     }
 
     /** Waits until a burst has ended behind that many events. */
@@ -133,6 +139,7 @@ final class Told implements PeerEvents {
     @Override
     public synchronized void onBurstEnd() {
         endOfBurst = events.size();
+        bursts++;
         notifyAll();
     }
 }
