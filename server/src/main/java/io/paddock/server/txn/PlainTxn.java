@@ -9,7 +9,9 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.server.tree.Slice;
 import io.paddock.server.tree.Tree;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A create or a setData of the usual form, replayed from where its bytes lie. Most of a log is such, and a {@link LoggedTxn} for each
@@ -28,8 +30,12 @@ public final class PlainTxn {
     private static final int CREATE2 = OpCode.CREATE2.code();
     private static final int SET_DATA = OpCode.SET_DATA.code();
 
-    /** Null unless the last one that was read is plain. */
+    /** These too begin with a path, which is worth fetching ahead. */
+    private static final Set<OpCode> OTHERS_WITH_PATH = EnumSet.of(
+            OpCode.DELETE, OpCode.DELETE_CONTAINER, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL, OpCode.SET_ACL);
+
     private Path path;
+    private boolean plain;
 
     private byte[] in;
     private int header;
@@ -50,6 +56,7 @@ public final class PlainTxn {
     /** Looks at any bytes. They are borrowed until the next call. */
     public void read(byte[] bytes, int from, int to) {
         path = null;
+        plain = false;
         int pathAt = from + TxnHeader.BYTES + Integer.BYTES;
         if (pathAt > to) {
             return;
@@ -57,18 +64,25 @@ public final class PlainTxn {
         int type = BigEndian.int32(bytes, from + TYPE);
         int pathLength = BigEndian.int32(bytes, pathAt - Integer.BYTES);
         creates = type == CREATE || type == CREATE2;
-        if (!(creates || type == SET_DATA) || pathLength < 0 || pathLength > to - pathAt - Integer.BYTES) {
+        boolean hasData = creates || type == SET_DATA;
+        if (!(hasData || OTHERS_WITH_PATH.contains(OpCode.of(type))) || pathLength < 0 || pathLength > to - pathAt) {
             return;
         }
+        byte[] utf8 = new byte[pathLength];
+        System.arraycopy(bytes, pathAt, utf8, 0, pathLength);
+        path = Path.ofUtf8(utf8);
         in = bytes;
         header = from;
-        data = pathAt + pathLength + Integer.BYTES;
-        dataLength = BigEndian.int32(bytes, data - Integer.BYTES);
-        if (dataLength >= -1 && dataLength <= to - data && tryReadRest(data + Math.max(0, dataLength), to)) {
-            byte[] utf8 = new byte[pathLength];
-            System.arraycopy(bytes, pathAt, utf8, 0, pathLength);
-            path = Path.ofUtf8(utf8);
+        plain = hasData && tryReadData(pathAt + pathLength, to);
+    }
+
+    private boolean tryReadData(int from, int to) {
+        data = from + Integer.BYTES;
+        if (data > to) {
+            return false;
         }
+        dataLength = BigEndian.int32(in, from);
+        return dataLength >= -1 && dataLength <= to - data && tryReadRest(data + Math.max(0, dataLength), to);
     }
 
     /** What follows the data. */
@@ -99,14 +113,14 @@ public final class PlainTxn {
         return true;
     }
 
-    /** Null if it is not plain. */
+    /** That it changes, also if it is not plain; null if that is not one path, or cannot be read. */
     public Path path() {
         return path;
     }
 
     /** False, and nothing has changed, if it is not plain or does not fit the tree as it is. */
     public boolean tryReplay(Tree tree) {
-        if (path == null) {
+        if (!plain) {
             return false;
         }
         long zxid = BigEndian.int64(in, header + ZXID);

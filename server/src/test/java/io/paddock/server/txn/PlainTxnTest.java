@@ -39,6 +39,16 @@ class PlainTxnTest {
         assertThat(taken).isBetween(SEEDS * (STEPS / 10L), SEEDS * (STEPS / 2L));
     }
 
+    @Test
+    void aDeleteIsLeftAloneButTellsItsPath() {
+        Txn delete = new Txn.Delete(OpCode.DELETE, Path.of("/a"));
+        byte[] record = new LoggedTxn(new TxnHeader(1, 1, 1, 1, OpCode.DELETE), delete, null).encode();
+        plain.read(record, 0, record.length);
+
+        assertThat(plain.path()).isEqualTo(Path.of("/a"));
+        assertThat(plain.tryReplay(new Tree(1))).isFalse();
+    }
+
     private boolean replay(byte[] record, Tree byShortWay, Tree byLongWay) {
         int from = 3;
         byte[] around = new byte[from + record.length + (record.length % 2) * 20];
