@@ -134,8 +134,10 @@ public final class TxnLog implements Closeable {
             return;
         }
         try {
-            long startNanos = nanoClock.getAsLong(); // An uncached write waits for the disk, too.
+            long writeNanos = nanoClock.getAsLong();
             write();
+            long startNanos =
+                    file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong(); // Its writes wait for the disk.
             if (options.forceSync()) {
                 file.force();
             }
@@ -149,22 +151,6 @@ public final class TxnLog implements Closeable {
         }
         if (options.sizeLimitBytes() > 0 && allocated > options.sizeLimitBytes()) {
             rollPending = true;
-        }
-    }
-
-    /** For when nothing waits to be written: takes the next step of zeros if that is near, so that no batch has to. */
-    public void preallocate() {
-        needSound();
-
-        if (file != null && !rollPending && options.forceSync() && lacksZeros(zeroStep / 2)) {
-            try {
-                long startNanos = nanoClock.getAsLong();
-                extend();
-                file.force();
-                reportIfSlow((nanoClock.getAsLong() - startNanos) / 1_000_000);
-            } catch (IOException e) {
-                throw fail("writing to", e);
-            }
         }
     }
 
@@ -261,13 +247,9 @@ public final class TxnLog implements Closeable {
         written += count;
         allocated = Math.max(allocated, written);
         usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
-        if (lacksZeros(zeroStep / 4)) {
+        if (usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < zeroStep / 4) {
             extend();
         }
-    }
-
-    private boolean lacksZeros(int count) {
-        return usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < count;
     }
 
     private void extend() throws IOException {

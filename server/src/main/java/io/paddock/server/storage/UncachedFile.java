@@ -32,6 +32,9 @@ final class UncachedFile implements DiskFile {
     /** Nothing was ever written from here on. */
     private long end;
 
+    /** The file system has opened the file for direct writes, and then does not take them. */
+    private boolean refused;
+
     /** Takes ownership of both, which are the same empty file. */
     UncachedFile(DiskFile cached, DiskFile direct) {
         this.cached = cached;
@@ -59,15 +62,27 @@ final class UncachedFile implements DiskFile {
     public void write(long position, ByteBuffer from) throws IOException {
         boolean appends = position == end;
         end = Math.max(end, position + from.remaining());
-        if (!appends || from.remaining() < BYTES_MIN || !liesAsInFile(position, from)) {
+        if (refused || !appends || from.remaining() < BYTES_MIN || !liesAsInFile(position, from)) {
             cached.write(position, from);
             return;
         }
         int head = Math.floorMod(-position, BLOCK_BYTES);
         int blocks = (from.remaining() - head) / BLOCK_BYTES * BLOCK_BYTES;
         cached.write(position, take(from, head));
-        direct.write(position + head, take(from, blocks));
+        writeBlocks(position + head, take(from, blocks));
         cached.write(position + head + blocks, from);
+    }
+
+    private void writeBlocks(long position, ByteBuffer blocks) throws IOException {
+        try {
+            direct.write(position, blocks);
+        } catch (IOException e) {
+            if (!Unsupported.is(e)) {
+                throw e;
+            }
+            refused = true;
+            cached.write(position, blocks.rewind());
+        }
     }
 
     private static boolean liesAsInFile(long position, ByteBuffer bytes) {

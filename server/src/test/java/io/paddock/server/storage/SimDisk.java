@@ -54,6 +54,7 @@ public final class SimDisk implements Disk {
     private int changesUntilPowerLoss = -1;
     private long forces;
     private long directBytes;
+    private String directFailure;
 
     public SimDisk(long seed) {
         random = new Random(seed);
@@ -180,10 +181,18 @@ public final class SimDisk implements Disk {
                         || position != size()) {
                     throw new AssertionError("no whole blocks at the end: " + from + " at " + position);
                 }
+                if (directFailure != null) {
+                    throw new IOException(directFailure);
+                }
                 directBytes += from.remaining();
                 super.write(position, from);
             }
         });
+    }
+
+    /** All direct writes from now on, with the system's words for an error. */
+    void failDirectWrites(String message) {
+        directFailure = message;
     }
 
     long directBytes() {

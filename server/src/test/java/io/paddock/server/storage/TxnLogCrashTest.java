@@ -40,7 +40,6 @@ class TxnLogCrashTest {
                     acknowledged = log.forcedZxid();
                 } else if (what <= 3) {
                     log.force();
-                    log.preallocate();
                     acknowledged = log.forcedZxid();
                 } else {
                     log.append(next, Records.of(next, random.nextInt(3) == 0 ? 1500 : 20));

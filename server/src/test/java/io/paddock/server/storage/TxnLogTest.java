@@ -77,34 +77,6 @@ class TxnLogTest {
     }
 
     @Test
-    void anIdleLogTakesTheNextStepOfZerosWhenThatIsNear() throws Exception {
-        TxnLog log = log(0, Records.small());
-        log.preallocate();
-        log.append(1, Records.of(1, 2_500));
-        log.force();
-        long before = disk.forces();
-
-        log.preallocate();
-        log.preallocate();
-
-        assertThat(disk.forces()).isEqualTo(before + 1);
-        assertThat(disk.size(LOGS.resolve("log.1"))).isEqualTo(LogFormat.HEADER_BYTES + 2 * 4096);
-    }
-
-    @Test
-    void aFailedForceOfZerosEndsTheLogToo() {
-        TxnLog log = log(0, Records.small());
-        log.append(1, Records.of(1, 2_500));
-        log.force();
-        disk.failForceAfter(0);
-
-        assertThatThrownBy(log::preallocate)
-                .isInstanceOf(StorageFailure.class)
-                .hasMessageContaining("up to 0x1 are on disk");
-        assertThatThrownBy(() -> log.append(2, Records.of(2, 10))).isInstanceOf(StorageFailure.class);
-    }
-
-    @Test
     void aRollOpensANewFileWithTheNextRecordAndStartsTheCounts() throws Exception {
         TxnLog log = log(0, Records.small());
         log.append(1, Records.of(1, 10));

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A log of large batches, which go past the cache. */
 class UncachedLogTest {
@@ -29,6 +33,57 @@ class UncachedLogTest {
             assertThat(Files.mismatch(uncached.resolve(name), cached.resolve(name)))
                     .as(name)
                     .isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void realFilesAreUncachedWhereTheFileSystemIsKnown(@TempDir Path directory) throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        boolean known = Set.of("ext4", "xfs").contains(store.type()) && store.getBlockSize() == 4096;
+        try (DiskFile file = new FileDisk().createUncached(directory.resolve("log.1"))) {
+            assertThat(file instanceof UncachedFile).as("on %s", store.type()).isEqualTo(known);
+        }
+    }
+
+    @Test
+    void aFileSystemThatRefusesDirectWritesGetsThemThroughTheCache() throws Exception {
+        disk.failDirectWrites("Invalid argument");
+        long last = writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS);
+        disk.crash();
+
+        assertThat(Records.recover(disk, 0)).hasSize((int) last);
+    }
+
+    @Test
+    void aDirectWriteThatFailsIsNotTriedAnotherWay() {
+        disk.failDirectWrites("Input/output error");
+
+        assertThatThrownBy(() -> writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS))
+                .isInstanceOf(StorageFailure.class)
+                .hasMessageContaining("Input/output error");
+    }
+
+    /** Before each of the three writes of a batch, and before its force. Only sectors out of order can leave a hole. */
+    @ParameterizedTest
+    @EnumSource(SimDisk.Loss.class)
+    void aLossOfPowerWithinABatchLosesNothingAcknowledged(SimDisk.Loss loss) throws Exception {
+        for (int changes = 0; changes < 4; changes++) {
+            SimDisk failing = Records.disk();
+            TxnLog log = new TxnLog(failing, LOGS, 0, TxnLogOptions.DEFAULTS, TxnLogListener.NONE);
+            Random random = new Random(changes);
+            batches(log, random, 10, 400_000);
+            log.roll();
+            batches(log, random, 2, 400_000);
+            assertThat(failing.directBytes()).isPositive();
+            failing.losePowerAfter(changes);
+            assertThatThrownBy(() -> batches(log, random, 1, 400_000)).isInstanceOf(SimDisk.PowerLoss.class);
+            failing.crash(loss);
+
+            try {
+                assertThat(Records.recover(failing, 0)).hasSizeBetween((int) log.forcedZxid(), (int) log.lastZxid());
+            } catch (DamagedData hole) {
+                assertThat(loss).as(hole.getMessage()).isEqualTo(SimDisk.Loss.ANY_SECTORS_SURVIVE);
+            }
         }
     }
 
@@ -93,7 +148,6 @@ class UncachedLogTest {
                 log.append(zxid, Records.of(zxid, bytes / 20 + random.nextInt(bytes / 20)));
             }
             log.force();
-            log.preallocate();
         }
     }
 }

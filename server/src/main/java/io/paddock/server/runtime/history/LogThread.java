@@ -148,7 +148,6 @@ public final class LogThread implements Runnable {
         if (task != null) {
             carryOut(task);
         } else if (!stopping && mailbox.isEmpty()) {
-            log.preallocate();
             mailbox.await(IDLE_NANOS);
         }
     }

@@ -45,16 +45,9 @@ final class GroupCommit implements Keeper {
         if (!kept.isEmpty()) {
             log.force();
             loop.execute(() -> kept.forEach(Runnable::run));
-            tidy();
-        }
-    }
-
-    /** As a server does: only so the floor has all that its log can do, as files that are written past the cache. */
-    private void tidy() {
-        if (log.bytesSinceRoll() > FILE_BYTES) {
-            log.roll();
-        } else if (waiting.isEmpty()) {
-            log.preallocate();
+            if (log.bytesSinceRoll() > FILE_BYTES) {
+                log.roll(); // As a server does: only a new file can be written past the cache.
+            }
         }
     }
 }
