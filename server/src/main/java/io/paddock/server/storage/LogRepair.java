@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -22,7 +21,8 @@ final class LogRepair {
     /** Writes the newest file once more behind its reader, who says how far it is sound. */
     static TrailingWork rewriting(Disk disk, TxnLogReader reader) {
         Path newest = reader.newestFile();
-        return new TrailingWork((from, to) -> writeAgain(disk, newest, from, to));
+        ByteBuffer chunk = newChunk(); // One step runs at a time.
+        return new TrailingWork((from, to) -> writeAgain(disk, newest, from, to, chunk));
     }
 
     /**
@@ -46,17 +46,21 @@ final class LogRepair {
             disk.delete(unused);
         }
         if (reader.newestWithRecords() != null) {
-            writeAgain(disk, reader.newestWithRecords(), rewritten, Long.MAX_VALUE);
+            writeAgain(disk, reader.newestWithRecords(), rewritten, Long.MAX_VALUE, newChunk());
         }
         disk.forceDirectory(directory);
         return done;
     }
 
+    /** Outside the heap, or Java would copy each byte on its way in and on its way out. */
+    private static ByteBuffer newChunk() {
+        return ByteBuffer.allocateDirect(CHUNK_BYTES);
+    }
+
     /** The same bytes at the same place, which changes nothing and makes the system write them. */
-    private static void writeAgain(Disk disk, Path path, long from, long to) throws IOException {
+    private static void writeAgain(Disk disk, Path path, long from, long to, ByteBuffer chunk) throws IOException {
         try (DiskFile file = disk.edit(path)) {
             long end = Math.min(to, file.size());
-            ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
             for (long at = from; at < end; at += CHUNK_BYTES) {
                 chunk.clear().limit((int) Math.min(CHUNK_BYTES, end - at));
                 while (chunk.hasRemaining() && file.read(at + chunk.position(), chunk) > 0) {}
@@ -72,8 +76,8 @@ final class LogRepair {
     /** Zeros behind the records need not be written: what is missing there reads as zeros. */
     private static boolean hasContent(ByteBuffer chunk) {
         int last = chunk.limit() - 1;
-        byte[] bytes = chunk.array();
         return last >= 0
-                && (bytes[0] != 0 || !Arrays.equals(bytes, 0, last, bytes, 1, last + 1)); // Each like its neighbour.
+                && (chunk.get(0) != 0
+                        || chunk.slice(0, last).mismatch(chunk.slice(1, last)) >= 0); // Each like the next.
     }
 }

@@ -24,6 +24,10 @@ final class LogReplay {
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
 
     private final PlainTxn[] batch = new PlainTxn[Lookahead.PATHS_MAX];
+
+    /** Those of the batch in their stretch, and the one behind them. */
+    private final int[] records = new int[batch.length + 1];
+
     private final DigestCheck digestCheck;
     private final LogTail tail;
     private long replayed;
@@ -38,17 +42,15 @@ final class LogReplay {
     /** Replays all that the reader has, and tells how far the newest file was found to be sound. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
         Lookahead lookahead = new Lookahead(tree);
-        try (LogStretches log = new LogStretches(reader, tail)) {
-            LogStretch stretch;
-            do {
-                stretch = log.next();
-                for (int first = 0; first < stretch.count(); first += batch.length) {
-                    int count = Math.min(batch.length, stretch.count() - first);
-                    readBatch(stretch, first, count, lookahead);
-                    applyBatch(tree, stretch, first, count);
+        try (LogStretches log = new LogStretches(reader)) {
+            LogStretch stretch = log.next(new LogStretch());
+            while (stretch != null) {
+                replay(tree, stretch, lookahead);
+                if (stretch.file().equals(reader.newestFile())) {
+                    onNewestFile.reached(stretch.endOffset());
                 }
-                onNewestFile.reached(stretch.offsetInNewest());
-            } while (!stretch.isLast());
+                stretch = log.next(tail.exchange(stretch));
+            }
         }
     }
 
@@ -66,30 +68,42 @@ final class LogReplay {
         return tail.proposals();
     }
 
-    private void readBatch(LogStretch stretch, int first, int count, Lookahead lookahead) {
+    private void replay(Tree tree, LogStretch stretch, Lookahead lookahead) {
+        records[0] = stretch.first();
+        for (int done = 0; done < stretch.count(); done += batch.length) {
+            int count = Math.min(batch.length, stretch.count() - done);
+            readBatch(stretch, count, lookahead);
+            applyBatch(tree, stretch, stretch.firstZxid() + done, count);
+            records[0] = records[count];
+        }
+        replayed += stretch.count();
+    }
+
+    private void readBatch(LogStretch stretch, int count, Lookahead lookahead) {
         for (int i = 0; i < count; i++) {
-            batch[i].read(stretch.payloads(), stretch.start(first + i), stretch.start(first + i + 1));
+            batch[i].read(stretch.frames(), records[i], stretch.end(records[i]));
             lookahead.add(batch[i].path());
+            records[i + 1] = stretch.next(records[i]);
         }
         lookahead.fetch();
     }
 
-    private void applyBatch(Tree tree, LogStretch stretch, int first, int count) {
+    private void applyBatch(Tree tree, LogStretch stretch, long firstZxid, int count) {
         for (int i = 0; i < count; i++) {
-            int record = first + i;
+            long zxid = firstZxid + i;
             try {
-                TxnDigest digest = batch[i].tryReplay(tree) ? batch[i].digest() : applyDecoded(tree, stretch, record);
-                digestCheck.onReplayed(tree, stretch.zxid(record), digest);
+                TxnDigest digest =
+                        batch[i].tryReplay(tree) ? batch[i].digest() : applyDecoded(tree, stretch, records[i]);
+                digestCheck.onReplayed(tree, zxid, digest);
             } catch (RuntimeException e) {
-                throw stretch.damage(record, problem(stretch.zxid(record), e));
+                throw stretch.damage(records[i], zxid, problem(zxid, e));
             }
         }
-        replayed += count;
     }
 
     /** Answers its digest, or null. */
     private TxnDigest applyDecoded(Tree tree, LogStretch stretch, int record) {
-        LoggedTxn logged = LoggedTxn.decode(stretch.payloads(), stretch.start(record), stretch.start(record + 1));
+        LoggedTxn logged = LoggedTxn.decode(stretch.frames(), record, stretch.end(record));
         Outcome outcome = Apply.replay(tree, logged);
         if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
             foundDone++;

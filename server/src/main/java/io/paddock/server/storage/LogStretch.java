@@ -1,79 +1,78 @@
 package io.paddock.server.storage;
 
-import io.paddock.common.wire.WireOutput;
-import java.io.IOException;
+import io.paddock.common.wire.BigEndian;
 import java.nio.file.Path;
 
-/** Sound records that follow each other in a log, their payloads in one array. Filled by one thread, read by another, and used again. */
+/**
+ * Sound records that lie behind each other in one log file and have one zxid after the other, in their frames. A record is addressed by where
+ * its payload starts. Filled by one thread, read by another, and used again.
+ */
 final class LogStretch {
-    /** One that has so much takes no further record. */
-    static final int BYTES = 128 << 10;
-
-    private static final int RECORDS_MAX = 1024;
-
-    private final WireOutput payloads = new WireOutput();
-    private final int[] starts = new int[RECORDS_MAX + 1];
-    private final long[] zxids = new long[RECORDS_MAX];
-    private final long[] offsets = new long[RECORDS_MAX];
-    private final Path[] files = new Path[RECORDS_MAX];
+    private byte[] frames = {};
+    private int length;
     private int count;
-    private long offsetInNewest;
-    private boolean last;
+    private long firstZxid;
+    private Path file;
+    private long offset;
 
-    /** Takes the next records of the reader in the place of those that it had. */
-    void fill(TxnLogReader reader, LogTail tail) throws IOException {
-        if (payloads.size() > 4 * BYTES) {
-            payloads.release(); // Or each stretch would keep room for the longest record.
+    /** Takes a copy of so many frames in the place of those that it had. */
+    void hold(byte[] in, int from, int newLength, int newCount, long newFirstZxid) {
+        if (newLength > frames.length || newLength < frames.length / 2) { // Many may be kept, and most may be short.
+            frames = new byte[newLength + Math.min(newLength / 8, LogFileReader.BUFFER_BYTES)];
         }
-        payloads.clear();
-        count = 0;
-        while (count < RECORDS_MAX && payloads.size() < BYTES) {
-            if (!reader.next()) {
-                last = true;
-                break;
-            }
-            add(reader, tail);
-        }
-        offsetInNewest = !last && reader.file().equals(reader.newestFile()) ? reader.offset() : 0;
+        System.arraycopy(in, from, frames, 0, newLength);
+        length = newLength;
+        count = newCount;
+        firstZxid = newFirstZxid;
     }
 
-    private void add(TxnLogReader reader, LogTail tail) {
-        reader.copyPayload(payloads);
-        tail.add(payloads.array(), starts[count], payloads.size() - starts[count]);
-        zxids[count] = reader.zxid();
-        offsets[count] = reader.offset();
-        files[count] = reader.file();
-        starts[++count] = payloads.size();
+    /** Where they are from. */
+    void place(Path newFile, long newOffset) {
+        file = newFile;
+        offset = newOffset;
     }
 
     int count() {
         return count;
     }
 
-    byte[] payloads() {
-        return payloads.array();
+    byte[] frames() {
+        return frames;
     }
 
-    /** Where that payload starts, and the one before it ends. */
-    int start(int record) {
-        return starts[record];
+    /** Of all payloads together. */
+    long payloadBytes() {
+        return length - (long) LogFormat.FRAME_BYTES * count;
     }
 
-    long zxid(int record) {
-        return zxids[record];
+    int first() {
+        return LogFormat.PREFIX_BYTES;
     }
 
-    /** How far the newest file is known to be sound by now; 0 if this stretch does not tell. */
-    long offsetInNewest() {
-        return offsetInNewest;
+    /** Where the payload of that record ends. */
+    int end(int record) {
+        return record + BigEndian.int32(frames, record - Integer.BYTES);
     }
 
-    boolean isLast() {
-        return last;
+    int next(int record) {
+        return end(record) + LogFormat.FRAME_BYTES;
+    }
+
+    long firstZxid() {
+        return firstZxid;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Where it ends in its file. */
+    long endOffset() {
+        return offset + length;
     }
 
     /** Names the place of that record. */
-    DamagedData damage(int record, String problem) {
-        return Damage.inTransaction(files[record], offsets[record], zxids[record], problem);
+    DamagedData damage(int record, long zxid, String problem) {
+        return Damage.inTransaction(file, offset + record - first(), zxid, problem);
     }
 }

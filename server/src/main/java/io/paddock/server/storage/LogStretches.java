@@ -11,37 +11,35 @@ import java.util.concurrent.Executors;
  * A log, a stretch at a time. In a long one a thread {@code paddock-replay} reads and checks a few stretches ahead. A short log sees no
  * thread.
  *
- * <p>Owned by who replays. Reader and tail are this object's until it is closed.
+ * <p>Owned by who replays. The reader is this object's until it is closed.
  */
 final class LogStretches implements AutoCloseable {
     /** So many stretches are read by the caller. */
-    static final int SHORT_STRETCHES = 32;
+    static final int SHORT_STRETCHES = 16;
 
     private static final int STRETCHES_AHEAD = 4;
 
     private final TxnLogReader reader;
-    private final LogTail tail;
     private final ArrayDeque<CompletableFuture<LogStretch>> ahead = new ArrayDeque<>();
-
-    /** The one that the caller has. */
-    private LogStretch lent = new LogStretch();
 
     private int stretches;
 
     /** Null while the log may be a short one. */
     private ExecutorService thread;
 
-    LogStretches(TxnLogReader reader, LogTail tail) {
+    LogStretches(TxnLogReader reader) {
         this.reader = reader;
-        this.tail = tail;
     }
 
-    /** Valid until the next call, which is not to come behind the last one. Throws what the reader throws. */
-    LogStretch next() throws IOException {
+    /**
+     * Null at the end, behind which no call is to come. Throws what the reader throws, when all before it has been given.
+     *
+     * @param free is taken, to be filled
+     */
+    LogStretch next(LogStretch free) throws IOException {
         if (thread == null) {
             if (stretches++ < SHORT_STRETCHES) {
-                lent.fill(reader, tail);
-                return lent;
+                return reader.nextStretch(free) ? free : null;
             }
             thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "paddock-replay"));
             ahead.add(CompletableFuture.supplyAsync(() -> filled(new LogStretch()), thread));
@@ -49,9 +47,8 @@ final class LogStretches implements AutoCloseable {
                 fillLater(new LogStretch());
             }
         }
-        fillLater(lent);
-        lent = TrailingWork.outcome(ahead.remove());
-        return lent;
+        fillLater(free);
+        return TrailingWork.outcome(ahead.remove());
     }
 
     /** Returns when nothing is read any more. */
@@ -63,15 +60,14 @@ final class LogStretches implements AutoCloseable {
         }
     }
 
-    /** Nothing is read behind the last one, nor behind one that failed. */
+    /** Nothing is read behind the end, nor behind one that failed. */
     private void fillLater(LogStretch free) {
-        ahead.add(ahead.getLast().thenApplyAsync(before -> before.isLast() ? before : filled(free), thread));
+        ahead.add(ahead.getLast().thenApplyAsync(before -> before == null ? null : filled(free), thread));
     }
 
     private LogStretch filled(LogStretch free) {
         try {
-            free.fill(reader, tail);
-            return free;
+            return reader.nextStretch(free) ? free : null;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

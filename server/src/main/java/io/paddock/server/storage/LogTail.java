@@ -1,39 +1,17 @@
 package io.paddock.server.storage;
 
-import io.paddock.common.wire.WireInput;
-import io.paddock.common.wire.WireOutput;
 import io.paddock.server.zab.Proposal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** The last records of a log that is read from its beginning. They lie in pages that are used again, so all the others leave no garbage. */
+/** The last records of a log that is read from its beginning. They stay in their stretches, so all the others cost nothing. */
 final class LogTail {
-
-    private static final int PAGE_BYTES = 16 << 10;
-
-    /** Records, each behind its length. */
-    private static final class Page {
-        final WireOutput packed;
-        int count;
-
-        Page(int bytes) {
-            packed = new WireOutput(bytes);
-        }
-
-        int room() {
-            return packed.array().length - packed.size();
-        }
-
-        int payloadBytes() {
-            return packed.size() - Integer.BYTES * count;
-        }
-    }
 
     private final int countMax;
     private final long bytesMax;
-    private final ArrayDeque<Page> pages = new ArrayDeque<>();
-    private Page newest = new Page(0);
+    private final ArrayDeque<LogStretch> stretches = new ArrayDeque<>();
     private long count;
     private long bytes;
 
@@ -43,48 +21,37 @@ final class LogTail {
         this.bytesMax = bytesMax;
     }
 
-    void add(byte[] in, int from, int length) {
-        if (newest.room() < Integer.BYTES + length) {
-            turnPage(Integer.BYTES + length);
-        }
-        newest.packed.buffer(in, from, length);
-        newest.count++;
-        count++;
-        bytes += length;
-    }
-
-    private void turnPage(int needed) {
-        Page free = null;
-        while (!pages.isEmpty()
-                && isTooMuch(count - pages.peek().count, bytes - pages.peek().payloadBytes())) {
-            free = pages.remove();
-            count -= free.count;
+    /** Takes that one, and gives one that may be filled in its place. */
+    LogStretch exchange(LogStretch newest) {
+        stretches.add(newest);
+        count += newest.count();
+        bytes += newest.payloadBytes();
+        LogStretch free = null;
+        while (isTooMuch(
+                count - stretches.element().count(), bytes - stretches.element().payloadBytes())) {
+            free = stretches.remove();
+            count -= free.count();
             bytes -= free.payloadBytes();
-            free.count = 0;
-            free.packed.clear();
         }
-        int size = needed > PAGE_BYTES / 8 ? needed : PAGE_BYTES; // Long records would leave much of a page empty.
-        newest = free != null && free.room() == size ? free : new Page(size);
-        pages.add(newest);
+        return free == null ? new LogStretch() : free;
     }
 
     private boolean isTooMuch(long records, long payloadBytes) {
-        return records > countMax || (records > 1 && payloadBytes > bytesMax);
+        return records > 0 && (records > countMax || (records > 1 && payloadBytes > bytesMax));
     }
 
-    /** The oldest first. To be called once, at the end: each page goes when it has been read. */
+    /** The oldest first. To be called once, at the end: each stretch goes when it has been read. */
     List<Proposal> proposals() {
         List<Proposal> kept = new ArrayList<>();
-        while (!pages.isEmpty()) {
-            WireOutput packed = pages.remove().packed;
-            WireInput in = new WireInput(packed.array(), 0, packed.size());
-            while (in.remaining() > 0) {
-                byte[] payload = in.buffer();
+        while (!stretches.isEmpty()) {
+            LogStretch stretch = stretches.remove();
+            int record = stretch.first();
+            for (int i = 0; i < stretch.count(); i++, record = stretch.next(record)) {
                 if (isTooMuch(count, bytes)) {
                     count--;
-                    bytes -= payload.length;
+                    bytes -= stretch.end(record) - record;
                 } else {
-                    kept.add(Proposal.toBeSent(payload));
+                    kept.add(Proposal.toBeSent(Arrays.copyOfRange(stretch.frames(), record, stretch.end(record))));
                 }
             }
         }

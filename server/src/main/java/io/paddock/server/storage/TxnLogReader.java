@@ -1,7 +1,6 @@
 package io.paddock.server.storage;
 
 import io.paddock.common.Zxid;
-import io.paddock.common.wire.WireOutput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,6 +109,19 @@ public final class TxnLogReader implements Closeable {
         }
     }
 
+    /** As {@link #next}, and on over the records that plainly follow that one. The stretch gets all of them. */
+    boolean nextStretch(LogStretch stretch) throws IOException {
+        if (!next()) {
+            return false;
+        }
+        current.copyStretch(stretch);
+        if (current.zxid() > lastZxid) {
+            earlier = closed(earlier);
+            lastZxid = current.zxid();
+        }
+        return true;
+    }
+
     public long zxid() {
         return current.zxid();
     }
@@ -117,11 +129,6 @@ public final class TxnLogReader implements Closeable {
     /** A copy of the record's payload. */
     public byte[] payload() {
         return current.payload();
-    }
-
-    /** The same, behind what that has. */
-    void copyPayload(WireOutput out) {
-        current.copyPayload(out);
     }
 
     /** Where the record stands, for messages. */

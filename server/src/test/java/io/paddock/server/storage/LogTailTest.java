@@ -2,6 +2,7 @@ package io.paddock.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.zab.Proposal;
 import java.util.ArrayDeque;
 import java.util.Random;
@@ -18,11 +19,18 @@ class LogTailTest {
             LogTail tail = new LogTail(countMax, bytesMax);
             ArrayDeque<byte[]> queue = new ArrayDeque<>();
             long bytes = 0;
+            LogStretch stretch = new LogStretch();
+            WireOutput frames = new WireOutput();
+            int first = 1;
             for (int zxid = 1; zxid <= records; zxid++) {
                 byte[] payload = Records.of(zxid, random.nextInt(random.nextInt(50) == 0 ? 40_000 : 300));
-                byte[] window = new byte[payload.length + 2];
-                System.arraycopy(payload, 0, window, 1, payload.length);
-                tail.add(window, 1, payload.length);
+                frames.raw(Records.frame(payload).array());
+                if (zxid == records || random.nextInt(zxid < 1_000 ? 3 : 200) == 0) {
+                    stretch.hold(frames.array(), 0, frames.size(), zxid - first + 1, first);
+                    stretch = tail.exchange(stretch);
+                    frames.clear();
+                    first = zxid + 1;
+                }
                 queue.add(payload);
                 bytes += payload.length;
                 while (queue.size() > countMax || (queue.size() > 1 && bytes > bytesMax)) {

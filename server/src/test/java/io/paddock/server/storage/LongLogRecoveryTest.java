@@ -89,6 +89,18 @@ class LongLogRecoveryTest {
         assertThatThrownBy(this::recover).isInstanceOf(DamagedData.class).hasMessageContaining("0x65");
     }
 
+    @Test
+    void ofTwoFaultsThatAreNearEachOtherTheFirstIsNamed() throws IOException {
+        try (DiskFile file = disk.edit(LOG)) {
+            file.write(file.size(), Records.frame(Records.of(RECORDS + 1, 40)));
+            file.write(file.size(), Records.frame(Records.of(RECORDS + 9, 40)));
+        }
+        assertThatThrownBy(this::recover)
+                .isInstanceOf(DamagedData.class)
+                .hasMessageContaining("0x65")
+                .hasMessageNotContaining("0x6d");
+    }
+
     private RecoveredState recover() throws IOException {
         return new Recovery(SharedDisk.of(disk), Records.LOGS, Records.LOGS, RecoveryOptions.defaults(1)).run();
     }
