@@ -1,5 +1,8 @@
 package io.paddock.server.replica;
 
+import io.paddock.server.txn.Apply;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.ClientSide;
 import io.paddock.server.zab.Proposal;
@@ -38,6 +41,11 @@ interface Serving extends ClientSide {
     /** Who waits here for this transaction, which is applied now. Nobody for what an earlier leadership has left in the log. */
     default Waiting waitingFor(Proposal proposal) {
         return Waiting.NOBODY;
+    }
+
+    /** Applies it by that, with whatever this role knows of it already. */
+    default Outcome carryOut(LoggedTxn txn, Apply apply) {
+        return apply.apply(txn);
     }
 
     /** Somebody has opened it, anywhere. */

@@ -4,6 +4,9 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.txn.Apply;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.ForwardedRequest;
@@ -125,6 +128,11 @@ final class ServingAsLeader implements Serving {
         WriteRequest request = proposal.request();
         boolean nobody = connection == null && (request == null || request.origin() == null);
         return nobody ? Waiting.NOBODY : new Waiting(request, connection);
+    }
+
+    @Override
+    public Outcome carryOut(LoggedTxn txn, Apply apply) {
+        return apply.applyProposed(txn, sequencer.proposed());
     }
 
     @Override

@@ -313,7 +313,14 @@ public final class Tree {
 
     /** The same, with data that is part of an array. */
     public void setDataFrom(int n, Path path, Slice data, int version, long zxid, long timeMs) {
-        writer.setData(n, path, data, version, zxid, timeMs);
+        int prefixCrc = NodeDigest.prefix(
+                path.utf8(), 0, n == Znodes.ROOT ? 0 : path.length(), data.in(), data.from(), data.length());
+        writer.setData(n, path, data, prefixCrc, version, zxid, timeMs);
+    }
+
+    /** The same, where {@link NodeDigest#prefix} of that path and data is at hand. */
+    public void setSummedData(int n, Path path, byte[] data, int prefixCrc, int version, long zxid, long timeMs) {
+        writer.setData(n, path, Slice.of(data), prefixCrc, version, zxid, timeMs);
     }
 
     /** The list as in {@link #create}. */

@@ -141,7 +141,7 @@ final class TreeWriter {
         raisePzxid(parent, zxid);
     }
 
-    void setData(int n, Path path, Slice data, int version, long zxid, long timeMs) {
+    void setData(int n, Path path, Slice data, int prefixCrc, int version, long zxid, long timeMs) {
         znode.unpack(znodes.packed(n));
         int oldLength = znode.dataLength;
         znode.data(data.in(), data.from(), data.length());
@@ -152,7 +152,7 @@ final class TreeWriter {
         if (!znodes.mayOverwrite(n) || !znode.tryOverwrite(znodes.packed(n))) {
             znodes.replace(n, znode.pack());
         }
-        digestAnew(n, path.utf8(), length);
+        setDigest(n, znode.digest(prefixCrc, znodes.cversion(n), znodes.pzxid(n)));
         dataSize += znode.dataLength - oldLength;
         quotas.onData(n, path.utf8(), length, oldLength);
     }
@@ -198,7 +198,7 @@ final class TreeWriter {
         znode.name(NO_DATA, 0, 0);
         znode.leftOut = false;
         znodes.replace(Znodes.ROOT, znode.pack());
-        digestAnew(Znodes.ROOT, NO_DATA, 0);
+        setDigest(Znodes.ROOT, znode.digest(NO_DATA, 0, 0, znodes.cversion(Znodes.ROOT), znodes.pzxid(Znodes.ROOT)));
         owned.add(znode.owner, Znodes.ROOT);
         dataSize += znode.dataLength - Znode.dataLength(bare);
         return Znodes.ROOT;
@@ -222,11 +222,6 @@ final class TreeWriter {
         onAdded(n, znode.owner, nodeDigest, path.length + znode.dataLength);
         quotas.onCreated(n, path, path.length);
         return n;
-    }
-
-    /** That one has become what {@link #znode} holds. */
-    private void digestAnew(int n, byte[] path, int length) {
-        setDigest(n, znode.digest(path, 0, length, znodes.cversion(n), znodes.pzxid(n)));
     }
 
     private void setFamily(int n, int cversion, long pzxid) {

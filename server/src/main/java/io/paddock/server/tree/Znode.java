@@ -87,10 +87,14 @@ final class Znode {
 
     /** Its digest, unsigned, under the path in that range and with that family. */
     int digest(byte[] in, int path, int pathLength, int cversion, long pzxid) {
+        return digest(NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength), cversion, pzxid);
+    }
+
+    /** The same, from the CRC of its path and data. */
+    int digest(int prefix, int cversion, long pzxid) {
         if (leftOut) {
             return 0;
         }
-        int prefix = NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength);
         return (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
     }
 

@@ -57,6 +57,32 @@ public final class Apply {
         return outcome;
     }
 
+    /**
+     * The same at the leader, where a setData need not find its znode and sum up its data a second time.
+     *
+     * @param proposed that all transactions are prepared against while they are applied to this tree
+     */
+    public Outcome applyProposed(LoggedTxn logged, ProposedTree proposed) {
+        if (logged.txn() instanceof Txn.SetData set) {
+            ProposedZnode foreseen = proposed.firstChangeBy(logged.zxid());
+            if (foreseen != null && foreseen.node != Tree.NONE) {
+                assert foreseen.node == tree.find(set.path()) : set.path() + " is another znode than was foreseen";
+                TxnHeader header = logged.header();
+                tree.setSummedData(
+                        foreseen.node,
+                        set.path(),
+                        set.data(),
+                        foreseen.prefixCrc,
+                        set.version(),
+                        header.zxid(),
+                        header.timeMs());
+                tree.lastZxid(header.zxid());
+                return dataChanged(header, set, foreseen.node);
+            }
+        }
+        return apply(logged);
+    }
+
     private Outcome apply(TxnHeader header, Txn txn) {
         if (txn instanceof Txn.Create create) {
             return create(header, create);
@@ -216,6 +242,10 @@ public final class Apply {
             return Outcome.done(set.type());
         }
         tree.setData(node, set.path(), set.data(), set.version(), header.zxid(), header.timeMs());
+        return dataChanged(header, set, node);
+    }
+
+    private Outcome dataChanged(TxnHeader header, Txn.SetData set, int node) {
         changes.accept(
                 new Change(WatchEventType.NODE_DATA_CHANGED, set.path(), tree.acl(node), null, null, header.zxid()));
         byte[] members = set.type() == OpCode.RECONFIG ? set.data() : null;

@@ -141,6 +141,13 @@ public final class ProposedTree {
                 : "nothing is proposed, and the digest differs from that of the tree";
     }
 
+    /** The first form that this transaction has put, or null. All before it are in the tree. */
+    ProposedZnode firstChangeBy(long zxid) {
+        applied(zxid - 1);
+        ProposedZnode first = changes.peek();
+        return first != null && first.changedBy == zxid ? first : null;
+    }
+
     /** Changes that were ever prepared. */
     public long queued() {
         return queued;

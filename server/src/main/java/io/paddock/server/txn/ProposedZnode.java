@@ -18,6 +18,12 @@ final class ProposedZnode {
     /** Where it was put into the overlay; null for one taken from the tree. */
     Path path;
 
+    /** Its number in the tree, which it keeps until this form is applied; {@link Tree#NONE} if it was not there yet. */
+    int node = Tree.NONE;
+
+    /** {@link NodeDigest#prefix} of path and data, in a form that has got new data. */
+    int prefixCrc;
+
     boolean exists = true;
     long czxid;
     long pzxid;
@@ -37,6 +43,7 @@ final class ProposedZnode {
 
     static ProposedZnode of(Tree tree, int node, Path path) {
         ProposedZnode znode = new ProposedZnode();
+        znode.node = node;
         znode.czxid = tree.czxid(node);
         znode.pzxid = tree.pzxid(node);
         znode.ctime = tree.ctime(node);
@@ -104,12 +111,13 @@ final class ProposedZnode {
 
     private void setData(Path path, byte[] data, long mzxid, long mtime) {
         dataLength = data == null ? 0 : data.length;
-        int prefix = NodeDigest.prefix(path.utf8(), data);
-        digest = (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
+        prefixCrc = NodeDigest.prefix(path.utf8(), data);
+        digest = (int) NodeDigest.of(prefixCrc, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
     }
 
     private ProposedZnode copy() {
         ProposedZnode znode = new ProposedZnode();
+        znode.node = node;
         znode.exists = exists;
         znode.czxid = czxid;
         znode.pzxid = pzxid;

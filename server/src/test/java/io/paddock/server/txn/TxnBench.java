@@ -119,7 +119,8 @@ final class TxnBench {
     /** Applies the oldest proposal. */
     Outcome applyNext() {
         LoggedTxn txn = outstanding.remove();
-        Outcome outcome = apply.apply(txn);
+        // As the leader does it, and as the others do.
+        Outcome outcome = txn.zxid() % 2 == 0 ? apply.applyProposed(txn, overlay) : apply.apply(txn);
         prepare.applied(txn.zxid());
         if (txn.digest() != null) {
             assertThat(tree.digest())
