@@ -55,6 +55,7 @@ public final class Replica {
     private final ReplicaListener listener;
     private final Participation participation;
     private final long sid;
+    private final boolean alone;
     private final Random random;
     /** Made anew when this peer serves: only then does it know all sessions. */
     private SessionIds sessionIds;
@@ -114,6 +115,7 @@ public final class Replica {
         this.world = world;
         this.listener = listener;
         this.sid = self.sid();
+        this.alone = alone;
         this.random = beginning.random();
         this.newestTimeMs = beginning.newestTxnMs();
         this.lastTxnTimeMs = alone ? beginning.newestTxnMs() : plausible(beginning.newestTxnMs(), beginning.wallMs());
@@ -465,7 +467,7 @@ public final class Replica {
         int changesBefore = stream.changeCount();
         Waiting waiting = serving.waitingFor(proposal);
         boolean answersHere = waiting.request() != null && waiting.request().origin() != null;
-        Outcome outcome = (answersHere ? apply : applyUnanswered).apply(txn);
+        Outcome outcome = serving.carryOut(txn, answersHere ? apply : applyUnanswered);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(lastTxnTimeMs, txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
@@ -579,6 +581,7 @@ public final class Replica {
                 prepareOptions,
                 options,
                 leading,
+                alone,
                 world,
                 time,
                 locals,

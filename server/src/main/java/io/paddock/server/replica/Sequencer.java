@@ -29,6 +29,7 @@ final class Sequencer {
     private static final long PAUSE_TICKS = 1;
 
     private final Leading leading;
+    private final boolean alone;
     private final EnsembleEffects effects;
     private final StepTime time;
     private final ReplicaOptions options;
@@ -51,12 +52,14 @@ final class Sequencer {
             PrepareOptions prepareOptions,
             ReplicaOptions options,
             Leading leading,
+            boolean alone,
             EnsembleEffects effects,
             StepTime time,
             LocalSessions locals,
             ReplicaListener listener,
             long timeMs) {
         this.leading = leading;
+        this.alone = alone;
         this.effects = effects;
         this.time = time;
         this.options = options;
@@ -113,7 +116,7 @@ final class Sequencer {
             sessions.add(id, timeoutMs, owner, time.nowMs());
             txn = prepare.createSession(id, timeoutMs, leading.nextZxid(), txnTimeMs());
         }
-        propose(Proposal.of(txn, request));
+        propose(txn, request);
     }
 
     /** @param owner as for {@link #openSession}; null if it was asked before, and for requests of the server itself */
@@ -125,14 +128,14 @@ final class Sequencer {
         boolean closes = request.type() == OpCode.CLOSE_SESSION;
         if (!closes && owner != null && !sessions.takeOrIsOwnedBy(id, owner)) {
             LoggedTxn moved = failure(id, request.cxid(), ErrorCode.SESSION_MOVED);
-            propose(Proposal.of(moved, request));
+            propose(moved, request);
             return;
         }
         LoggedTxn txn = prepare.prepare(request, leading.nextZxid(), txnTimeMs());
         if (closes) {
             sessions.markClosing(id);
         }
-        propose(Proposal.of(txn, request));
+        propose(txn, request);
     }
 
     private LoggedTxn failure(long sessionId, int cxid, ErrorCode code) {
@@ -140,7 +143,8 @@ final class Sequencer {
         return new LoggedTxn(header, new Txn.Failure(code), null);
     }
 
-    private void propose(Proposal proposal) {
+    private void propose(LoggedTxn txn, WriteRequest request) {
+        Proposal proposal = alone ? Proposal.forLogOnly(txn, request) : Proposal.of(txn, request);
         leading.onProposed(proposal, time.memberMs(), effects);
     }
 

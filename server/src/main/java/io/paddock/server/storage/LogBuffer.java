@@ -29,16 +29,16 @@ final class LogBuffer {
         return bytes.position() - start;
     }
 
-    void add(byte[] payload) {
-        int wanted = bytes.position() + LogFormat.FRAME_BYTES + payload.length;
+    void add(byte[] payload, int length) {
+        int wanted = bytes.position() + LogFormat.FRAME_BYTES + length;
         if (wanted > bytes.capacity()) {
             bytes = aligned(Math.max(wanted, Math.min(2 * wanted, TxnLog.BUFFER_BYTES_MAX)))
                     .put(bytes.flip());
         }
         int record = bytes.position();
-        bytes.putLong(0).putInt(payload.length).put(payload).put(LogFormat.END_MARK);
+        bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
         adler.reset();
-        adler.update(payload); // Second: the copy is quicker at fetching what another core has written.
+        adler.update(payload, 0, length); // Second: the copy is quicker at fetching what another core has written.
         bytes.putLong(record, adler.getValue());
     }
 

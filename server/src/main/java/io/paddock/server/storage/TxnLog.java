@@ -105,6 +105,11 @@ public final class TxnLog implements Closeable {
      * @param payload the encoded transaction; not kept
      */
     public void append(long zxid, byte[] payload) {
+        append(zxid, payload, payload.length);
+    }
+
+    /** The same, where the transaction is the first so many bytes of the array. */
+    public void append(long zxid, byte[] payload, int length) {
         needSound();
         if (zxid < lastZxid) {
             throw new IllegalArgumentException("transaction " + Zxid.toHex(zxid) + " was to be logged after "
@@ -115,13 +120,13 @@ public final class TxnLog implements Closeable {
                 force(); // A repetition of the last zxid may have come after the roll.
                 open(zxid);
             }
-            if (buffer.size() > 0 && buffer.size() + (long) payload.length > BUFFER_BYTES_MAX) {
+            if (buffer.size() > 0 && buffer.size() + (long) length > BUFFER_BYTES_MAX) {
                 write();
             }
         } catch (IOException e) {
             throw fail("writing to", e);
         }
-        buffer.add(payload);
+        buffer.add(payload, length);
         lastZxid = zxid;
         records++;
         unforcedRecords++;

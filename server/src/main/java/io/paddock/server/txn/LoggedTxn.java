@@ -37,16 +37,20 @@ public record LoggedTxn(TxnHeader header, Txn txn, TxnDigest digest) {
 
     public byte[] encode() {
         WireOutput out = new WireOutput(expectedBytes());
+        write(out);
+        return out.size() == out.array().length ? out.array() : out.toByteArray();
+    }
+
+    public void write(WireOutput out) {
         header.write(out);
         txn.write(out);
         if (digest != null) {
             digest.write(out);
         }
-        return out.size() == out.array().length ? out.array() : out.toByteArray();
     }
 
     /** Exact for what usually carries data, which is then copied once. */
-    private int expectedBytes() {
+    public int expectedBytes() {
         int frame = TxnHeader.BYTES + (digest == null ? 0 : TxnDigest.BYTES);
         if (txn instanceof Txn.SetData set) {
             return frame + bytesOf(set.path(), set.data()) + Integer.BYTES;

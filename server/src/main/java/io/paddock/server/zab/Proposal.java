@@ -3,6 +3,7 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
 
@@ -10,13 +11,20 @@ import io.paddock.server.txn.WriteRequest;
  * A transaction on its way to agreement. Immutable.
  *
  * @param txn has no body if it has been carried out and is only kept to be sent again
- * @param payload the transaction, encoded once for the log and for all peers; must not be changed
+ * @param payload the transaction, encoded once for the log and for all peers; must not be changed. May be given as null: then it is encoded
+ *     whenever it is asked for
  * @param request that asked for it, here; null if it came from elsewhere
  */
 public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
 
     public static Proposal of(LoggedTxn txn, WriteRequest request) {
         return new Proposal(txn, txn.encode(), request);
+    }
+
+    /** Of a server that is alone. Only its log needs the bytes, so data gets no further array on its way there. */
+    public static Proposal forLogOnly(LoggedTxn txn, WriteRequest request) {
+        boolean hasData = txn.txn() instanceof Txn.SetData || txn.txn() instanceof Txn.Create;
+        return hasData ? new Proposal(txn, null, request) : of(txn, request);
     }
 
     /** What a leader sent. Throws {@link io.paddock.common.wire.MalformedRecord} or {@link ProtocolViolation}. */
@@ -33,12 +41,27 @@ public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
 
     /** Without what only they need who carry it out: its header and what is sent of it. */
     public Proposal toBeSent() {
-        return new Proposal(new LoggedTxn(txn.header(), null, null), payload, null);
+        return new Proposal(new LoggedTxn(txn.header(), null, null), payload(), null);
     }
 
     /** As {@link #toBeSent()}, of a payload that is known to be a transaction. */
     public static Proposal toBeSent(byte[] payload) {
         return new Proposal(new LoggedTxn(TxnHeader.read(new WireInput(payload)), null, null), payload, null);
+    }
+
+    @Override
+    public byte[] payload() {
+        return payload == null ? txn.encode() : payload;
+    }
+
+    /** Whether {@link #payload} costs nothing. */
+    public boolean isEncoded() {
+        return payload != null;
+    }
+
+    /** Of the payload; about, unless it {@link #isEncoded}. */
+    public int bytes() {
+        return payload == null ? txn.expectedBytes() : payload.length;
     }
 
     public long zxid() {

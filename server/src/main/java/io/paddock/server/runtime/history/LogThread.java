@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.history;
 
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.FailureHandler;
@@ -24,7 +25,7 @@ public final class LogThread implements Runnable {
      * Ends a batch if the force before it took less than a millisecond. Such a disk gains little by larger ones, and they would move all
      * requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
      */
-    static final long QUICK_BATCH_BYTES = 256 << 10;
+    static final long QUICK_BATCH_BYTES = 1 << 20;
 
     private record Batch(List<Proposal> proposals, long postedNanos) {}
 
@@ -41,6 +42,10 @@ public final class LogThread implements Runnable {
     }
 
     private final Mailbox<Object> mailbox = new Mailbox<>();
+
+    /** Stays as long as the longest record that it had, as the log's own buffer does. */
+    private final WireOutput encoded = new WireOutput();
+
     private final Thread thread;
     private TxnLog log;
     private final SnapshotSchedule snapshots;
@@ -124,10 +129,10 @@ public final class LogThread implements Runnable {
             counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - batch.postedNanos));
             oldestNanos = Math.min(oldestNanos, batch.postedNanos);
             for (Proposal proposal : batch.proposals) {
-                log.append(proposal.zxid(), proposal.payload());
+                write(proposal);
                 lastZxid = proposal.zxid();
                 appended++;
-                bytes += proposal.payload().length;
+                bytes += proposal.bytes();
             }
             if (appended >= batchMax || (diskIsQuick && bytes >= QUICK_BATCH_BYTES)) {
                 break;
@@ -149,6 +154,16 @@ public final class LogThread implements Runnable {
             carryOut(task);
         } else if (!stopping && mailbox.isEmpty()) {
             mailbox.await(IDLE_NANOS);
+        }
+    }
+
+    private void write(Proposal proposal) {
+        if (proposal.isEncoded()) {
+            log.append(proposal.zxid(), proposal.payload());
+        } else {
+            encoded.clear();
+            proposal.txn().write(encoded);
+            log.append(proposal.zxid(), encoded.array(), encoded.size());
         }
     }
 

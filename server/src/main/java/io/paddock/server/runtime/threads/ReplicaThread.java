@@ -498,6 +498,6 @@ public final class ReplicaThread implements Runnable {
     /** To be written. Replica thread only. */
     public void append(Proposal proposal) {
         appends.add(proposal);
-        appendBytes += proposal.payload().length;
+        appendBytes += proposal.bytes();
     }
 }

@@ -13,6 +13,7 @@ import io.paddock.server.storage.TxnLogOptions;
 import io.paddock.server.storage.TxnLogReader;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Proposal;
 import java.nio.file.Path;
@@ -114,6 +115,30 @@ class LogThreadTest {
         assertThat(reportsUpTo(10)).startsWith(4L);
         thread.stop();
         assertThat(onDisk()).hasSize(10);
+    }
+
+    @Test
+    void whatThisThreadEncodesIsWhatTheReplicaWould() throws Exception {
+        List<Proposal> proposals = new ArrayList<>();
+        for (byte[] data : new byte[][] {new byte[70_000], {1, 2}, null, {3}}) {
+            Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
+            TxnHeader header = new TxnHeader(1, 2, proposals.size() + 1, 3, set.type());
+            TxnDigest digest = data == null ? null : new TxnDigest(TxnDigest.VERSION, data.length);
+            proposals.add(Proposal.forLogOnly(new LoggedTxn(header, set, digest), null));
+        }
+        assertThat(proposals).noneMatch(Proposal::isEncoded);
+        LogThread thread = thread(Integer.MAX_VALUE);
+        thread.start();
+        thread.append(proposals);
+        reportsUpTo(proposals.size());
+        thread.stop();
+        try (TxnLogReader reader = TxnLogReader.recovering(disk, LOGS, 0, 1 << 20)) {
+            for (Proposal proposal : proposals) {
+                assertThat(reader.next()).isTrue();
+                assertThat(reader.payload()).isEqualTo(proposal.txn().encode()).isEqualTo(proposal.payload());
+                assertThat(reader.payload()).hasSize(proposal.bytes());
+            }
+        }
     }
 
     @Test
