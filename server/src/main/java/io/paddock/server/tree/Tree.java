@@ -77,6 +77,11 @@ public final class Tree {
                 : index.find(index.hash(path.utf8(), 0, path.length()), path.utf8(), path.length());
     }
 
+    /** Whether that number, which may be {@link #NONE}, still is that of the znode which that transaction has created. */
+    public boolean isStill(int n, long czxid) {
+        return n != NONE && znodes.packed(n) != null && czxid(n) == czxid;
+    }
+
     public long czxid(int n) {
         return Znode.czxid(znodes.packed(n));
     }

@@ -64,9 +64,8 @@ public final class Apply {
      */
     public Outcome applyProposed(LoggedTxn logged, ProposedTree proposed) {
         if (logged.txn() instanceof Txn.SetData set) {
-            ProposedZnode foreseen = proposed.firstChangeBy(logged.zxid());
-            if (foreseen != null && foreseen.node != Tree.NONE) {
-                assert foreseen.node == tree.find(set.path()) : set.path() + " is another znode than was foreseen";
+            ProposedZnode foreseen = proposed.advanceTo(logged.zxid());
+            if (foreseen != null && tree.isStill(foreseen.node, foreseen.czxid)) {
                 TxnHeader header = logged.header();
                 tree.setSummedData(
                         foreseen.node,

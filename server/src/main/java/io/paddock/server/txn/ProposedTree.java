@@ -141,8 +141,8 @@ public final class ProposedTree {
                 : "nothing is proposed, and the digest differs from that of the tree";
     }
 
-    /** The first form that this transaction has put, or null. All before it are in the tree. */
-    ProposedZnode firstChangeBy(long zxid) {
+    /** This transaction is applied next: forgets all before it, and answers the first form that it has put, or null. */
+    ProposedZnode advanceTo(long zxid) {
         applied(zxid - 1);
         ProposedZnode first = changes.peek();
         return first != null && first.changedBy == zxid ? first : null;

@@ -18,7 +18,7 @@ final class ProposedZnode {
     /** Where it was put into the overlay; null for one taken from the tree. */
     Path path;
 
-    /** Its number in the tree, which it keeps until this form is applied; {@link Tree#NONE} if it was not there yet. */
+    /** Its number when it was taken from the tree; {@link Tree#NONE} if it was not there yet. */
     int node = Tree.NONE;
 
     /** {@link NodeDigest#prefix} of path and data, in a form that has got new data. */

@@ -7,6 +7,6 @@
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code tree}, {@code common}. <b>Rules:</b> server semantics,
  * sections 4 and 5; storage, sections 4.2, 4.3 and 5.5. <b>Invariants:</b> preparation depends on nothing but request,
- * proposed tree, zxid and time; application on nothing but transaction and tree.
+ * proposed tree, zxid and time; the effect of an application on nothing but transaction and tree.
  */
 package io.paddock.server.txn;
