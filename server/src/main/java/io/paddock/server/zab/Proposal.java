@@ -1,5 +1,6 @@
 package io.paddock.server.zab;
 
+import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
@@ -23,8 +24,9 @@ public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
 
     /** Of a server that is alone. Only its log needs the bytes, so data gets no further array on its way there. */
     public static Proposal forLogOnly(LoggedTxn txn, WriteRequest request) {
-        boolean hasData = txn.txn() instanceof Txn.SetData || txn.txn() instanceof Txn.Create;
-        return hasData ? new Proposal(txn, null, request) : of(txn, request);
+        boolean lengthIsKnown = txn.txn() instanceof Txn.SetData
+                || (txn.txn() instanceof Txn.Create create && Acl.OPEN.equals(create.acl()));
+        return lengthIsKnown ? new Proposal(txn, null, request) : of(txn, request);
     }
 
     /** What a leader sent. Throws {@link io.paddock.common.wire.MalformedRecord} or {@link ProtocolViolation}. */
@@ -59,7 +61,7 @@ public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
         return payload != null;
     }
 
-    /** Of the payload; about, unless it {@link #isEncoded}. */
+    /** Of the payload; some bytes more or less, unless it {@link #isEncoded}. */
     public int bytes() {
         return payload == null ? txn.expectedBytes() : payload.length;
     }
