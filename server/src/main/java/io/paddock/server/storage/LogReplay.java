@@ -13,6 +13,7 @@ import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
@@ -42,11 +43,12 @@ final class LogReplay {
     /** Replays all that the reader has, and tells how far the newest file was found to be sound. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
         Lookahead lookahead = new Lookahead(tree);
+        Path newest = reader.newestFile();
         try (LogStretches log = new LogStretches(reader)) {
             LogStretch stretch = log.next(new LogStretch());
             while (stretch != null) {
                 replay(tree, stretch, lookahead);
-                if (stretch.file().equals(reader.newestFile())) {
+                if (stretch.file().equals(newest)) {
                     onNewestFile.reached(stretch.endOffset());
                 }
                 stretch = log.next(tail.exchange(stretch));

@@ -17,8 +17,12 @@ final class LogStretch {
 
     /** Takes a copy of so many frames in the place of those that it had. */
     void hold(byte[] in, int from, int newLength, int newCount, long newFirstZxid) {
-        if (newLength > frames.length || newLength < frames.length / 2) { // Many may be kept, and most may be short.
-            frames = new byte[newLength + Math.min(newLength / 8, LogFileReader.BUFFER_BYTES)];
+        // Most nearly fill the reader's window. The others get no more room than they need, since many of them may be
+        // kept.
+        int window = LogFileReader.BUFFER_BYTES;
+        int room = newLength > window - window / 4 ? Math.max(window, newLength) : newLength;
+        if (frames.length != room) {
+            frames = new byte[room];
         }
         System.arraycopy(in, from, frames, 0, newLength);
         length = newLength;

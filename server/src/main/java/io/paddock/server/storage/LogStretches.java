@@ -14,15 +14,15 @@ import java.util.concurrent.Executors;
  * <p>Owned by who replays. The reader is this object's until it is closed.
  */
 final class LogStretches implements AutoCloseable {
-    /** So many stretches are read by the caller. */
-    static final int SHORT_STRETCHES = 16;
+    /** So much is read by the caller. */
+    private static final int SHORT_BYTES = 4 << 20;
 
     private static final int STRETCHES_AHEAD = 4;
 
     private final TxnLogReader reader;
     private final ArrayDeque<CompletableFuture<LogStretch>> ahead = new ArrayDeque<>();
 
-    private int stretches;
+    private long bytes;
 
     /** Null while the log may be a short one. */
     private ExecutorService thread;
@@ -38,8 +38,12 @@ final class LogStretches implements AutoCloseable {
      */
     LogStretch next(LogStretch free) throws IOException {
         if (thread == null) {
-            if (stretches++ < SHORT_STRETCHES) {
-                return reader.nextStretch(free) ? free : null;
+            if (bytes < SHORT_BYTES) {
+                if (!reader.nextStretch(free)) {
+                    return null;
+                }
+                bytes += free.payloadBytes();
+                return free;
             }
             thread = Executors.newSingleThreadExecutor(work -> new Thread(work, "paddock-replay"));
             ahead.add(CompletableFuture.supplyAsync(() -> filled(new LogStretch()), thread));

@@ -52,6 +52,7 @@ public final class PlainTxn {
     private List<Acl> acl = List.of();
 
     private byte[] aclBytes = new byte[Integer.BYTES];
+    private boolean aclIsNew;
 
     /** Looks at any bytes. They are borrowed until the next call. */
     public void read(byte[] bytes, int from, int to) {
@@ -110,6 +111,7 @@ public final class PlainTxn {
             return false; // Who decodes it says what is wrong.
         }
         aclBytes = Arrays.copyOfRange(in, from, rest.position());
+        aclIsNew = true;
         return true;
     }
 
@@ -136,7 +138,12 @@ public final class PlainTxn {
     private boolean tryCreate(Tree tree, Slice value, long zxid, long timeMs) {
         boolean ephemeral = in[version - 1] != 0;
         long owner = ephemeral ? BigEndian.int64(in, header) : 0;
-        return tree.tryCreateFrom(path, value, acl, owner, BigEndian.int32(in, version), zxid, timeMs) != Tree.NONE;
+        int node = tree.tryCreateFrom(path, value, acl, owner, BigEndian.int32(in, version), zxid, timeMs);
+        if (node != Tree.NONE && aclIsNew) {
+            acl = tree.acl(node); // An equal one, which the tree knows again without a look inside.
+            aclIsNew = false;
+        }
+        return node != Tree.NONE;
     }
 
     private boolean trySet(Tree tree, Slice value, long zxid, long timeMs) {

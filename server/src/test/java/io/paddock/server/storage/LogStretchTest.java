@@ -99,6 +99,9 @@ class LogStretchTest {
                     lines.add(stretch.damage(record, stretch.firstZxid() + i, "sum " + payload.hashCode())
                             .getMessage());
                 }
+                assertThat(stretch.endOffset())
+                        .isEqualTo(reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length);
+                assertThat(stretch.frames().length).isLessThanOrEqualTo((record - stretch.first()) * 4 / 3);
             }
             while (!inStretches && reader.next()) {
                 String sum = "sum " + ByteBuffer.wrap(reader.payload()).hashCode();
