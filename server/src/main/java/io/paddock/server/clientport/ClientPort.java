@@ -142,6 +142,13 @@ public final class ClientPort {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         ServerChannel neverBound = epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
         MultiThreadIoEventLoopGroup group = new MultiThreadIoEventLoopGroup(1, io);
+        neverBound
+                .pipeline()
+                .addLast(
+                        new ChannelInitializer<>() { // The first handler has Java read annotations.
+                            @Override
+                            protected void initChannel(Channel channel) {}
+                        });
         group.register(neverBound).awaitUninterruptibly();
         neverBound.close().awaitUninterruptibly();
         group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
