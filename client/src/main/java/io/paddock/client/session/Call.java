@@ -10,8 +10,9 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.wire.WireInput;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * A request on its way, and the future of its result: made by the caller, then owned by the I/O thread until it is settled,
@@ -38,6 +39,12 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     /** When it stops waiting for a connection: ms of the session's clock. */
     long waitUntilMs;
+
+    /**
+     * Null without listeners. It is no stage of this future: a stage runs when the result can be seen already, and after those that were
+     * added later.
+     */
+    private RequestEnd end;
 
     private WatchHook watchHook;
     private Runnable acceptHook;
@@ -100,12 +107,31 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     /** Lets them see this request, from before it is sent. */
     void seenBy(List<RequestListener> listeners) {
-        for (RequestListener listener : listeners) {
-            Consumer<Throwable> ending = listener.onRequest(op, path);
-            if (ending != null) {
-                whenComplete((done, problem) -> ending.accept(problem));
-            }
+        end = new RequestEnd(listeners, op, path);
+    }
+
+    @Override
+    public boolean complete(T value) {
+        if (end != null) {
+            end.tell(null);
         }
+        return super.complete(value);
+    }
+
+    @Override
+    public boolean completeExceptionally(Throwable problem) {
+        if (end != null) {
+            end.tell(Objects.requireNonNull(problem));
+        }
+        return super.completeExceptionally(problem);
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterrupt) {
+        if (end != null && !isDone()) {
+            end.tell(new CancellationException());
+        }
+        return super.cancel(mayInterrupt);
     }
 
     ClientRequest request() {
