@@ -112,24 +112,20 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     @Override
     public boolean complete(T value) {
-        if (end != null) {
-            end.tell(null);
-        }
-        return super.complete(value);
+        return end == null ? super.complete(value) : end.tryEnd(null, () -> super.complete(value));
     }
 
     @Override
     public boolean completeExceptionally(Throwable problem) {
-        if (end != null) {
-            end.tell(Objects.requireNonNull(problem));
-        }
-        return super.completeExceptionally(problem);
+        return end == null
+                ? super.completeExceptionally(problem)
+                : end.tryEnd(Objects.requireNonNull(problem), () -> super.completeExceptionally(problem));
     }
 
     @Override
     public boolean cancel(boolean mayInterrupt) {
         if (end != null && !isDone()) {
-            end.tell(new CancellationException());
+            completeExceptionally(new CancellationException());
         }
         return super.cancel(mayInterrupt);
     }

@@ -70,6 +70,13 @@ class RequestListenerTest {
     }
 
     @Test
+    void aCancellationThatComesWhileTheyAreToldOfTheAnswerIsTooLate() throws Exception {
+        answer(ask(builder().requestListener((operation, path) -> failure -> request.cancel(false))), ErrorCode.OK);
+        assertThat(request).isCompletedWithValue(null);
+        assertThat(told).containsExactly("ok, before the caller");
+    }
+
+    @Test
     void ofTheCallersTimeout() throws Exception {
         ask(builder());
         awaitEnd(request.orTimeout(0, TimeUnit.SECONDS));
