@@ -224,8 +224,8 @@ public final class TestServer implements AutoCloseable {
         if (server == null) {
             return Set.of();
         }
-        // Who has gone before is seen to be gone: a loop looks at its sockets before each round of questions.
-        ManualTime.await(inside().clients().port().ask(shard -> true));
+        // Who has gone before is seen to be gone: the loops read the end, and then run the tasks that tell of it.
+        ManualTime.await(wires.nextLook());
         ManualTime.await(inside().clients().port().ask(shard -> true));
         return wires.heardSessions();
     }

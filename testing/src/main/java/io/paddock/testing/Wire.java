@@ -15,10 +15,13 @@ import io.paddock.testing.Wires.Break;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The connection of one client, between the socket and the server: tells the journal what passes, and breaks or is silent when its {@link
- * Wires} say so. Owned by its event loop, but for {@link #sessionId}, {@link #release}, {@link #forget} and {@link #cut}.
+ * Wires} say so. Owned by its event loop, but for {@link #sessionId}, {@link #release}, {@link #nextLook},
+ * {@link #forget} and {@link #cut}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A connection that ends needs nobody to look at it.
 final class Wire extends ChannelDuplexHandler {
@@ -99,10 +102,16 @@ final class Wire extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (broken || (heldInput.isEmpty() && !wires.isSilent())) {
+            take(ctx, message);
+        } else {
+            heldInput.add(message); // Nothing overtakes what is about to be released.
+        }
+    }
+
+    private void take(ChannelHandlerContext ctx, Object message) {
         if (broken) {
             ReferenceCountUtil.release(message);
-        } else if (wires.isSilent()) {
-            heldInput.add(message);
         } else if (opaque) {
             ctx.fireChannelRead(message);
         } else {
@@ -275,8 +284,8 @@ final class Wire extends ChannelDuplexHandler {
     /** Lets pass what was held back. */
     void release() {
         execute(() -> {
-            while (!heldInput.isEmpty()) {
-                channelRead(context, heldInput.remove());
+            while (!heldInput.isEmpty() && !wires.isSilent()) {
+                take(context, heldInput.remove());
             }
             context.fireChannelReadComplete();
             while (!heldOutput.isEmpty() && !wires.isSilent()) {
@@ -285,6 +294,16 @@ final class Wire extends ChannelDuplexHandler {
             }
             context.flush();
         });
+    }
+
+    /**
+     * Completes when the loop has looked at the socket once more. A plain task could run in the same turn as the one before it; a scheduled
+     * one is fetched only behind the next look.
+     */
+    CompletableFuture<Void> nextLook() {
+        CompletableFuture<Void> looked = new CompletableFuture<>();
+        execute(() -> context.executor().schedule(() -> looked.complete(null), 0, TimeUnit.NANOSECONDS));
+        return looked;
     }
 
     /** What was held back is lost. */

@@ -3,6 +3,7 @@ package io.paddock.testing;
 import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -83,6 +84,11 @@ final class Wires implements Consumer<Channel> {
     void end() {
         silent = false;
         open.forEach(Wire::forget);
+    }
+
+    /** Completes when all sockets have been looked at since this call. */
+    CompletableFuture<Void> nextLook() {
+        return CompletableFuture.allOf(open.stream().map(Wire::nextLook).toArray(CompletableFuture<?>[]::new));
     }
 
     /** Sessions whose clients can be heard. */
