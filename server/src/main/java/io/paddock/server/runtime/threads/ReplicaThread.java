@@ -266,7 +266,9 @@ public final class ReplicaThread implements Runnable {
         }
         waiting.wake();
         if (thread != Thread.currentThread() && thread.isAlive()) {
-            ended.await(10, TimeUnit.SECONDS);
+            if (ended.await(10, TimeUnit.SECONDS) && waiting.isOver()) {
+                thread.join(TimeUnit.SECONDS.toMillis(10)); // It has nothing more to drive.
+            }
         }
     }
 
