@@ -167,6 +167,7 @@ public final class ServerSetup {
     private List<String> commandLine(Path file) throws IOException {
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(NativeAccess.optionsFor(installation));
         command.addAll(jvmArguments);
         if (jvmArguments.contains(
                 "-XX:TieredStopAtLevel=1")) { // It lives for seconds; benchmarks choose for themselves.

@@ -2,6 +2,7 @@ package io.paddock.interop.shell;
 
 import io.paddock.testsupport.ClassArchives;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.NativeAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ enum ShellKind {
         @Override
         List<String> command() {
             return java(
+                    Installation.paddock(),
                     Installation.paddock().classPathArgument(),
                     ClassArchives.ofShell(),
                     List.of("-ea", "-Dio.netty.jfr.enabled=false"),
@@ -34,6 +36,7 @@ enum ShellKind {
                             .filter(jar -> jar.contains("/jline-"))
                             .toList());
             return java(
+                    Installation.apache(),
                     Installation.apache().classPathArgument() + ":" + editor,
                     ClassArchives.ofServer(Installation.apache()),
                     List.of("-Dlogback.configurationFile=" + SILENT),
@@ -48,13 +51,15 @@ enum ShellKind {
 
     abstract List<String> command();
 
-    private static List<String> java(String classPath, List<String> archive, List<String> flags, String main) {
+    private static List<String> java(
+            Installation whose, String classPath, List<String> archive, List<String> flags, String main) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Duser.timezone=UTC"));
+        command.addAll(NativeAccess.optionsFor(whose));
         command.addAll(archive);
         command.addAll(flags);
         command.addAll(List.of("-cp", classPath, main));
