@@ -2,12 +2,16 @@ package io.paddock.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
+import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,15 +47,19 @@ class RestartLoopTest {
                         .config("maxSessionTimeout", "60000")
                         .shortLived())) {
             ensemble.start(LIMIT);
+            Map<Long, Integer> loggedBeforeStart = new HashMap<>();
             try (Scribe scribe = new Scribe(ensemble.connectString(), "/r")) {
                 for (int round = 0; round < ROUNDS; round++) {
                     long sid = 1 + random.nextInt(members.size());
+                    ServerProcess server = ensemble.server(sid);
                     if (random.nextBoolean()) {
-                        ensemble.server(sid).kill();
+                        server.kill();
                     } else {
-                        assertThat(ensemble.server(sid).stop()).isEqualTo(SIGTERM);
+                        awaitMain(server, loggedBeforeStart.getOrDefault(sid, 0));
+                        assertThat(server.stop()).as(server.log()).isEqualTo(SIGTERM);
                     }
-                    ensemble.server(sid).begin();
+                    loggedBeforeStart.put(sid, server.log().length());
+                    server.begin();
                     if (random.nextInt(3) > 0) {
                         scribe.awaitMore(1 + random.nextInt(20), LIMIT);
                     }
@@ -62,5 +70,11 @@ class RestartLoopTest {
             }
             Quiet.expectQuietLogs(ensemble);
         }
+    }
+
+    /** A SIGTERM that meets Java 17 or 25 while it boots can end it with code 1, "Error occurred during initialization of VM". */
+    private static void awaitMain(ServerProcess server, int loggedBefore) {
+        Eventually.eventually(
+                LIMIT, () -> assertThat(server.log().substring(loggedBefore)).contains("Reading configuration from"));
     }
 }
