@@ -80,16 +80,17 @@ class FourLetterWordTest {
     @Test
     void anAnswerThatDripsInIsGivenUpAsWell() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
+        CompletableFuture<Void> dripping;
         try (ServerSocket server = listen("127.0.0.1")) {
-            CompletableFuture<Void> dripping = CompletableFuture.runAsync(() -> drip(server, over));
+            dripping = CompletableFuture.runAsync(() -> drip(server, over));
             try {
                 assertThatThrownBy(() -> FourLetterWord.ask("127.0.0.1", server.getLocalPort(), "ruok", SHORT))
                         .hasMessageContaining("within 50 ms");
             } finally {
                 over.countDown();
             }
-            dripping.get(10, TimeUnit.SECONDS);
         }
+        dripping.get(10, TimeUnit.SECONDS); // The time may have been up before the client had connected.
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.paddock.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.BlockingClient;
 import io.paddock.client.Client;
+import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionState;
 import java.time.Duration;
@@ -26,6 +28,7 @@ class TestEnsembleTest {
             TestServer first = ensemble.leader();
             first.kill();
             assertThat(ensemble.leader()).isNotSameAs(first);
+            awaitAnswerAfterLoss(client.now());
             client.now().create(NewNode.persistent("/b"));
             first.startAgain();
             ensemble.awaitServing();
@@ -44,8 +47,21 @@ class TestEnsembleTest {
             client.blocking().create(NewNode.persistent("/a"));
             long session = client.session().orElseThrow().id();
             ensemble.server(1).kill();
+            awaitAnswerAfterLoss(client.blocking());
             assertThat(client.blocking().exists("/a")).isPresent();
             assertThat(client.session().orElseThrow().id()).isEqualTo(session);
+        }
+    }
+
+    /** A client that has not noticed the loss of its server yet sends its next request there. */
+    private static void awaitAnswerAfterLoss(BlockingClient client) throws InterruptedException {
+        while (true) {
+            try {
+                client.sync("/");
+                return;
+            } catch (MayHaveHappenedException lost) {
+                // The next one waits for a connection, or fails as not sent.
+            }
         }
     }
 

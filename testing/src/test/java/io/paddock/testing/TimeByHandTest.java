@@ -94,10 +94,10 @@ class TimeByHandTest {
 
     @Test
     void realTimePassesByItself() throws Exception {
-        try (TestServer server = TestServer.start(new TestSetup().realTime().set("tickTime", "20"))) {
-            Clients.One client = clients.connect(server.connectString(), Duration.ofMillis(200));
-            client.now().create(NewNode.ephemeral("/mine"));
+        try (TestServer server = TestServer.start(new TestSetup().realTime().set("tickTime", "500"))) {
             Clients.One observer = clients.connect(server.connectString());
+            Clients.One client = clients.connect(server.connectString(), Duration.ofSeconds(4));
+            client.now().create(NewNode.ephemeral("/mine"));
             BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
             assertThat(observer.now().exists("/mine", events::add)).isPresent();
             client.client().abandon().get();

@@ -53,19 +53,21 @@ class CallbackEndTest {
     @Test
     void whatAnEndedExecutorHadNotBegunIsToldElsewhere() throws Exception {
         Semaphore handedOver = new Semaphore(0);
+        CountDownLatch busy = new CountDownLatch(1);
         Client client = open(task -> {
+            boolean waits = busy.getCount() == 0;
             mine.execute(task);
-            handedOver.release();
+            if (waits) {
+                handedOver.release();
+            }
         });
         Connection connection = server.acceptSession(6000);
         client.connected().get(30, TimeUnit.SECONDS);
-        CountDownLatch busy = new CountDownLatch(1);
         mine.execute(() -> {
             busy.countDown();
             awaitRelease();
         });
         busy.await();
-        handedOver.drainPermits();
         CompletableFuture<?> question = client.exists("/a");
         connection.reply(connection.next().xid(), 1, ErrorCode.NO_NODE, body -> {});
         CompletableFuture<?> second = client.exists("/b");

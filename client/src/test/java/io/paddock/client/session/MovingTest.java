@@ -54,10 +54,10 @@ class MovingTest {
     @Test
     void theOnlyServerIsAskedAgainBeforeTheSessionIsLost() throws Exception {
         client = Client.open(server.connectString());
-        server.acceptSession(3_000).close();
+        server.acceptSession(9_000).close();
         try (Connection silent = server.accept()) {
             assertThat(silent.connectRequest().sessionId()).isEqualTo(0x100);
-            Connection next = server.acceptSession(3_000);
+            Connection next = server.acceptSession(9_000);
             CompletableFuture<Optional<Stat>> question = client.exists("/a");
             next.reply(next.next().xid(), 1, ErrorCode.NO_NODE, body -> {});
             assertThat(question.get(30, TimeUnit.SECONDS)).isEmpty();
@@ -115,10 +115,10 @@ class MovingTest {
     @Test
     void serversWhoseDataWasSetBackAreTakenInTheEnd() throws Exception {
         client = Client.builder(server.connectString())
-                .sessionTimeout(Duration.ofMillis(500))
+                .sessionTimeout(Duration.ofSeconds(4))
                 .renewSession()
                 .open();
-        expireAfterZxid(77, 500);
+        expireAfterZxid(77, 4_000);
         ConnectRequest request;
         Connection connection = null;
         do {

@@ -93,7 +93,7 @@ class PeerLoginTest {
         peers.logins(1, logins("Right", true)).logins(3, logins("Right", true));
         PeerPort learner = peers.started(1, one);
         peers.started(3, three).listen(true);
-        learner.dial(3);
+        LinkBench.dial(learner, one, 3);
         long link =
                 one.await(Told.Linked.class, linked -> linked.dialled() == 3).link();
         byte[] info = QuorumFixture.messages("12-sasl-digest-md5.txt")

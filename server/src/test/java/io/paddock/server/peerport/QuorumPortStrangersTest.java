@@ -73,7 +73,10 @@ class QuorumPortStrangersTest {
         try (LogLines lines = new LogLines(Complaints.class);
                 RawPeer raw = RawPeer.dial(links.peers.quorumPort(3)).send(new byte[] {0, 0, 0, 11})) {
             assertThat(raw.awaitEnd()).isTrue();
-            assertThat(lines.lines()).singleElement().asString().contains("it has not said who it is within 50 ms");
+            // The learner by which the port was found open has been silent, too.
+            assertThat(lines.lines())
+                    .isNotEmpty()
+                    .allMatch(line -> line.contains("it has not said who it is within 50 ms"));
         }
         assertThat(links.leaderTold.events()).isEmpty();
     }

@@ -17,13 +17,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Peer ports of one ensemble on free ports of the loopback address. Owned by the test, which closes it. */
 final class TestPeers implements AutoCloseable {
 
     static final String LOOPBACK = "127.0.0.1";
+
+    /** The clock of the election ports moves by {@link #pass} alone, so a test that is held up sees what a quick one does. */
+    private static final long START_MS = 1_000_000;
+
+    /** A port that was handed out is free until it is bound. */
+    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
     private final Map<Long, Peer> peers = new LinkedHashMap<>();
     private final List<PeerPort> open = new ArrayList<>();
@@ -127,7 +134,7 @@ final class TestPeers implements AutoCloseable {
                         logins.get(sid)),
                 PeerLoop.drivenBy("peers of " + sid),
                 events,
-                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()) + lateMs.get());
+                () -> START_MS + lateMs.get());
         open.add(port);
         return port;
     }
@@ -151,6 +158,9 @@ final class TestPeers implements AutoCloseable {
         Random random = new Random();
         while (true) {
             int port = 11_000 + random.nextInt(20_000);
+            if (!GIVEN.add(port)) {
+                continue;
+            }
             try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getByName(LOOPBACK))) {
                 return probe.getLocalPort();
             } catch (BindException taken) {

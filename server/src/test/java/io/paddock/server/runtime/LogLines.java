@@ -24,9 +24,11 @@ public final class LogLines implements AutoCloseable {
     }
 
     public List<String> lines() {
-        return appender.list.stream()
-                .map(event -> event.getLevel() + " " + event.getFormattedMessage())
-                .toList();
+        synchronized (appender) { // As those do who append.
+            return appender.list.stream()
+                    .map(event -> event.getLevel() + " " + event.getFormattedMessage())
+                    .toList();
+        }
     }
 
     @Override

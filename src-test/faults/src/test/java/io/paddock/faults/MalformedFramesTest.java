@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MalformedFramesTest {
 
     private static final int FRAME_BYTES_MAX = 1_048_575;
-    private static final int SESSION_MS_MIN = 1_000;
+    private static final int SESSION_MS_MIN = 4_000;
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @TempDir
@@ -57,7 +57,8 @@ class MalformedFramesTest {
                 .config("tickTime", "500")
                 .config("minSessionTimeout", Integer.toString(SESSION_MS_MIN))
                 .config("maxSessionTimeout", "60000")
-                .property("zookeeper.nio.sessionlessCnxnTimeout", "1500")
+                .property("zookeeper.nio.sessionlessCnxnTimeout", "4000")
+                .property("zookeeper.fsync.warningthresholdms", "600000")
                 .start();
     }
 

@@ -181,8 +181,12 @@ class FourLetterWordsTest {
         }
     }
 
+    /** The two clients never ping, and have to outlast all tests. */
     private static ServerProcess start(Installation installation, String name) throws IOException {
-        return ServerSetup.of(installation, directory.resolve(name)).start();
+        return ServerSetup.of(installation, directory.resolve(name))
+                .config("minSessionTimeout", "600000")
+                .config("maxSessionTimeout", "600000")
+                .start();
     }
 
     /** A session with watches, an ephemeral and some transactions. */

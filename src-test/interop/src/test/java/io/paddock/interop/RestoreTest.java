@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,6 +103,10 @@ class RestoreTest {
                 }
                 server.restart();
             }
+            // This port opens behind that of the clients, and the log has the line of an earlier start.
+            Eventually.eventually(
+                    Duration.ofSeconds(30),
+                    () -> AdminHttp.send(request(server, "ruok").build()));
             assertThat(restore(server, former()).statusCode()).isEqualTo(200);
             try (RawClient client = RawClient.session(server.port())) {
                 assertThat(has(client, "/after")).isTrue();

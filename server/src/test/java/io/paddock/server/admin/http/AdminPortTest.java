@@ -140,7 +140,7 @@ class AdminPortTest {
 
     @Test
     void aRequestHasToBeWholeInTimeAndAnIdleConnectionEndsQuietly() throws Exception {
-        InetSocketAddress address = open("100");
+        InetSocketAddress address = open("2000"); // This thread has to send within that time.
         assertThat(ask(address, "GET /commands HTTP/1.1\r\nHost:")).startsWith("HTTP/1.1 408 ");
         assertThat(ask(address, "")).isEmpty();
         assertThat(ask(address, "GET /commands/zabstate HTTP/1.1\r\n\r\n"))

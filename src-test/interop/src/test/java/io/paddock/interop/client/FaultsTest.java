@@ -172,10 +172,8 @@ class FaultsTest extends ClientSuite {
 
     @Test
     void aSessionThatExpiredMeanwhileIsToldAtTheReconnect() throws Exception {
-        BlockingClient patient = opened(through(Duration.ofSeconds(1))
-                        .sessionTimeout(Duration.ofSeconds(1))
-                        .listener(events))
-                .blocking();
+        BlockingClient patient =
+                opened(through(Duration.ofSeconds(4)).listener(events)).blocking();
         String path = patient.create(NewNode.ephemeral(base + "/gone")).path();
         proxy.swallow();
         Eventually.eventually(SOON, () -> assertThat(other.exists(path)).isEmpty());
@@ -248,7 +246,7 @@ class FaultsTest extends ClientSuite {
             }
         }
         assertThat(lasting.next(expected.size())).isEqualTo(expected);
-        client.sync("/");
+        Eventually.eventually(SOON, () -> client.sync("/")); // The client may not have noticed the last cut yet.
         assertThat(lasting.soFar()).isEmpty();
     }
 

@@ -86,15 +86,13 @@ class MisuseTest extends ClientSuite {
         ExecutorService mine = Executors.newSingleThreadExecutor(task -> new Thread(task, "mine"));
         try {
             Client client = opened(builder().callbackExecutor(mine));
-            assertThat(client.exists("/")
-                            .thenApply(stat -> Thread.currentThread().getName())
+            assertThat(inCallback(client, () -> Thread.currentThread().getName())
                             .get(30, TimeUnit.SECONDS))
                     .isEqualTo("mine");
             client.close();
             Client onLoop = opened(builder().callbackExecutor(Runnable::run));
-            CompletableFuture<String> where = new CompletableFuture<>();
-            onLoop.exists("/")
-                    .thenRun(() -> where.complete(Thread.currentThread().getName()));
+            CompletableFuture<String> where =
+                    inCallback(onLoop, () -> Thread.currentThread().getName());
             assertThat(where.get(30, TimeUnit.SECONDS)).startsWith("paddock-client-io");
         } finally {
             mine.shutdown();

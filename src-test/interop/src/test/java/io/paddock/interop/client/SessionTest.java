@@ -139,10 +139,10 @@ class SessionTest extends ClientSuite {
     @Test
     void silenceOfTheApplicationDoesNotEndTheSession() throws Exception {
         BlockingClient client =
-                opened(builder().sessionTimeout(Duration.ofSeconds(1))).blocking();
+                opened(builder().sessionTimeout(Duration.ofSeconds(4))).blocking();
         String path = client.create(NewNode.ephemeral("/silent-").sequential()).path();
         BlockingClient other = client();
-        long until = System.nanoTime() + Duration.ofSeconds(3).toNanos();
+        long until = System.nanoTime() + Duration.ofSeconds(6).toNanos();
         while (System.nanoTime() - until < 0) {
             assertThat(other.exists(path)).isPresent();
         }

@@ -62,12 +62,18 @@ class StandaloneBeansTest {
 
     @BeforeAll
     static void startServers() throws IOException {
-        apache = ServerSetup.of(Installation.apache(), directory.resolve("apache"))
-                .start();
-        ours = ServerSetup.of(Installation.underTest(), directory.resolve("ours"))
-                .start();
+        apache = startWithLongSessions(Installation.apache(), "apache");
+        ours = startWithLongSessions(Installation.underTest(), "ours");
         apachesClient = client(apache);
         ourClient = client(ours);
+    }
+
+    /** The two clients never ping, and have to outlast all tests. */
+    private static ServerProcess startWithLongSessions(Installation installation, String name) throws IOException {
+        return ServerSetup.of(installation, directory.resolve(name))
+                .config("minSessionTimeout", "600000")
+                .config("maxSessionTimeout", "600000")
+                .start();
     }
 
     private static RawClient client(ServerProcess server) throws IOException {
