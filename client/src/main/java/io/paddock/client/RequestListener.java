@@ -15,7 +15,7 @@ public interface RequestListener {
      *
      * @param path as the caller gave it; null for operations without one
      * @return is told once how the request has ended, where its caller is told and before him: null, or a {@link ClientException}, or that the
-     *     caller has cancelled it. Null if nobody wants to know
+     *     caller has cancelled it. Only a caller who cancels at that very moment may know first. Null if nobody wants to know
      */
     Consumer<Throwable> onRequest(OpCode operation, String path);
 }

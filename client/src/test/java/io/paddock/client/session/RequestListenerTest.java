@@ -70,8 +70,11 @@ class RequestListenerTest {
     }
 
     @Test
-    void aCancellationThatComesWhileTheyAreToldOfTheAnswerIsTooLate() throws Exception {
-        answer(ask(builder().requestListener((operation, path) -> failure -> request.cancel(false))), ErrorCode.OK);
+    void aCancellationThatComesWhileTheyAreToldOfTheAnswerIsTooLateAndWaitsForNobody() throws Exception {
+        ClientBuilder builder = builder()
+                .requestListener((operation, path) -> failure ->
+                        CompletableFuture.runAsync(() -> request.cancel(false)).join());
+        answer(ask(builder), ErrorCode.OK);
         assertThat(request).isCompletedWithValue(null);
         assertThat(told).containsExactly("ok, before the caller");
     }
