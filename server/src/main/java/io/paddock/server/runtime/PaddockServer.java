@@ -195,6 +195,9 @@ public final class PaddockServer {
         if (monitoring != null) {
             monitoring.stop();
         }
+        if (replicaThread != null) {
+            replicaThread.awaitEnd();
+        }
     }
 
     private void endReplica() throws InterruptedException {

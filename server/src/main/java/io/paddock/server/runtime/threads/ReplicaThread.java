@@ -266,9 +266,14 @@ public final class ReplicaThread implements Runnable {
         }
         waiting.wake();
         if (thread != Thread.currentThread() && thread.isAlive()) {
-            if (ended.await(10, TimeUnit.SECONDS) && waiting.isOver()) {
-                thread.join(TimeUnit.SECONDS.toMillis(10)); // It has nothing more to drive.
-            }
+            ended.await(10, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Waits for the thread itself, if its rounds are over and it has no connections to drive any more. */
+    public void awaitEnd() throws InterruptedException {
+        if (over && waiting.isOver() && thread != Thread.currentThread()) {
+            thread.join(TimeUnit.SECONDS.toMillis(10));
         }
     }
 
