@@ -172,13 +172,14 @@ class FaultsTest extends ClientSuite {
 
     @Test
     void aSessionThatExpiredMeanwhileIsToldAtTheReconnect() throws Exception {
+        Events own = new Events();
         BlockingClient patient =
-                opened(through(Duration.ofSeconds(4)).listener(events)).blocking();
+                opened(through(Duration.ofSeconds(4)).listener(own)).blocking();
         String path = patient.create(NewNode.ephemeral(base + "/gone")).path();
         proxy.swallow();
         Eventually.eventually(SOON, () -> assertThat(other.exists(path)).isEmpty());
         proxy.heal();
-        events.await("EXPIRED");
+        own.await("EXPIRED");
     }
 
     @Test
