@@ -446,7 +446,7 @@ public final class Replica {
     public Applied applyCommitted() {
         for (int i = 0; history.hasUnapplied(); i++) {
             if (i % Lookahead.PATHS_MAX == 0) {
-                lookahead.fetch(history.unapplied(), next -> next.txn().txn().path());
+                serving.expectCommitted(history.unapplied(), lookahead);
             }
             apply(history.takeUnapplied());
         }

@@ -16,13 +16,17 @@ public final class Lookahead {
     /** More paths than this are not fetched at once. */
     public static final int PATHS_MAX = 64;
 
-    private static final int PATHS_MIN = 4;
+    /** Fewer gain nothing by it. */
+    public static final int PATHS_MIN = 4;
 
     private final PathIndex index;
     private final Znodes znodes;
     private final long[] hashes = new long[PATHS_MAX];
     private final int[] numbers = new int[PATHS_MAX];
     private int count;
+
+    /** Of {@link #numbers}. */
+    private int found;
 
     /** Of what was read, kept so that the reads are not left out. */
     @SuppressWarnings("UnusedVariable")
@@ -35,9 +39,21 @@ public final class Lookahead {
 
     /** That path is about to be looked up, whether a znode is there or not. Null is passed over. */
     public void add(Path path) {
-        if (path != null && count < PATHS_MAX) {
+        if (path != null && !isFull()) {
             hashes[count++] = index.hash(path.utf8(), 0, path.length());
         }
+    }
+
+    /** The znode with that number is about to be worked on, if it is still there. */
+    public void addZnode(int n) {
+        if (!isFull()) {
+            numbers[found++] = n;
+        }
+    }
+
+    /** Whether it takes no more before the next {@link #fetch()}. */
+    public boolean isFull() {
+        return count + found == PATHS_MAX;
     }
 
     /** Fetches for the first {@link #PATHS_MAX} of these, unless they are too few to gain by it. */
@@ -55,7 +71,6 @@ public final class Lookahead {
     /** Fetches what was added, and forgets it. */
     public void fetch() {
         long read = index.touch(hashes, count);
-        int found = 0;
         for (int i = 0; i < count; i++) {
             int n = index.guess(hashes[i]);
             if (n != Znodes.NONE) {
@@ -64,9 +79,10 @@ public final class Lookahead {
         }
         for (int i = 0; i < found; i++) {
             byte[] packed = znodes.packed(numbers[i]);
-            read += znodes.parent(numbers[i]) + packed[Znode.dataFrom(packed) - 1];
+            read += packed == null ? 0 : znodes.parent(numbers[i]) + packed[Znode.dataFrom(packed) - 1];
         }
         sum = read;
         count = 0;
+        found = 0;
     }
 }

@@ -318,14 +318,14 @@ public final class Tree {
 
     /** The same, with data that is part of an array. */
     public void setDataFrom(int n, Path path, Slice data, int version, long zxid, long timeMs) {
-        int prefixCrc = NodeDigest.prefix(
-                path.utf8(), 0, n == Znodes.ROOT ? 0 : path.length(), data.in(), data.from(), data.length());
-        writer.setData(n, path, data, prefixCrc, version, zxid, timeMs);
+        writer.setData(n, path, data, writer.digestOfSet(n, path, data, version, zxid, timeMs), version, zxid, timeMs);
     }
 
-    /** The same, where {@link NodeDigest#prefix} of that path and data is at hand. */
-    public void setSummedData(int n, Path path, byte[] data, int prefixCrc, int version, long zxid, long timeMs) {
-        writer.setData(n, path, Slice.of(data), prefixCrc, version, zxid, timeMs);
+    /** The same, where the {@link NodeDigest} that the znode is going to have is at hand. */
+    public void setDigestedData(int n, Path path, byte[] data, long digest, int version, long zxid, long timeMs) {
+        assert (int) digest == writer.digestOfSet(n, path, Slice.of(data), version, zxid, timeMs)
+                : "a digest is foreseen wrongly";
+        writer.setData(n, path, Slice.of(data), (int) digest, version, zxid, timeMs);
     }
 
     /** The list as in {@link #create}. */

@@ -141,20 +141,41 @@ final class TreeWriter {
         raisePzxid(parent, zxid);
     }
 
-    void setData(int n, Path path, Slice data, int prefixCrc, int version, long zxid, long timeMs) {
-        znode.unpack(znodes.packed(n));
-        int oldLength = znode.dataLength;
-        znode.data(data.in(), data.from(), data.length());
-        znode.version = version;
-        znode.mzxid = zxid;
-        znode.mtime = timeMs;
-        int length = n == Znodes.ROOT ? 0 : path.length();
-        if (!znodes.mayOverwrite(n) || !znode.tryOverwrite(znodes.packed(n))) {
+    void setData(int n, Path path, Slice data, int nodeDigest, int version, long zxid, long timeMs) {
+        byte[] packed = znodes.packed(n);
+        int oldLength = Znode.dataLength(packed);
+        if (!znodes.mayOverwrite(n) || !Znode.tryOverwrite(packed, data, version, zxid, timeMs)) {
+            znode.unpack(packed);
+            znode.data(data.in(), data.from(), data.length());
+            znode.version = version;
+            znode.mzxid = zxid;
+            znode.mtime = timeMs;
             znodes.replace(n, znode.pack());
         }
-        setDigest(n, znode.digest(prefixCrc, znodes.cversion(n), znodes.pzxid(n)));
-        dataSize += znode.dataLength - oldLength;
-        quotas.onData(n, path.utf8(), length, oldLength);
+        setDigest(n, nodeDigest);
+        dataSize += data.length() - oldLength;
+        quotas.onData(n, path.utf8(), n == Znodes.ROOT ? 0 : path.length(), oldLength);
+    }
+
+    /** The digest that such a {@link #setData} gives a znode. */
+    int digestOfSet(int n, Path path, Slice data, int version, long zxid, long timeMs) {
+        byte[] packed = znodes.packed(n);
+        if (Znode.isLeftOut(packed)) {
+            return 0;
+        }
+        int prefixCrc = NodeDigest.prefix(
+                path.utf8(), 0, n == Znodes.ROOT ? 0 : path.length(), data.in(), data.from(), data.length());
+        return (int) NodeDigest.of(
+                prefixCrc,
+                Znode.czxid(packed),
+                zxid,
+                znodes.pzxid(n),
+                Znode.ctime(packed),
+                timeMs,
+                version,
+                znodes.cversion(n),
+                Znode.aversion(packed),
+                Znode.owner(packed));
     }
 
     void setAcl(int n, List<Acl> acl, int aversion) {

@@ -87,14 +87,10 @@ final class Znode {
 
     /** Its digest, unsigned, under the path in that range and with that family. */
     int digest(byte[] in, int path, int pathLength, int cversion, long pzxid) {
-        return digest(NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength), cversion, pzxid);
-    }
-
-    /** The same, from the CRC of its path and data. */
-    int digest(int prefix, int cversion, long pzxid) {
         if (leftOut) {
             return 0;
         }
+        int prefix = NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength);
         return (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
     }
 
@@ -132,7 +128,7 @@ final class Znode {
             LONG.set(packed, at + ownerOffset(flags), owner);
         }
         if ((flags & CHANGED) != 0) {
-            packChange(packed, at + changedOffset(flags));
+            packChange(packed, at + changedOffset(flags), version, mzxid, mtime);
         }
         if ((flags & AVERSION) != 0) {
             INT.set(packed, at + aversionOffset(flags), aversion);
@@ -140,17 +136,20 @@ final class Znode {
         return packed;
     }
 
-    /** Writes what a setData changes into the form that was unpacked. False, and nothing is written, if it does not fit exactly. */
-    boolean tryOverwrite(byte[] packed) {
-        if ((packed[0] & CHANGED) == 0 || !hasData(packed) || dataIn == null || dataLength(packed) != dataLength) {
+    /** Writes what a setData changes into a packed form. False, and nothing is written, if it does not fit exactly. */
+    static boolean tryOverwrite(byte[] packed, Slice data, int version, long mzxid, long mtime) {
+        if ((packed[0] & CHANGED) == 0
+                || !hasData(packed)
+                || data.in() == null
+                || dataLength(packed) != data.length()) {
             return false;
         }
-        packChange(packed, fields(packed) + changedOffset(packed[0]));
-        System.arraycopy(dataIn, dataFrom, packed, packed.length - dataLength, dataLength);
+        packChange(packed, fields(packed) + changedOffset(packed[0]), version, mzxid, mtime);
+        System.arraycopy(data.in(), data.from(), packed, packed.length - data.length(), data.length());
         return true;
     }
 
-    private void packChange(byte[] packed, int at) {
+    private static void packChange(byte[] packed, int at, int version, long mzxid, long mtime) {
         INT.set(packed, at, version);
         LONG.set(packed, at + 4, mzxid);
         LONG.set(packed, at + 12, mtime);

@@ -58,7 +58,7 @@ public final class Apply {
     }
 
     /**
-     * The same at the leader, where a setData need not find its znode and sum up its data a second time.
+     * The same at the leader, where a setData need not find its znode and digest it a second time.
      *
      * @param proposed that all transactions are prepared against while they are applied to this tree
      */
@@ -67,11 +67,11 @@ public final class Apply {
             ProposedZnode foreseen = proposed.advanceTo(logged.zxid());
             if (foreseen != null && tree.isStill(foreseen.node, foreseen.czxid)) {
                 TxnHeader header = logged.header();
-                tree.setSummedData(
+                tree.setDigestedData(
                         foreseen.node,
                         set.path(),
                         set.data(),
-                        foreseen.prefixCrc,
+                        foreseen.digest(),
                         set.version(),
                         header.zxid(),
                         header.timeMs());

@@ -21,9 +21,6 @@ final class ProposedZnode {
     /** Its number when it was taken from the tree; {@link Tree#NONE} if it was not there yet. */
     int node = Tree.NONE;
 
-    /** {@link NodeDigest#prefix} of path and data, in a form that has got new data. */
-    int prefixCrc;
-
     boolean exists = true;
     long czxid;
     long pzxid;
@@ -111,7 +108,7 @@ final class ProposedZnode {
 
     private void setData(Path path, byte[] data, long mzxid, long mtime) {
         dataLength = data == null ? 0 : data.length;
-        prefixCrc = NodeDigest.prefix(path.utf8(), data);
+        int prefixCrc = NodeDigest.prefix(path.utf8(), data);
         digest = (int) NodeDigest.of(prefixCrc, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
     }
 

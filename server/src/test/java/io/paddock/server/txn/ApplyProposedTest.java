@@ -13,7 +13,9 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,25 @@ class ApplyProposedTest {
         for (int i = 0; i < heirs; i++) {
             assertThat(bench.data("/heir" + i)).isEqualTo(bytes("own"));
         }
+    }
+
+    @Test
+    void fetchingAheadChangesNothingThoughZnodesComeAndGoMeanwhile() {
+        TxnBench bench = new TxnBench();
+        bench.done(Requests.create("/a"));
+        List<LoggedTxn> txns = new ArrayList<>();
+        for (int i = 0; i < Lookahead.PATHS_MAX; i++) {
+            txns.add(bench.propose(setData("/a", "value " + i)));
+            txns.add(bench.propose(delete("/a")));
+            txns.add(bench.propose(createWithData("/a", "new " + i)));
+        }
+        Lookahead lookahead = new Lookahead(bench.tree);
+        for (LoggedTxn txn : txns) {
+            bench.overlay.expect(txn.zxid(), lookahead);
+            assertThat(applyAsLeader(bench, List.of(txn)).err()).isZero();
+            assertThat(bench.tree.digest()).isEqualTo(txn.digest().treeDigest());
+        }
+        assertThat(bench.data("/a")).isEqualTo(bytes("new " + (Lookahead.PATHS_MAX - 1)));
     }
 
     /** Answers the outcome of the last one. */
