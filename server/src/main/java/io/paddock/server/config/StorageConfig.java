@@ -23,7 +23,7 @@ import java.util.Locale;
  * @param batchTxnsMax transactions per force
  * @param commitLogTxns committed transactions kept in memory for peers, at least 500
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
- * @param uncachedLog a busy log may be written past the cache of the system
+ * @param uncachedLog a busy log, and the snapshots beside it, may be written past the cache of the system
  */
 public record StorageConfig(
         Path dataDir,

@@ -14,10 +14,21 @@ final class LogBuffer {
     private static final int BYTES_MIN = 64 << 10;
 
     private final Adler32 adler = new Adler32();
-    private ByteBuffer bytes = aligned(BYTES_MIN);
+    private ByteBuffer bytes = BlockMemory.ofBlocks(BYTES_MIN);
 
-    /** Where the first record starts. */
+    /** Where the first byte is that is not written. */
     private int start;
+
+    /** Whether it lies in {@link BlockMemory#ofHugePages huge pages}, which only a busy log is worth. */
+    private boolean uncached;
+
+    /** What comes is written past the cache, mostly. */
+    void expectUncached() {
+        if (!uncached) {
+            uncached = true;
+            grow(bytes.capacity());
+        }
+    }
 
     /** Empties it, for records that go to that position of a file. */
     void beginAt(long position) {
@@ -29,11 +40,15 @@ final class LogBuffer {
         return bytes.position() - start;
     }
 
+    /** The memory that it would need with one more record of that length. */
+    long bytesWith(int length) {
+        return (long) bytes.position() + LogFormat.FRAME_BYTES + length;
+    }
+
     void add(byte[] payload, int length) {
-        int wanted = bytes.position() + LogFormat.FRAME_BYTES + length;
+        int wanted = Math.toIntExact(bytesWith(length));
         if (wanted > bytes.capacity()) {
-            bytes = aligned(Math.max(wanted, Math.min(2 * wanted, TxnLog.BUFFER_BYTES_MAX)))
-                    .put(bytes.flip());
+            grow(Math.max(wanted, Math.min(2 * wanted, TxnLog.BUFFER_BYTES_MAX)));
         }
         int record = bytes.position();
         bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
@@ -42,14 +57,34 @@ final class LogBuffer {
         bytes.putLong(record, adler.getValue());
     }
 
-    /** Writes all, and begins anew behind it. */
-    void writeTo(DiskFile file, long position) throws IOException {
-        long end = position + size();
-        file.write(position, bytes.flip().position(start));
-        beginAt(end);
+    /** The blocks of the file that it would fill up. */
+    int wholeBlocks() {
+        return bytes.position() / UncachedFile.BLOCK_BYTES;
     }
 
-    private static ByteBuffer aligned(int count) {
-        return ByteBuffer.allocateDirect(count + 2 * UncachedFile.BLOCK_BYTES).alignedSlice(UncachedFile.BLOCK_BYTES);
+    boolean endsWithBlock() {
+        return bytes.position() % UncachedFile.BLOCK_BYTES == 0;
+    }
+
+    /** Writes all, and begins anew behind it. Answers how many bytes that were. */
+    int writeTo(DiskFile file, long position) throws IOException {
+        int count = size();
+        file.write(position, bytes.flip().position(start));
+        beginAt(position + count);
+        return count;
+    }
+
+    /** The same up to the end of its {@link #wholeBlocks}, of which there is one at least; the rest stays. */
+    int writeBlocksTo(DiskFile file, long position) throws IOException {
+        int cut = wholeBlocks() * UncachedFile.BLOCK_BYTES;
+        int count = cut - start;
+        file.write(position, bytes.slice(start, count));
+        bytes.flip().position(cut).compact();
+        start = 0;
+        return count;
+    }
+
+    private void grow(int count) {
+        bytes = (uncached ? BlockMemory.ofHugePages(count) : BlockMemory.ofBlocks(count)).put(bytes.flip());
     }
 }

@@ -7,6 +7,7 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class SnapshotWriter {
     private final Path directory;
     private final SnapshotOptions options;
 
+    /** Null until it is needed. Kept, since only a garbage collection would free it. */
+    private ByteBuffer uncachedPiece;
+
     public SnapshotWriter(Disk disk, Path directory, SnapshotOptions options) {
         this.disk = disk;
         this.directory = directory;
@@ -54,13 +58,39 @@ public final class SnapshotWriter {
 
     /** As {@link #write(TreeCapture)}, at that pace. */
     public Path writePaced(TreeCapture capture, WritePace pace) throws IOException {
+        return writeBy(capture, path -> new DiskOutputStream(disk.create(path), pace));
+    }
+
+    /** The same past the cache of the system, where it can be: for a snapshot that is likely to be outdated before anybody reads it. */
+    public Path writeUncached(TreeCapture capture, WritePace pace) throws IOException {
+        return writeBy(capture, path -> {
+            DiskFile file = disk.createUncached(path);
+            return file instanceof UncachedFile uncached
+                    ? new UncachedOutputStream(uncached, pace, uncachedPiece())
+                    : new DiskOutputStream(file, pace);
+        });
+    }
+
+    private ByteBuffer uncachedPiece() {
+        if (uncachedPiece == null) {
+            uncachedPiece = BlockMemory.ofHugePages(BlockMemory.HUGE_PAGE_BYTES);
+        }
+        return uncachedPiece;
+    }
+
+    @FunctionalInterface
+    private interface NewFile {
+        OutputStream create(Path path) throws IOException;
+    }
+
+    private Path writeBy(TreeCapture capture, NewFile newFile) throws IOException {
         SnapshotFile snapshot = SnapshotFile.in(directory, capture.zxid(), options.compression());
         LOG.info("Snapshotting: {} to {}", Zxid.toHex(capture.zxid()), snapshot.path());
         long startNanos = System.nanoTime();
         removeUnfinished();
         Path unfinished = directory.resolve(UNFINISHED + snapshot.name());
         try {
-            try (OutputStream file = new DiskOutputStream(disk.create(unfinished), pace);
+            try (OutputStream file = newFile.create(unfinished);
                     OutputStream out = options.compression().packing(file)) {
                 stream(capture, options, out);
             }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The transaction log, for appending. Records wait in memory until {@link #force}, which writes all of them at once and
- * returns when they are on disk: only then may they be acknowledged.
+ * returns when they are on disk. Nothing behind {@link #forcedZxid} may be acknowledged.
  *
  * <p>Why a forced record is found again (the reader's half is in {@link TxnLogReader}):
  *
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A file begins with a header and real zeros, forced together with its name before the first record. So no record
  *       lies in a file without a name or behind a missing header.
  *   <li>Zeros are written, not reserved, a step ahead of the records. So a force changes no metadata except once per
- *       step, and what lies behind the last record reads as zeros. While batches are large the file ends with its last record instead.
+ *       step, and what lies behind the last record reads as zeros. While batches are large the file ends with what was written instead.
  *   <li>A file that holds a record is never opened for writing again after a roll or a restart.
  *   <li>After any failure this object refuses everything. A second force of the same file would prove nothing.
  * </ol>
@@ -39,6 +39,9 @@ public final class TxnLog implements Closeable {
     /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
     static final int LARGE_BATCH_BYTES = 96 << 10;
 
+    /** {@link #forceMost} leaves at most one of so many records. */
+    static final int LEFT_RECORDS_SHARE = 16;
+
     private final Disk disk;
     private final Path directory;
     private final TxnLogOptions options;
@@ -53,7 +56,7 @@ public final class TxnLog implements Closeable {
     private DiskFile file;
     private Path path;
 
-    /** Where the next write goes: the end of the records that are written. */
+    /** Where the next write goes: the end of what is written, which after {@link #forceMost} may be within a record. */
     private long written;
 
     /** The size of the file: records and zeros. */
@@ -70,6 +73,15 @@ public final class TxnLog implements Closeable {
 
     /** A moving average, which a single batch does not make large. */
     private long usualBatchBytes;
+
+    /** The newest record that has filled up a block, and those behind it. */
+    private int lastBlockRecords;
+
+    /** Of the record before these. */
+    private long beforeLastBlockZxid;
+
+    /** Nothing was appended to what {@link #forceMost} has left: that is no batch, and says nothing about their size. */
+    private boolean onlyLeftOver;
 
     private long unforcedRecords;
     private long records;
@@ -120,13 +132,20 @@ public final class TxnLog implements Closeable {
                 force(); // A repetition of the last zxid may have come after the roll.
                 open(zxid);
             }
-            if (buffer.size() > 0 && buffer.size() + (long) length > BUFFER_BYTES_MAX) {
-                write();
+            if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
+                write(false);
             }
         } catch (IOException e) {
             throw fail("writing to", e);
         }
+        int blocks = buffer.wholeBlocks();
         buffer.add(payload, length);
+        if (buffer.wholeBlocks() > blocks) {
+            lastBlockRecords = 0;
+            beforeLastBlockZxid = lastZxid;
+        }
+        lastBlockRecords++;
+        onlyLeftOver = false;
         lastZxid = zxid;
         records++;
         unforcedRecords++;
@@ -134,22 +153,45 @@ public final class TxnLog implements Closeable {
 
     /** Returns when all that was appended is on disk. Does nothing if nothing was appended since the last call. */
     public void force() {
+        force(false);
+    }
+
+    /**
+     * The same for a caller who forces again at once. Of a large batch that passes the cache, the few records that end in its last block
+     * may be left to that next force: a part of a block would be a request to the disk of its own. {@link #forcedZxid} tells.
+     */
+    public void forceMost() {
+        force(file instanceof UncachedFile
+                && written == allocated
+                && Math.min(buffer.size(), usualBatchBytes) >= LARGE_BATCH_BYTES + UncachedFile.BLOCK_BYTES
+                && !buffer.endsWithBlock()
+                && (long) lastBlockRecords * LEFT_RECORDS_SHARE <= unforcedRecords);
+    }
+
+    /** Whether all that was appended is on disk. */
+    public boolean isForced() {
+        return unforcedRecords == 0;
+    }
+
+    private void force(boolean withoutLastBlock) {
         needSound();
         if (unforcedRecords == 0) {
             return;
         }
         try {
             long writeNanos = nanoClock.getAsLong();
-            write();
+            write(withoutLastBlock);
             long startNanos =
                     file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong(); // Its writes wait for the disk.
             if (options.forceSync()) {
                 file.force();
             }
             long tookNanos = options.forceSync() ? nanoClock.getAsLong() - startNanos : 0;
-            forcedZxid = lastZxid;
-            listener.forced(unforcedRecords, tookNanos);
-            unforcedRecords = 0;
+            int left = withoutLastBlock ? lastBlockRecords : 0;
+            forcedZxid = withoutLastBlock ? beforeLastBlockZxid : lastZxid;
+            listener.forced(unforcedRecords - left, tookNanos);
+            unforcedRecords = left;
+            onlyLeftOver = withoutLastBlock;
             reportIfSlow(tookNanos / 1_000_000);
         } catch (IOException e) {
             throw fail("forcing", e);
@@ -178,6 +220,11 @@ public final class TxnLog implements Closeable {
     /** Bytes of the files written since the last {@link #roll}, zeros behind the records included. */
     public long bytesSinceRoll() {
         return file == null ? 0 : bytesOfClosedFiles + allocated;
+    }
+
+    /** Whether batches are so large that a file that is begun now is to be written past the cache of the system. */
+    public boolean wantsUncached() {
+        return options.uncached() && options.forceSync() && usualBatchBytes >= UncachedFile.BYTES_MIN;
     }
 
     /** Highest zxid that was appended, durable or not. */
@@ -212,8 +259,10 @@ public final class TxnLog implements Closeable {
         removeHollow(log);
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
-        boolean uncached = options.uncached() && options.forceSync() && usualBatchBytes >= UncachedFile.BYTES_MIN;
-        file = uncached ? disk.createUncached(path) : disk.create(path);
+        file = wantsUncached() ? disk.createUncached(path) : disk.create(path);
+        if (file instanceof UncachedFile) {
+            buffer.expectUncached();
+        }
         file.write(0, LogFormat.header());
         written = LogFormat.HEADER_BYTES;
         allocated = LogFormat.HEADER_BYTES;
@@ -246,12 +295,14 @@ public final class TxnLog implements Closeable {
         disk.delete(log.path());
     }
 
-    private void write() throws IOException {
-        int count = buffer.size();
-        buffer.writeTo(file, written);
+    /** No zeros follow a write without the last block: it is a large one among large ones. */
+    private void write(boolean withoutLastBlock) throws IOException {
+        int count = withoutLastBlock ? buffer.writeBlocksTo(file, written) : buffer.writeTo(file, written);
         written += count;
         allocated = Math.max(allocated, written);
-        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
+        if (!onlyLeftOver) {
+            usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
+        }
         if (usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < zeroStep / 4) {
             extend();
         }

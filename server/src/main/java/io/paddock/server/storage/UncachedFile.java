@@ -85,6 +85,11 @@ final class UncachedFile implements DiskFile {
         }
     }
 
+    /** Whether all goes through the cache after all. */
+    boolean isRefused() {
+        return refused;
+    }
+
     private static boolean liesAsInFile(long position, ByteBuffer bytes) {
         return bytes.isDirect() && bytes.alignmentOffset(bytes.position(), BLOCK_BYTES) == position % BLOCK_BYTES;
     }

@@ -1,6 +1,6 @@
 package io.paddock.server.storage;
 
-/** How a long file goes to the disk: in pieces, each of which is forced. Called by the thread that writes. */
+/** How a long file goes to the disk: in pieces, each of which is forced or passes the cache. Called by the thread that writes. */
 @FunctionalInterface
 public interface WritePace {
     int PIECE_BYTES_MAX = 16 << 20;
@@ -10,6 +10,6 @@ public interface WritePace {
         return PIECE_BYTES_MAX;
     }
 
-    /** A piece is on disk, by a force that took so long. It may wait. */
+    /** A piece is with the disk, which took so long over it. It may wait. */
     void onForced(long tookNanos);
 }

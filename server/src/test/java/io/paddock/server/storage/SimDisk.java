@@ -195,7 +195,7 @@ public final class SimDisk implements Disk {
         directFailure = message;
     }
 
-    long directBytes() {
+    public long directBytes() {
         return directBytes;
     }
 

@@ -103,6 +103,7 @@ public final class Database {
                 changes);
         schedule = SnapshotSchedule.of(config, snapshotThread::tryRequest);
         snapshotThread.giveWayWhile(schedule::hasTime);
+        snapshotThread.passCacheWhile(schedule::logIsUncached);
         schedule.onRecovered(
                 recovered.statistics().replayed(),
                 !recovered.removedEphemerals().isEmpty());

@@ -9,13 +9,15 @@ import io.paddock.server.storage.StorageFailure;
 import io.paddock.server.storage.TxnLog;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says so.
- * While one force runs the next batch gathers; a quiet log delays nobody.
+ * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says what
+ * is on disk. While one force runs the next batch gathers; a quiet log delays nobody. A busy one may leave the last few records of a batch to
+ * the next force, which follows at once whether more has come or not.
  */
 public final class LogThread implements Runnable {
 
@@ -26,6 +28,12 @@ public final class LogThread implements Runnable {
      * requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
      */
     static final long QUICK_BATCH_BYTES = 1 << 20;
+
+    /**
+     * A forced batch is told of in parts of at least so many transactions, which were handed over together. The replica of a server that is
+     * alone takes a step for each, and clients are answered while it applies the next.
+     */
+    static final int PART_TXNS = 128;
 
     private record Batch(List<Proposal> proposals, long postedNanos) {}
 
@@ -46,6 +54,9 @@ public final class LogThread implements Runnable {
     /** Stays as long as the longest record that it had, as the log's own buffer does. */
     private final WireOutput encoded = new WireOutput();
 
+    /** The zxids at which the parts of the present batch end. */
+    private final List<Long> partEnds = new ArrayList<>();
+
     private final Thread thread;
     private TxnLog log;
     private final SnapshotSchedule snapshots;
@@ -53,6 +64,10 @@ public final class LogThread implements Runnable {
     private final FailureHandler onFailure;
     private volatile int batchMax;
     private boolean diskIsQuick = true;
+
+    /** The next batch was waiting when the last one was on disk: so the one after it is likely to be, too. */
+    private boolean backToBack;
+
     private final Counters counters;
     private volatile boolean stopping;
 
@@ -103,7 +118,7 @@ public final class LogThread implements Runnable {
     public void run() {
         mailbox.own();
         try {
-            while (!stopping || !mailbox.isEmpty()) {
+            while (!stopping || hasWork()) {
                 batch();
             }
             log.close();
@@ -115,8 +130,8 @@ public final class LogThread implements Runnable {
     private void batch() {
         long startNanos = System.nanoTime();
         long oldestNanos = startNanos;
-        long lastZxid = -1;
         int appended = 0;
+        int inEndedParts = 0;
         long bytes = 0;
         Task task = null;
         Object entry = mailbox.poll();
@@ -128,9 +143,12 @@ public final class LogThread implements Runnable {
             Batch batch = (Batch) entry;
             counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - batch.postedNanos));
             oldestNanos = Math.min(oldestNanos, batch.postedNanos);
+            if (appended - inEndedParts >= PART_TXNS) {
+                partEnds.add(log.lastZxid());
+                inEndedParts = appended;
+            }
             for (Proposal proposal : batch.proposals) {
                 write(proposal);
-                lastZxid = proposal.zxid();
                 appended++;
                 bytes += proposal.bytes();
             }
@@ -139,21 +157,55 @@ public final class LogThread implements Runnable {
             }
             entry = mailbox.poll();
         }
-        if (appended > 0) {
+        if (!log.isForced()) {
             long flushNanos = System.nanoTime();
-            log.force();
-            diskIsQuick = ms(System.nanoTime() - flushNanos) == 0;
-            measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
-            onSynced.accept(lastZxid);
-        }
-        if (appended > 0 && snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
-            log.roll();
-            snapshots.onRolled();
+            force(task == null);
+            if (appended > 0) {
+                diskIsQuick = ms(System.nanoTime() - flushNanos) == 0;
+                measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
+            }
+            tellForced();
+            rollIfDue();
         }
         if (task != null) {
             carryOut(task);
-        } else if (!stopping && mailbox.isEmpty()) {
+        } else if (!stopping && !hasWork()) {
             mailbox.await(IDLE_NANOS);
+        }
+    }
+
+    private boolean hasWork() {
+        return !mailbox.isEmpty() || !log.isForced();
+    }
+
+    private void force(boolean mayLeaveSome) {
+        if (mayLeaveSome && backToBack) {
+            log.forceMost();
+        } else {
+            log.force();
+        }
+        backToBack = !mailbox.isEmpty();
+    }
+
+    private void tellForced() {
+        long forcedZxid = log.forcedZxid();
+        for (long end : partEnds) {
+            if (end < forcedZxid) {
+                onSynced.accept(end);
+            }
+        }
+        partEnds.clear();
+        onSynced.accept(forcedZxid);
+    }
+
+    private void rollIfDue() {
+        if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
+            if (!log.isForced()) {
+                log.force();
+                tellForced();
+            }
+            log.roll();
+            snapshots.onRolled(log.wantsUncached());
         }
     }
 

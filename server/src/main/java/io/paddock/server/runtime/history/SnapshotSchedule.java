@@ -27,8 +27,10 @@ public final class SnapshotSchedule {
     private boolean agreed;
     private boolean owed;
 
-    /** The log has grown since it was rolled, by less than half of what makes the next snapshot due. */
+    /** There have been writes, and since the log was rolled less than half of what makes the next snapshot due. */
     private boolean early;
+
+    private boolean logIsUncached;
 
     /**
      * @param snapCount records of log per snapshot; less than 2 counts as 2
@@ -105,8 +107,17 @@ public final class SnapshotSchedule {
         return records > recordsMax || (snapSizeBytes > 0 && bytes > bytesMax);
     }
 
-    synchronized void onRolled() {
+    /** Whether the log was so busy when it was rolled that it is to pass the cache of the system. */
+    synchronized boolean logIsUncached() {
+        return logIsUncached;
+    }
+
+    /** @param uncached whether the next file of the log is to pass the cache of the system */
+    synchronized void onRolled(boolean uncached) {
         draw();
+        // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.
+        early = true;
+        logIsUncached = uncached;
         if (!agreed) {
             owed = true;
         } else if (!take.getAsBoolean()) {

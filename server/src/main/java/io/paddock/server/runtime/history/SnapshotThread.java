@@ -38,6 +38,7 @@ public final class SnapshotThread {
     private final HistoryChanges changes;
     private final AtomicBoolean busy = new AtomicBoolean();
     private BooleanSupplier hasTime = () -> false;
+    private BooleanSupplier passesCache = () -> false;
 
     /** Somebody waits for the one that is being written, or has asked for the next. Written by any thread. */
     private volatile boolean urgent;
@@ -81,6 +82,11 @@ public final class SnapshotThread {
         hasTime = condition;
     }
 
+    /** Snapshots that nobody waits for pass the cache of the system while that is true. To be called before the first one. */
+    void passCacheWhile(BooleanSupplier condition) {
+        passesCache = condition;
+    }
+
     /** False while another one is being written. Any thread; answers at once. */
     public boolean tryRequest() {
         return take(false) != null;
@@ -105,7 +111,7 @@ public final class SnapshotThread {
         }
         long history = changes.current();
         return capture.get()
-                .thenApplyAsync(image -> write(image, history), executor)
+                .thenApplyAsync(image -> write(image, history, awaited), executor)
                 .whenComplete((done, failure) -> {
                     urgent = false;
                     busy.set(false);
@@ -116,7 +122,7 @@ public final class SnapshotThread {
     }
 
     /** Null if there is none; the log says why. */
-    private DataAccess.Taken write(TreeCapture image, long history) {
+    private DataAccess.Taken write(TreeCapture image, long history, boolean awaited) {
         long startNanos = System.nanoTime();
         try (image) {
             Path file;
@@ -128,8 +134,10 @@ public final class SnapshotThread {
                             Zxid.toHex(image.zxid()));
                     return null;
                 }
-                file = writer.writePaced(
-                        image, new SnapshotPace(() -> !urgent && hasTime.getAsBoolean(), LockSupport::parkNanos));
+                SnapshotPace pace = new SnapshotPace(() -> !urgent && hasTime.getAsBoolean(), LockSupport::parkNanos);
+                file = !awaited && passesCache.getAsBoolean()
+                        ? writer.writeUncached(image, pace)
+                        : writer.writePaced(image, pace);
             }
             counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             return new DataAccess.Taken(file, image.zxid());

@@ -118,6 +118,18 @@ class LogThreadTest {
     }
 
     @Test
+    void aLongBatchIsReportedInPartsThatWereHandedOverTogether() throws Exception {
+        LogThread thread = thread(Integer.MAX_VALUE);
+        for (long zxid = 1; zxid <= 400; zxid += 50) {
+            thread.append(proposals(zxid, zxid + 49));
+        }
+        thread.start();
+
+        assertThat(reportsUpTo(400)).containsExactly(150L, 300L, 400L);
+        thread.stop();
+    }
+
+    @Test
     void whatThisThreadEncodesIsWhatTheReplicaWould() throws Exception {
         List<Proposal> proposals = new ArrayList<>();
         for (byte[] data : new byte[][] {new byte[70_000], {1, 2}, null, {3}}) {

@@ -62,7 +62,7 @@ class SnapshotScheduleTest {
 
     private void grow(long records, long bytes) {
         if (schedule.isDue(records, bytes)) {
-            schedule.onRolled();
+            schedule.onRolled(false);
         }
     }
 
@@ -73,6 +73,7 @@ class SnapshotScheduleTest {
         "agreed records=50, false",
         "agreed bytes=500, false",
         "agreed records=10 lost, false",
+        "agreed records=100, true",
         "agreed records=100 records=1, true"
     })
     void aSnapshotHasTimeWhileThereAreWritesAndNothingWaitsForIt(String events, boolean hasTime) {

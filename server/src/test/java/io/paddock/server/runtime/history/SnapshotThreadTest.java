@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Hazard H6: no snapshot is written of a tree that the history has left. */
 class SnapshotThreadTest {
@@ -44,6 +46,19 @@ class SnapshotThreadTest {
         thread.tryRequest();
         captured.complete(tree.capture());
         expect("snapshot.100000007");
+    }
+
+    @ParameterizedTest(name = "log uncached {0}, awaited {1}: {2}")
+    @CsvSource({"true, false, true", "true, true, false", "false, false, false"})
+    void itPassesTheCacheWithTheLogUnlessSomebodyIsAboutToReadIt(boolean logDoes, boolean awaited, boolean passes)
+            throws Exception {
+        tree.setData(tree.find(io.paddock.common.Path.ROOT), new byte[500_000], 1, tree.lastZxid(), 1);
+        thread.passCacheWhile(() -> logDoes);
+        assertThat(awaited ? thread.take() != null : thread.tryRequest()).isTrue();
+        captured.complete(tree.capture());
+
+        expect("snapshot.100000007");
+        assertThat(disk.directBytes() > 0).isEqualTo(passes);
     }
 
     @Test
