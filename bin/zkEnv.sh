@@ -285,11 +285,13 @@ run_tool() {
 # not wanted, or if this Java has no archive of its own to build on. Sets archive_flags, empty until make_class_archive has
 # made the file.
 find_class_archive() {
-  local folder sum name=${java_vendor}_${java_build:-$java_version}
+  local folder place sum name=${java_vendor}_${java_build:-$java_version}
   class_archive=
   archive_flags=()
   [ "$ZOO_CLASS_ARCHIVE" != off ] && [ -r "$java_home/lib/server/classes.jsa" ] || return 0
-  name=$1_${name//[!A-Za-z0-9._+-]/}_
+  # Java passes over an archive whose jars had another path or time. One that was copied or moved with them must not count as made.
+  place=$({ CDPATH= cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null)
+  name=$1_${name//[!A-Za-z0-9._+-]/}_${place%% *}-
   for folder in "$ZOO_LIB_DIR" "$ZOO_LOG_DIR"; do
     for class_archive in "$folder/$name"*.jsa; do
       if is_archive_trusted && is_archive_of_these_jars; then
@@ -299,7 +301,7 @@ find_class_archive() {
     done
   done
   class_archive=
-  # Java checks path, size and time of the jars. Two builds can agree in all three, so the name has a sum of the contents.
+  # Two builds can agree in path, size and time of the jars, which is all that Java checks: so the name has a sum of the contents.
   sum=$(cksum "$ZOO_LIB_DIR"/*.jar 2>/dev/null | cksum 2>/dev/null) || return 0
   name=$name${sum%% *}.jsa
   for folder in "$ZOO_LIB_DIR" "$ZOO_LOG_DIR"; do

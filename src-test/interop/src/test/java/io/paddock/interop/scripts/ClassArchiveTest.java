@@ -11,7 +11,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -68,6 +70,36 @@ class ClassArchiveTest {
         Eventually.eventually(
                 Duration.ofSeconds(120), () -> assertThat(madeIn(lib)).isNotEqualTo(first));
         stop();
+    }
+
+    @Test
+    void oneThatWasMovedOrCopiedWithItsJarsIsMadeAnew() throws IOException {
+        start("");
+        Path first = madeIn(lib);
+        stop();
+
+        Path elsewhere = Files.move(paddock.home(), paddock.base().resolve("elsewhere"));
+        Outcome moved = paddock.run(
+                Map.of("ZOO_CLASS_ARCHIVE", ""),
+                elsewhere.resolve("bin/zkServer.sh"),
+                "print-cmd",
+                server.file().toString());
+        Files.move(elsewhere, paddock.home());
+        assertThat(moved.out()).contains("QuorumPeerMain").doesNotContain(FLAG);
+        assertThat(printCommand()).contains(FLAG);
+
+        // As a copy to the same place of another machine leaves them: other times, and the archive is the newest.
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*.jar")) {
+            for (Path jar : jars) {
+                Files.setLastModifiedTime(jar, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));
+            }
+        }
+        assertThat(printCommand()).doesNotContain(FLAG);
+        start("");
+        Eventually.eventually(
+                Duration.ofSeconds(120), () -> assertThat(madeIn(lib)).isNotEqualTo(first));
+        stop();
+        assertThat(originOfAStart()).endsWith("shared objects file (top)");
     }
 
     @Test
