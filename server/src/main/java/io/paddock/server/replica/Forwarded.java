@@ -130,6 +130,10 @@ final class Forwarded {
         return syncs.poll();
     }
 
+    boolean awaitsAnswers() {
+        return !writes.isEmpty() || !syncs.isEmpty() || !resumes.isEmpty();
+    }
+
     int resumptions() {
         return resumes.size();
     }

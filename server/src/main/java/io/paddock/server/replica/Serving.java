@@ -73,6 +73,11 @@ interface Serving extends ClientSide {
         return false;
     }
 
+    /** Whether it is known that no client here waits for what is applied next. */
+    default boolean awaitsNothing() {
+        return false;
+    }
+
     default long changesQueued() {
         return 0;
     }

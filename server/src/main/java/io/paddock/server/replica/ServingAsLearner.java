@@ -114,6 +114,11 @@ final class ServingAsLearner implements Serving {
         return forwarded.resumptions();
     }
 
+    @Override
+    public boolean awaitsNothing() {
+        return !forwarded.awaitsAnswers();
+    }
+
     private void send(QuorumPacket packet) {
         effects.send(forwarded.link(), packet);
     }

@@ -42,6 +42,9 @@ public final class ReplicaThread implements Runnable {
     /** Submissions taken in one round, about: the log writes them while the next ones are prepared. */
     private static final int ROUND_SUBMISSIONS = 128;
 
+    /** To apply fewer takes about as long as to change threads. */
+    private static final int YIELD_COMMITS_MIN = 16;
+
     private static final long FOREVER_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private static final long TICKS_PER_TICK_TIME = 20;
@@ -409,8 +412,13 @@ public final class ReplicaThread implements Runnable {
         }
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
     private void endStep() {
+        boolean logGoesFirst = !appends.isEmpty() && replica.unawaitedCommits() >= YIELD_COMMITS_MIN;
         handOverAppends();
+        if (logGoesFirst) {
+            Thread.yield(); // The leader waits for the log thread, which may have been woken on this processor.
+        }
         if (replica.hasNews()) {
             long startNanos = System.nanoTime();
             Applied applied = applyCommitted();
