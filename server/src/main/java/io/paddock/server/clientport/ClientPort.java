@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -54,7 +55,7 @@ public final class ClientPort {
     /** A hand-over that takes longer has gone wrong, and clients had better try another server. */
     private static final int HOLD_MS_MAX = 500;
 
-    /** A loop without connections wakes for every so many pieces of the stream: until then it keeps them in memory. */
+    /** A loop wakes for every so many links of the stream that have nothing for it: until then it keeps them in memory. */
     private static final int UNTOLD_MAX = 16;
 
     /** One event loop and what it owns. */
@@ -280,10 +281,17 @@ public final class ClientPort {
         return client;
     }
 
-    /** The stream has been extended: every loop that may care looks at it soon. */
+    /** The stream has been extended: every loop that has a connection looks at it soon. */
     public void onApplied() {
+        onApplied(shard -> true);
+    }
+
+    /** The same, but loops whose shards are not concerned sleep on. That is asked on the calling thread. */
+    public void onApplied(Predicate<SessionShard> isConcerned) {
         for (Loop loop : loopList) {
-            if (loop.services.isIdle() && ++loop.untold < UNTOLD_MAX) {
+            SessionShard shard = loop.services.shard();
+            boolean cares = !loop.services.isIdle() && shard != null && isConcerned.test(shard);
+            if (!cares && ++loop.untold < UNTOLD_MAX) {
                 continue;
             }
             loop.untold = 0;

@@ -14,8 +14,8 @@ final class LoopServices {
     /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. */
     private static final int BURST_FRAMES = 128;
 
-    /** Null while this server does not serve. */
-    private SessionShard shard;
+    /** Null while this server does not serve. Written by the loop, read by any thread. */
+    private volatile SessionShard shard;
 
     private final ShardMeter meter;
     private final EventExecutor executor;
@@ -49,7 +49,7 @@ final class LoopServices {
         this.onFailure = onFailure;
     }
 
-    /** Null while this server does not serve. */
+    /** Null while this server does not serve. Any thread. */
     SessionShard shard() {
         return shard;
     }

@@ -86,6 +86,9 @@ public final class SessionShard {
     private Consumer<Applied> onAdvanced = reached -> {};
     private int served;
 
+    /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
+    private volatile boolean watched;
+
     public SessionShard(
             Tree tree,
             ReadGate gate,
@@ -286,6 +289,22 @@ public final class SessionShard {
         }
     }
 
+    /**
+     * False if nothing in that link is for a client of this shard, which then passes it when it has to read. For the thread that has
+     * made the link.
+     */
+    public boolean isConcernedBy(Applied link) {
+        if (!link.opened().isEmpty() || !link.closedSessions().isEmpty()) {
+            return true;
+        }
+        for (Answer answer : link.answers()) {
+            if (((Pending) answer.origin()).connection.shard == this) {
+                return true;
+            }
+        }
+        return watched && !link.changes().isEmpty();
+    }
+
     /** The replica has extended the stream. */
     public void onApplied() {
         endOfBurst();
@@ -331,7 +350,15 @@ public final class SessionShard {
                 }
             }
         } finally {
+            noteWatches();
             gate.leave();
+        }
+    }
+
+    private void noteWatches() {
+        boolean any = watches.watchCount() > 0;
+        if (watched != any) {
+            watched = any;
         }
     }
 

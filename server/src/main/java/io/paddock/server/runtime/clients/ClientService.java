@@ -159,10 +159,13 @@ public final class ClientService {
         replicaThread.accept(NOBODY);
     }
 
-    /** The replica has applied something. Replica thread. */
+    /** The replica has extended the stream, by one link at most. Replica thread. */
     public void onApplied() {
-        port.onApplied();
-        if (cursors != null) {
+        if (cursors == null) {
+            port.onApplied();
+        } else {
+            Applied link = served.tail();
+            port.onApplied(shard -> shard.isConcernedBy(link));
             cursors.unlinkPassed();
         }
     }

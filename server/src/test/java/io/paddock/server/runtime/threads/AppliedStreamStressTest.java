@@ -40,7 +40,7 @@ class AppliedStreamStressTest {
         for (int i = 0; i < 2 * LOOPS + 1; i++) {
             clients.add(new StressClient(random.nextLong(), i < StressClient.PAIRS ? i : -1));
         }
-        rig.start(() -> loops.forEach(StressLoop::onApplied));
+        rig.start(() -> loops.forEach(loop -> loop.onApplied(rig.newestLink())));
         loops.forEach(StressLoop::start);
         int rounds = 0;
         for (long end = System.nanoTime() + nanos; System.nanoTime() - end < 0; rounds++) {

@@ -129,7 +129,7 @@ class ClientSocketsTest {
                 wire -> {},
                 broken -> rig.fatal.compareAndSet(null, broken));
         port.serve(meter -> rig.shard());
-        rig.start(port::onApplied);
+        rig.start(() -> port.onApplied(shard -> shard.isConcernedBy(rig.newestLink())));
         address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 

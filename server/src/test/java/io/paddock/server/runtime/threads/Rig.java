@@ -109,6 +109,11 @@ final class Rig {
                 new SilentMeter());
     }
 
+    /** For the replica thread. */
+    Applied newestLink() {
+        return replica.tail();
+    }
+
     void start(Runnable wakeLoops) {
         logThread.start();
         replicaThread.start(replica, logThread::append, wakeLoops);

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.threads;
 
+import io.paddock.server.replica.Applied;
 import io.paddock.server.session.SessionShard;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +32,8 @@ final class StressLoop {
         thread.start();
     }
 
-    void onApplied() {
-        if (awake.compareAndSet(false, true)) {
+    void onApplied(Applied link) {
+        if (shard.isConcernedBy(link) && awake.compareAndSet(false, true)) {
             tasks.post(() -> {
                 awake.set(false);
                 shard.onApplied();

@@ -1,0 +1,85 @@
+package io.paddock.server.session;
+
+import static io.paddock.server.session.Client.getData;
+import static io.paddock.server.session.Client.setData;
+import static io.paddock.server.session.Client.watchData;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
+import io.paddock.server.replica.Applied;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which shards have to look at a link of the stream at once. */
+class WakingTest {
+
+    private final ShardBench bench = new ShardBench();
+    private final SessionShard other = bench.addShard();
+    private final Client writer = bench.connected();
+    private final Client bystander = bench.client(other).connect();
+
+    @BeforeEach
+    void createAZnode() {
+        writer.ok(Client.create("/a"));
+    }
+
+    @Test
+    void aWriteConcernsOnlyTheShardOfItsClient() {
+        Applied link = carriedOut(setData("/a", "new"));
+
+        assertThat(bench.shard.isConcernedBy(link)).isTrue();
+        assertThat(other.isConcernedBy(link)).isFalse();
+    }
+
+    @Test
+    void aShardThatWasNotToldReadsWhatIsNew() {
+        Applied link = null;
+        for (int i = 0; i < 10; i++) {
+            link = carriedOut(setData("/a", "new " + i));
+        }
+
+        bystander.send(getData("/a"));
+        bystander.endBurst();
+
+        assertThat(bystander.next().header().zxid()).isEqualTo(link.lastZxid());
+    }
+
+    @Test
+    void aChangeConcernsAShardFromItsFirstWatchUntilAReadFindsThemGone() {
+        bystander.ok(watchData("/a"));
+        assertThat(other.isConcernedBy(carriedOut(setData("/a", "new")))).isTrue();
+        bench.publish();
+        assertThat(bystander.next().event()).isNotNull();
+
+        bystander.ok(getData("/a"));
+        assertThat(other.isConcernedBy(carriedOut(setData("/a", "newer")))).isFalse();
+    }
+
+    @Test
+    void aRefusedWriteIsNothingToWatchers() {
+        bystander.ok(watchData("/a"));
+
+        assertThat(other.isConcernedBy(carriedOut(setData("/missing", "new")))).isFalse();
+    }
+
+    @Test
+    void theEndOfASessionConcernsEveryShard() {
+        assertThat(other.isConcernedBy(carriedOut(new CloseSession()))).isTrue();
+    }
+
+    @Test
+    void aSessionThatComesBackElsewhereConcernsTheShardThatItLeaves() {
+        bench.client().knock(0, 10_000, bystander.session, bystander.password).endBurst();
+        bench.deliver();
+
+        assertThat(other.isConcernedBy(bench.sync())).isTrue();
+    }
+
+    private Applied carriedOut(ClientRequest request) {
+        writer.send(request);
+        writer.endBurst();
+        bench.deliver();
+        return bench.sync();
+    }
+}
