@@ -26,7 +26,12 @@ public interface Disk {
 
     /** As {@link #create}, for a file that grows by long writes, which need not stay in the cache of the system. */
     default DiskFile createUncached(Path file) throws IOException {
-        return create(file);
+        return uncached(file, create(file));
+    }
+
+    /** An open file as if {@link #createUncached} had made it, from its present end on. Takes ownership, unless it throws. */
+    default DiskFile uncached(Path file, DiskFile open) throws IOException {
+        return open;
     }
 
     boolean exists(Path file) throws IOException;

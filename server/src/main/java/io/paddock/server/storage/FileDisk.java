@@ -57,10 +57,10 @@ public final class FileDisk implements Disk {
     }
 
     @Override
-    public DiskFile createUncached(Path file) throws IOException {
-        DiskFile cached = create(file);
+    public DiskFile uncached(Path file, DiskFile open) throws IOException {
+        long size = open.size();
         FileChannel direct = UncachedFile.tryOpenDirect(file);
-        return direct == null ? cached : new UncachedFile(cached, new OpenFile(direct));
+        return direct == null ? open : new UncachedFile(open, new OpenFile(direct), size);
     }
 
     @Override

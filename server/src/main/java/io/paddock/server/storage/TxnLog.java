@@ -56,6 +56,9 @@ public final class TxnLog implements Closeable {
     private DiskFile file;
     private Path path;
 
+    /** Whether the disk was asked to write this file past the cache; it may not have such a way. */
+    private boolean askedUncached;
+
     /** Where the next write goes: the end of what is written, which after {@link #forceMost} may be within a record. */
     private long written;
 
@@ -132,6 +135,7 @@ public final class TxnLog implements Closeable {
                 force(); // A repetition of the last zxid may have come after the roll.
                 open(zxid);
             }
+            passCacheIfBusy();
             if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
                 write(false);
             }
@@ -222,7 +226,7 @@ public final class TxnLog implements Closeable {
         return file == null ? 0 : bytesOfClosedFiles + allocated;
     }
 
-    /** Whether batches are so large that a file that is begun now is to be written past the cache of the system. */
+    /** Whether batches are so large that they are to be written past the cache of the system. */
     public boolean wantsUncached() {
         return options.uncached() && options.forceSync() && usualBatchBytes >= UncachedFile.BYTES_MIN;
     }
@@ -259,10 +263,8 @@ public final class TxnLog implements Closeable {
         removeHollow(log);
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
-        file = wantsUncached() ? disk.createUncached(path) : disk.create(path);
-        if (file instanceof UncachedFile) {
-            buffer.expectUncached();
-        }
+        file = disk.create(path);
+        askedUncached = false;
         file.write(0, LogFormat.header());
         written = LogFormat.HEADER_BYTES;
         allocated = LogFormat.HEADER_BYTES;
@@ -274,6 +276,17 @@ public final class TxnLog implements Closeable {
         }
         rollPending = false;
         listener.created(path);
+    }
+
+    /** Not only at a roll: with long records that may be gigabytes away. */
+    private void passCacheIfBusy() throws IOException {
+        if (!askedUncached && wantsUncached()) {
+            askedUncached = true;
+            file = disk.uncached(path, file);
+            if (file instanceof UncachedFile) {
+                buffer.expectUncached();
+            }
+        }
     }
 
     /** A file of this name may be left from a start that ended before its first record. */

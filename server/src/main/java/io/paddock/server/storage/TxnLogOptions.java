@@ -8,7 +8,7 @@ package io.paddock.server.storage;
  * @param slowForceMs a force that takes at least this long is reported ({@code fsync.warningthresholdms})
  * @param sizeLimitBytes a log that has grown beyond it is followed by a new one ({@code txnLogSizeLimitInKb}); 0 or
  *     less = no limit
- * @param uncached whether a file that is begun while batches are large is written past the cache of the system
+ * @param uncached whether large batches are written past the cache of the system
  */
 public record TxnLogOptions(
         long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean uncached) {

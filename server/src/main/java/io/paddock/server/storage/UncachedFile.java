@@ -35,8 +35,9 @@ final class UncachedFile implements DiskFile {
     /** The file system has opened the file for direct writes, and then does not take them. */
     private boolean refused;
 
-    /** Takes ownership of both, which are the same empty file. */
-    UncachedFile(DiskFile cached, DiskFile direct) {
+    /** Takes ownership of both, which are the same file of that size. */
+    UncachedFile(DiskFile cached, DiskFile direct, long size) {
+        this.end = size;
         this.cached = cached;
         this.direct = direct;
     }

@@ -171,23 +171,25 @@ public final class SimDisk implements Disk {
 
     /** Its direct part refuses what the system would. */
     @Override
-    public DiskFile createUncached(Path file) throws IOException {
-        DiskFile cached = create(file);
-        return new UncachedFile(cached, new SimFile(seen.get(file)) {
-            @Override
-            public void write(long position, ByteBuffer from) throws IOException {
-                int block = UncachedFile.BLOCK_BYTES;
-                if ((position | from.remaining() | from.alignmentOffset(from.position(), block)) % block != 0
-                        || position != size()) {
-                    throw new AssertionError("no whole blocks at the end: " + from + " at " + position);
-                }
-                if (directFailure != null) {
-                    throw new IOException(directFailure);
-                }
-                directBytes += from.remaining();
-                super.write(position, from);
-            }
-        });
+    public DiskFile uncached(Path file, DiskFile cached) throws IOException {
+        return new UncachedFile(
+                cached,
+                new SimFile(seen.get(file)) {
+                    @Override
+                    public void write(long position, ByteBuffer from) throws IOException {
+                        int block = UncachedFile.BLOCK_BYTES;
+                        if ((position | from.remaining() | from.alignmentOffset(from.position(), block)) % block != 0
+                                || position != size()) {
+                            throw new AssertionError("no whole blocks at the end: " + from + " at " + position);
+                        }
+                        if (directFailure != null) {
+                            throw new IOException(directFailure);
+                        }
+                        directBytes += from.remaining();
+                        super.write(position, from);
+                    }
+                },
+                cached.size());
     }
 
     /** All direct writes from now on, with the system's words for an error. */

@@ -48,6 +48,21 @@ class UncachedLogTest {
     }
 
     @Test
+    void aLogThatBecomesBusyPassesTheCacheWithinItsFile() throws Exception {
+        TxnLog log = new TxnLog(disk, LOGS, 0, TxnLogOptions.DEFAULTS, TxnLogListener.NONE);
+        Random random = new Random(1);
+        batches(log, random, 20, 1000);
+        assertThat(disk.directBytes()).isZero();
+
+        batches(log, random, 10, 400_000);
+        disk.crash();
+
+        assertThat(disk.directBytes()).isGreaterThan(2_000_000);
+        assertThat(disk.list(LOGS)).hasSize(1);
+        assertThat(Records.recover(disk, 0)).hasSize((int) log.lastZxid());
+    }
+
+    @Test
     void aFileSystemThatRefusesDirectWritesGetsThemThroughTheCache() throws Exception {
         disk.failDirectWrites("Invalid argument");
         long last = writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS);
