@@ -290,7 +290,7 @@ find_class_archive() {
   archive_flags=()
   [ "$ZOO_CLASS_ARCHIVE" != off ] && [ -r "$java_home/lib/server/classes.jsa" ] || return 0
   # Java passes over an archive whose jars had another path or time. One that was copied or moved with them must not count as made.
-  place=$({ CDPATH= cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null)
+  place=$({ CDPATH= cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null) || :
   name=$1_${name//[!A-Za-z0-9._+-]/}_${place%% *}-
   for folder in "$ZOO_LIB_DIR" "$ZOO_LOG_DIR"; do
     for class_archive in "$folder/$name"*.jsa; do

@@ -442,9 +442,9 @@ public final class Replica {
         return history.hasUnapplied() || stream.hasAnswers();
     }
 
-    /** The transactions that this step is going to apply, if this is a learner whose clients wait for no answer; else 0. */
+    /** The transactions that this step is going to apply, if this is a follower whose clients wait for no answer; else 0. */
     public int unawaitedCommits() {
-        return serving.awaitsNothing() ? history.unapplied().size() : 0;
+        return serving.followsUnawaited() ? history.unapplied().size() : 0;
     }
 
     /** Applies what was committed and links it to the stream. Behind the gate. */

@@ -73,8 +73,8 @@ interface Serving extends ClientSide {
         return false;
     }
 
-    /** Whether it is known that no client here waits for what is applied next. */
-    default boolean awaitsNothing() {
+    /** Whether this is a follower at which no client waits for an answer. */
+    default boolean followsUnawaited() {
         return false;
     }
 

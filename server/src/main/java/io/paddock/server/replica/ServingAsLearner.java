@@ -115,8 +115,8 @@ final class ServingAsLearner implements Serving {
     }
 
     @Override
-    public boolean awaitsNothing() {
-        return !forwarded.awaitsAnswers();
+    public boolean followsUnawaited() {
+        return observers != null && !forwarded.awaitsAnswers();
     }
 
     private void send(QuorumPacket packet) {

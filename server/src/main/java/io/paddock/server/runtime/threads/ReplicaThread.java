@@ -87,6 +87,9 @@ public final class ReplicaThread implements Runnable {
     /** Of a round. */
     private long appendBytes;
 
+    /** Whether this step may have an ACK to send at its end. */
+    private boolean acknowledges;
+
     private long nextTickNanos;
     private boolean stopping;
     private long stopByNanos;
@@ -382,6 +385,7 @@ public final class ReplicaThread implements Runnable {
     private long beginStep() {
         betweenSteps = false;
         appendBytes = 0;
+        acknowledges = false;
         long now = System.nanoTime();
         replica.at(TimeUnit.NANOSECONDS.toMillis(now), clock.nowMs(now), clock.wallMs());
         return now;
@@ -414,7 +418,7 @@ public final class ReplicaThread implements Runnable {
 
     @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
     private void endStep() {
-        boolean logGoesFirst = !appends.isEmpty() && replica.unawaitedCommits() >= YIELD_COMMITS_MIN;
+        boolean logGoesFirst = !appends.isEmpty() && !acknowledges && replica.unawaitedCommits() >= YIELD_COMMITS_MIN;
         handOverAppends();
         if (logGoesFirst) {
             Thread.yield(); // The leader waits for the log thread, which may have been woken on this processor.
@@ -447,6 +451,7 @@ public final class ReplicaThread implements Runnable {
             }
             return batch.submissions.size();
         } else if (entry instanceof Synced synced) {
+            acknowledges = true;
             replica.onLogSynced(synced.zxid);
         } else if (entry instanceof Runnable event) {
             event.run();
