@@ -15,6 +15,9 @@ public final class WireOutput {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
+    /** Room behind long data for what usually follows it, such as a stat. Without it those few bytes would double the array. */
+    private static final int TRAILER_BYTES = 128;
+
     private byte[] bytes;
     private int size;
 
@@ -125,7 +128,8 @@ public final class WireOutput {
     private void reserve(int count) {
         if (bytes.length - size < count) {
             int wanted = Math.addExact(size, count);
-            bytes = Arrays.copyOf(bytes, Math.max(wanted, (int) Math.min(2L * bytes.length, Integer.MAX_VALUE - 8)));
+            long roomy = Math.max(2L * bytes.length, (long) wanted + TRAILER_BYTES);
+            bytes = Arrays.copyOf(bytes, Math.max(wanted, (int) Math.min(roomy, Integer.MAX_VALUE - 8)));
         }
     }
 }

@@ -9,7 +9,8 @@ import java.util.function.Consumer;
 /** What the connections of one event loop share. Owned by that loop. */
 final class LoopServices {
 
-    private static final int SCRATCH_BYTES_KEPT = 1 << 16;
+    /** The longest frame that is usually allowed. */
+    private static final int SCRATCH_BYTES_KEPT = 1 << 20;
 
     /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. */
     private static final int BURST_FRAMES = 128;
@@ -151,7 +152,7 @@ final class LoopServices {
             return new byte[length];
         }
         if (scratch.length < length) {
-            scratch = new byte[Math.max(length, 2 * scratch.length)];
+            scratch = new byte[Math.max(length, Math.min(2 * scratch.length, SCRATCH_BYTES_KEPT))];
         }
         return scratch;
     }

@@ -34,7 +34,9 @@ public final class Connection implements ClientConnection {
 
     final ClientLink link;
     final ConnectionStats stats = new ConnectionStats();
-    final WireOutput out = new WireOutput(256);
+    /** Lent by the {@link Outbox} while there is something to send; else null. */
+    WireOutput out;
+
     final ArrayDeque<Pending> inFlight = new ArrayDeque<>();
     final ArrayDeque<Pending> waiting = new ArrayDeque<>();
     /** Frames that came behind the connect request, or behind a step of a login, until that is answered. */
@@ -49,8 +51,6 @@ public final class Connection implements ClientConnection {
     List<AuthId> identities;
     /** In the shard's list of connections to look at. */
     boolean dirty;
-    /** In the shard's list of connections with output. */
-    boolean hasOutput;
     /** The session has ended: the connection goes when all that was answered has been sent. */
     boolean sessionEnded;
     /** Reads wait until the client has taken what was sent. */

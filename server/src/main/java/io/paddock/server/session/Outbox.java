@@ -1,6 +1,7 @@
 package io.paddock.server.session;
 
 import io.paddock.common.wire.WireOutput;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,19 +14,33 @@ import java.util.function.Consumer;
  */
 final class Outbox {
 
-    /** Output arrays above this size are not kept for reuse. */
-    private static final int KEPT_OUTPUT_BYTES = 1 << 16;
+    /** Room for the longest data that is usually allowed, and as much again. To make an array anew costs more than to send it. */
+    static final int SPARE_BYTES_MAX = 2 << 20;
+
+    /** A connection has an array only until the flush. The one that was used last comes first: it may still be in the processor's cache. */
+    private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
+
+    private long spareBytes;
 
     private final List<Connection> withOutput = new ArrayList<>();
     private final List<Connection> leaving = new ArrayList<>();
 
     /** Where the next bytes for this connection go. They are sent by {@link #flush}. */
     WireOutput of(Connection connection) {
-        if (!connection.hasOutput) {
-            connection.hasOutput = true;
+        if (connection.out == null) {
+            connection.out = takeSpare();
             withOutput.add(connection);
         }
         return connection.out;
+    }
+
+    private WireOutput takeSpare() {
+        WireOutput out = spare.pollFirst();
+        if (out == null) {
+            return new WireOutput();
+        }
+        spareBytes -= out.array().length;
+        return out;
     }
 
     /** The connection ends when what it has been given so far has been sent. */
@@ -51,14 +66,23 @@ final class Outbox {
         leaving.clear();
     }
 
-    private static void send(Connection connection) {
+    private void send(Connection connection) {
         WireOutput out = connection.out;
-        connection.hasOutput = false;
+        connection.out = null;
         connection.link.send(out.array(), 0, out.size());
         connection.link.flush();
+        keep(out);
+    }
+
+    private void keep(WireOutput out) {
+        if (out.array().length > SPARE_BYTES_MAX) {
+            return;
+        }
         out.clear();
-        if (out.array().length > KEPT_OUTPUT_BYTES) {
-            out.release();
+        spare.addFirst(out);
+        spareBytes += out.array().length;
+        while (spareBytes > SPARE_BYTES_MAX) {
+            spareBytes -= spare.removeLast().array().length;
         }
     }
 }

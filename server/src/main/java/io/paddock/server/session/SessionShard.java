@@ -4,6 +4,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.replica.Answer;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.SessionOpened;
@@ -46,8 +47,11 @@ public final class SessionShard {
     /** Requests served in one passage of the gate: some 100 us of work. */
     private static final int PASSAGE_REQUESTS = 256;
 
-    /** Output of one connection above which no more reads are served for it in one passage. */
-    private static final int PASSAGE_OUTPUT_BYTES = 1 << 20;
+    /** The same in bytes of their replies, which are sent while they are in the processor's cache. */
+    private static final int PASSAGE_OUTPUT_BYTES = 256 << 10;
+
+    /** A link keeps the requests that it answers in memory. With more bytes of them than this it waits for no shard. */
+    private static final int HEAVY_LINK_BYTES = 64 << 10;
 
     /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
     private static final int LINKS_BEFORE_GATE = 4;
@@ -85,6 +89,7 @@ public final class SessionShard {
     private Applied cursor;
     private Consumer<Applied> onAdvanced = reached -> {};
     private int served;
+    private long servedBytes;
 
     /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
     private volatile boolean watched;
@@ -290,15 +295,18 @@ public final class SessionShard {
     }
 
     /**
-     * False if nothing in that link is for a client of this shard, which then passes it when it has to read. For the thread that has
+     * False if that link has nothing for a client of this shard, and may wait until the shard has to read. For the thread that has
      * made the link.
      */
     public boolean isConcernedBy(Applied link) {
         if (!link.opened().isEmpty() || !link.closedSessions().isEmpty()) {
             return true;
         }
+        long bytes = 0;
         for (Answer answer : link.answers()) {
-            if (((Pending) answer.origin()).connection.shard == this) {
+            Pending pending = (Pending) answer.origin();
+            bytes += pending.frameBytes;
+            if (pending.connection.shard == this || bytes > HEAVY_LINK_BYTES) {
                 return true;
             }
         }
@@ -332,6 +340,7 @@ public final class SessionShard {
 
     private void passGate() {
         served = 0;
+        servedBytes = 0;
         gate.enter();
         try {
             advance(Integer.MAX_VALUE);
@@ -341,7 +350,7 @@ public final class SessionShard {
                 return;
             }
             int round = dirty.size();
-            while (round-- > 0 && served < PASSAGE_REQUESTS) {
+            while (round-- > 0 && !isPassageFull()) {
                 Connection connection = takeDirty();
                 if (connection.phase == Connection.Phase.KNOCKING) {
                     open(connection);
@@ -475,14 +484,12 @@ public final class SessionShard {
                 connection.outsideThrottle = connection.waiting.size();
                 throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
                 break;
-            } else if (served >= PASSAGE_REQUESTS || connection.out.size() > PASSAGE_OUTPUT_BYTES) {
+            } else if (isPassageFull()) {
                 markDirty(connection);
                 break;
             } else {
                 connection.waiting.remove();
-                release(pending);
-                served++;
-                if (!answers.read(pending)) {
+                if (!tryServe(pending)) {
                     outbox.end(connection);
                     return;
                 }
@@ -493,6 +500,21 @@ public final class SessionShard {
         } else {
             backlog.resumeIfUnder(connection);
         }
+    }
+
+    private boolean isPassageFull() {
+        return served >= PASSAGE_REQUESTS || servedBytes >= PASSAGE_OUTPUT_BYTES;
+    }
+
+    /** False if its connection is to be closed instead. */
+    private boolean tryServe(Pending read) {
+        release(read);
+        WireOutput out = outbox.of(read.connection);
+        int before = out.size();
+        boolean answered = answers.read(read);
+        served++;
+        servedBytes += out.size() - before;
+        return answered;
     }
 
     /** Only with no write before it: the tree does not show yet what those change, the replica knows. */

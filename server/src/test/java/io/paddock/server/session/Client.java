@@ -54,6 +54,7 @@ final class Client implements ClientLink {
     BiFunction<byte[], List<AuthId>, LoginStep> logins = (token, who) -> new LoginStep(ErrorCode.OK, null, who);
 
     Connection connection;
+    byte[] lastSentFrom;
     boolean closed;
     boolean read = true;
     private boolean greeted;
@@ -71,6 +72,7 @@ final class Client implements ClientLink {
 
     @Override
     public void send(byte[] bytes, int from, int length) {
+        lastSentFrom = bytes;
         assertThat(bench.gate.isEntered()).as("nothing is sent behind the gate").isFalse();
         assertThat(closed).as("nothing is sent behind the end").isFalse();
         buffered.raw(bytes, from, length);

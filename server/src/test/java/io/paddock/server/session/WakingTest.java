@@ -33,6 +33,12 @@ class WakingTest {
     }
 
     @Test
+    void aLongWriteWaitsInMemoryForNoShard() {
+        assertThat(other.isConcernedBy(carriedOut(setData("/a", "x".repeat(100_000)))))
+                .isTrue();
+    }
+
+    @Test
     void aShardThatWasNotToldReadsWhatIsNew() {
         Applied link = null;
         for (int i = 0; i < 10; i++) {

@@ -1,0 +1,89 @@
+package io.paddock.server.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.protocol.ServerReply;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Replies of hundreds of kilobytes: the arrays that they take, and how long they keep the gate. */
+class LongRepliesTest {
+
+    private final ShardBench bench = new ShardBench();
+
+    @Test
+    void clientsThatTakeTurnsShareOneArray() {
+        Client first = reader("/a", 900_000);
+        Client second = reader("/b", 900_000);
+
+        first.ok(Client.getData("/a"));
+        byte[] array = first.lastSentFrom;
+        second.ok(Client.getData("/b"));
+
+        assertThat(second.lastSentFrom == array).isTrue();
+        assertThat(array.length).isLessThan(1_000_000);
+    }
+
+    @Test
+    void anArrayBeyondTheLimitIsNotKept() {
+        Outbox outbox = new Outbox();
+        Connection connection = bench.connected().connection;
+        outbox.of(connection).raw(new byte[Outbox.SPARE_BYTES_MAX + 1]).clear();
+        outbox.flush(ended -> {});
+
+        assertThat(outbox.of(connection).array().length).isLessThan(1000);
+    }
+
+    @Test
+    void allArraysThatAreKeptStayWithinTheLimit() {
+        Outbox outbox = new Outbox();
+        List<Connection> connections = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            connections.add(bench.connected().connection);
+        }
+        connections.forEach(each -> outbox.of(each).raw(new byte[200_000]).clear());
+        outbox.flush(ended -> {});
+
+        int bytes = connections.stream()
+                .mapToInt(each -> outbox.of(each).array().length)
+                .sum();
+        assertThat(bytes).isBetween(Outbox.SPARE_BYTES_MAX / 2, Outbox.SPARE_BYTES_MAX + 30 * 1000);
+    }
+
+    @Test
+    void manyOfThemLeaveTheGateInBetweenAndEachClientGetsItsOwn() {
+        List<Client> clients = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            clients.add(reader("/" + i, 300_000));
+        }
+        for (int i = 0; i < clients.size(); i++) {
+            clients.get(i).send(Client.getData("/" + i));
+            clients.get(i).send(Client.getData("/" + i));
+        }
+
+        int before = bench.gate.passages;
+        bench.shard.endOfBurst();
+
+        assertThat(bench.gate.passages - before).isEqualTo(12);
+        for (int i = 0; i < clients.size(); i++) {
+            byte[] data = data("/" + i, 300_000).getBytes(StandardCharsets.UTF_8);
+            assertThat(clients.get(i).takenFrames())
+                    .hasSize(2)
+                    .allSatisfy(frame -> assertThat(((ServerReply.DataReply) frame.body()).data())
+                            .isEqualTo(data));
+        }
+    }
+
+    private Client reader(String path, int bytes) {
+        Client client = bench.connected();
+        client.ok(Client.create(path));
+        client.ok(Client.setData(path, data(path, bytes)));
+        return client;
+    }
+
+    private static String data(String path, int bytes) {
+        return path.repeat(bytes / path.length());
+    }
+}
