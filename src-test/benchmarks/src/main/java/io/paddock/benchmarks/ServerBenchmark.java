@@ -26,7 +26,7 @@ public final class ServerBenchmark {
             return;
         }
         if (options == null) {
-            Workloads.all(null, null, new TrafficEnsembles(null))
+            Workloads.all(new TrafficServers(null, false), null, new TrafficEnsembles(null))
                     .forEach(workload -> System.out.println(workload.name()));
             return;
         }

@@ -14,4 +14,25 @@ interface Servers {
 
     /** All that work for the load. */
     List<BenchedServer> processes(Contender contender) throws IOException;
+
+    /** For reads whose length counts: the floors answer all alike. */
+    default Servers withoutFloors() {
+        Servers all = this;
+        return new Servers() {
+            @Override
+            public List<Contender> contenders() {
+                return all.contenders().stream().filter(each -> !each.isFloor()).toList();
+            }
+
+            @Override
+            public List<Target> targets(Contender contender) throws IOException {
+                return all.targets(contender);
+            }
+
+            @Override
+            public List<BenchedServer> processes(Contender contender) throws IOException {
+                return all.processes(contender);
+            }
+        };
+    }
 }

@@ -78,7 +78,7 @@ final class Workloads {
                         "idle-sessions",
                         Loads.besideIdle(2_000, Loads.closedLoop(Requests::mixed, 20, 1)),
                         new Aims(null, null, null, Aim.ratioAtMost(0.5), null)),
-                // These two leave a larger tree behind.
+                // These four leave a larger tree behind.
                 new Traffic(
                         servers,
                         "set1KB",
@@ -86,6 +86,8 @@ final class Workloads {
                         50,
                         16,
                         new Aims(Aim.ratioAtLeast(4), null, null)),
+                new Traffic(servers.withoutFloors(), "get100KB-" + LongData.CONNECTIONS + "x1", LongData.reads(), NONE),
+                new Traffic(servers, "set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(
                         encrypted,
