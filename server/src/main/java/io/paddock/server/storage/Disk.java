@@ -26,7 +26,13 @@ public interface Disk {
 
     /** As {@link #create}, for a file that grows by long writes, which need not stay in the cache of the system. */
     default DiskFile createUncached(Path file) throws IOException {
-        return uncached(file, create(file));
+        DiskFile made = create(file);
+        try {
+            return uncached(file, made);
+        } catch (IOException e) {
+            made.close();
+            throw e;
+        }
     }
 
     /** An open file as if {@link #createUncached} had made it, from its present end on. Takes ownership, unless it throws. */

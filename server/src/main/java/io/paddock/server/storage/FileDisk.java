@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -52,15 +53,33 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile create(Path file) throws IOException {
-        return new OpenFile(FileChannel.open(
-                file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW));
+        FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
+        return new OpenFile(channel, identity(file));
     }
 
     @Override
     public DiskFile uncached(Path file, DiskFile open) throws IOException {
         long size = open.size();
         FileChannel direct = UncachedFile.tryOpenDirect(file);
-        return direct == null ? open : new UncachedFile(open, new OpenFile(direct), size);
+        if (direct == null) {
+            return open;
+        }
+        // It was opened by its name, under which somebody may have put a copy meanwhile.
+        if (open instanceof OpenFile made && made.identity != null && made.identity.equals(identity(file))) {
+            return new UncachedFile(open, new OpenFile(direct), size);
+        }
+        direct.close();
+        return open;
+    }
+
+    /** Null where the system does not tell. */
+    private static Object identity(Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return null;
+        }
     }
 
     @Override
@@ -128,8 +147,16 @@ public final class FileDisk implements Disk {
     private static final class OpenFile implements DiskFile {
         private final FileChannel channel;
 
+        /** Of one that was created; may be null. */
+        private final Object identity;
+
         OpenFile(FileChannel channel) {
+            this(channel, null);
+        }
+
+        OpenFile(FileChannel channel, Object identity) {
             this.channel = channel;
+            this.identity = identity;
         }
 
         @Override

@@ -63,6 +63,22 @@ class UncachedLogTest {
     }
 
     @Test
+    void aCopyThatHasTakenTheNameOfItsFileGetsNothing(@TempDir Path directory) throws IOException {
+        Path name = directory.resolve("log.1");
+        Path aside = directory.resolve("aside");
+        Random random = new Random(1);
+        try (TxnLog log = new TxnLog(new FileDisk(), directory, 0, TxnLogOptions.DEFAULTS, TxnLogListener.NONE)) {
+            batches(log, random, 1, 1000);
+            Files.copy(Files.move(name, aside), name);
+            long size = Files.size(name);
+            batches(log, random, 10, 400_000);
+
+            assertThat(Files.size(name)).isEqualTo(size);
+            assertThat(Files.size(aside)).isGreaterThan(2_000_000);
+        }
+    }
+
+    @Test
     void aFileSystemThatRefusesDirectWritesGetsThemThroughTheCache() throws Exception {
         disk.failDirectWrites("Invalid argument");
         long last = writeRisingAndFalling(disk, LOGS, TxnLogOptions.DEFAULTS);

@@ -46,7 +46,7 @@ final class GroupCommit implements Keeper {
             log.force();
             loop.execute(() -> kept.forEach(Runnable::run));
             if (log.bytesSinceRoll() > FILE_BYTES) {
-                log.roll(); // As a server does: only a new file can be written past the cache.
+                log.roll(); // As a server does for its snapshots.
             }
         }
     }
