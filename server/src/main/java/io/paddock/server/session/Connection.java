@@ -34,7 +34,7 @@ public final class Connection implements ClientConnection {
 
     final ClientLink link;
     final ConnectionStats stats = new ConnectionStats();
-    /** Lent by the {@link Outbox} while there is something to send; else null. */
+    /** Given by the {@link Outbox}, which takes a long one back; may be null while there is nothing to send. */
     WireOutput out;
 
     final ArrayDeque<Pending> inFlight = new ArrayDeque<>();
@@ -51,6 +51,8 @@ public final class Connection implements ClientConnection {
     List<AuthId> identities;
     /** In the shard's list of connections to look at. */
     boolean dirty;
+    /** In the shard's list of connections with output. */
+    boolean hasOutput;
     /** The session has ended: the connection goes when all that was answered has been sent. */
     boolean sessionEnded;
     /** Reads wait until the client has taken what was sent. */

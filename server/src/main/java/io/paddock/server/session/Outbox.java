@@ -17,7 +17,12 @@ final class Outbox {
     /** Room for the longest data that is usually allowed, and as much again. To make an array anew costs more than to send it. */
     static final int SPARE_BYTES_MAX = 2 << 20;
 
-    /** A connection has an array only until the flush. The one that was used last comes first: it may still be in the processor's cache. */
+    private static final int FIRST_BYTES = 256;
+
+    /** A connection keeps an array up to this length. To lend those too would cost each reply two of the collector's write barriers. */
+    static final int OWN_BYTES_MAX = 4 << 10;
+
+    /** Longer ones are lent until the flush. The one that was used last comes first: it may still be in the processor's cache. */
     private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
 
     private long spareBytes;
@@ -27,9 +32,12 @@ final class Outbox {
 
     /** Where the next bytes for this connection go. They are sent by {@link #flush}. */
     WireOutput of(Connection connection) {
-        if (connection.out == null) {
-            connection.out = takeSpare();
+        if (!connection.hasOutput) {
+            connection.hasOutput = true;
             withOutput.add(connection);
+            if (connection.out == null) {
+                connection.out = takeSpare();
+            }
         }
         return connection.out;
     }
@@ -37,7 +45,7 @@ final class Outbox {
     private WireOutput takeSpare() {
         WireOutput out = spare.pollFirst();
         if (out == null) {
-            return new WireOutput();
+            return new WireOutput(FIRST_BYTES);
         }
         spareBytes -= out.array().length;
         return out;
@@ -68,17 +76,23 @@ final class Outbox {
 
     private void send(Connection connection) {
         WireOutput out = connection.out;
-        connection.out = null;
+        if (!connection.hasOutput) {
+            return; // Sent by a flush that has failed at a later one: the server ends, and has connections to close.
+        }
+        connection.hasOutput = false;
         connection.link.send(out.array(), 0, out.size());
         connection.link.flush();
-        keep(out);
+        out.clear();
+        if (out.array().length > OWN_BYTES_MAX) {
+            connection.out = null;
+            keep(out);
+        }
     }
 
     private void keep(WireOutput out) {
         if (out.array().length > SPARE_BYTES_MAX) {
             return;
         }
-        out.clear();
         spare.addFirst(out);
         spareBytes += out.array().length;
         while (spareBytes > SPARE_BYTES_MAX) {

@@ -19,6 +19,9 @@ class LongRepliesTest {
         Client second = reader("/b", 900_000);
 
         first.ok(Client.getData("/a"));
+        second.ok(Client.getData("/b"));
+
+        first.ok(Client.getData("/a"));
         byte[] array = first.lastSentFrom;
         second.ok(Client.getData("/b"));
 
