@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  *       an event is before any later read, and no answer shows a state that an event before it has left behind.
  * </ol>
  *
- * <p>Owned by its event loop.
+ * <p>Owned by its event loop, but for {@link #isConcernedBy}.
  */
 public final class SessionShard {
 

@@ -6,7 +6,8 @@
  * served here, on the loop's thread, behind the gate; writes go to the replica and come back by the {@code Applied}
  * stream. A shard serves for one term and ends with it. {@link Gathering} says whether writes wait a moment for those of other clients. {@link ShardLimits} says what clients may take: what is off costs a request no more than a comparison.
  *
- * <p><b>Owner:</b> each shard belongs to its event loop. <b>Uses:</b> {@code tree}, {@code txn}, {@code watch}, {@code
+ * <p><b>Owner:</b> each shard belongs to its event loop; only {@link SessionShard#isConcernedBy} is asked by the replica thread.
+ * <b>Uses:</b> {@code tree}, {@code txn}, {@code watch}, {@code
  * replica} (Applied, Submission), {@code common}. <b>Rules:</b> client protocol, sections 2.5, 3, 5 and 8;
  * server semantics, section 12.
  */
