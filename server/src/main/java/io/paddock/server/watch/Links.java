@@ -11,9 +11,12 @@ import java.util.Arrays;
  *   <li>empty: its head is 0;
  *   <li>one link: its head is that link;
  *   <li>few links: its head points to an array of exactly these;
- *   <li>many links: its head points to a hash table with linear probing, behind the count in element 0.
+ *   <li>many links: its head points to a hash table with linear probing, behind its count and its salt.
  * </ul>
  * A pointer is told from a link by its missing kind bits, a hash table from a plain array by its length.
+ *
+ * <p>Each hash table that is made has a salt of its own. Numbers leave one table in its order, and enter or leave the next one in that
+ * order; with the same hash in both they would lie in one long run, and take time by the square of their count.
  */
 final class Links {
 
@@ -28,13 +31,18 @@ final class Links {
     private static final int FEW = 16;
     private static final int FEW_AGAIN = 8;
     private static final int MANY_SLOTS = 24;
-    private static final int[] NO_LINKS = {};
+
+    // Places in a hash table.
+    private static final int COUNT = 0;
+    private static final int SALT = 1;
+    private static final int FIRST = 2;
 
     private int[] heads = new int[16];
     private int[][] tables = new int[4][];
     private int[] freeTables = new int[4];
     private int freeTableCount;
     private int tableLimit;
+    private int lastSalt;
 
     /** Length of an array that grows because its first {@code full} elements are taken: little waste, rare copies. */
     static int larger(int full) {
@@ -53,7 +61,7 @@ final class Links {
             return 1;
         }
         int[] table = tableOf(row);
-        return isMany(table) ? table[0] : table.length;
+        return isMany(table) ? table[COUNT] : table.length;
     }
 
     /** The kinds of this link, 0 if there is none. */
@@ -96,18 +104,6 @@ final class Links {
         }
     }
 
-    /** A copy of the links of a row, to be taken apart with {@link #numberOf} and {@link #kindsOf}. */
-    int[] of(int row) {
-        if (isEmpty(row)) {
-            return NO_LINKS;
-        }
-        if (isLink(heads[row])) {
-            return new int[] {heads[row]};
-        }
-        int[] table = tableOf(row);
-        return isMany(table) ? compact(table) : table.clone();
-    }
-
     /** Shows the links of a row. The visitor must not change this row. */
     void forEach(int row, Visitor visitor) {
         if (isEmpty(row)) {
@@ -119,34 +115,48 @@ final class Links {
             return;
         }
         int[] table = tableOf(row);
-        for (int at = isMany(table) ? 1 : 0; at < table.length; at++) {
+        for (int at = isMany(table) ? FIRST : 0; at < table.length; at++) {
             if (table[at] != 0) {
                 visitor.link(numberOf(table[at]), kindsOf(table[at]));
             }
         }
     }
 
-    /** All kinds that occur in a row. */
-    int kindsIn(int row) {
+    /** Whether one of these kinds occurs in a row. */
+    boolean has(int row, int kinds) {
         if (isEmpty(row)) {
-            return 0;
+            return false;
         }
         if (isLink(heads[row])) {
-            return kindsOf(heads[row]);
+            return (heads[row] & kinds) != 0;
         }
         int[] table = tableOf(row);
-        int kinds = 0;
-        for (int at = isMany(table) ? 1 : 0; at < table.length; at++) {
-            kinds |= kindsOf(table[at]);
+        for (int at = isMany(table) ? FIRST : 0; at < table.length; at++) {
+            if ((table[at] & kinds) != 0) {
+                return true;
+            }
         }
-        return kinds;
+        return false;
     }
 
-    static int numberOf(int link) {
+    /** How far the links of a row are from where a search for them begins, summed: what it takes to find them all. */
+    long displacement(int row) {
+        if (isEmpty(row) || isLink(heads[row]) || !isMany(tableOf(row))) {
+            return 0;
+        }
+        int[] table = tableOf(row);
+        long sum = 0;
+        for (int at = FIRST; at < table.length; at++) {
+            sum += table[at] == 0 ? 0 : distance(table, home(table, numberOf(table[at])), at);
+        }
+        return sum;
+    }
+
+    private static int numberOf(int link) {
         return link >>> KIND_BITS;
     }
 
-    static int kindsOf(int link) {
+    private static int kindsOf(int link) {
         return link & WatchKind.ALL_BITS;
     }
 
@@ -189,18 +199,18 @@ final class Links {
         if (kindsOf(link) != 0) {
             table[slot] = link;
             if (!isThere) {
-                table[0]++;
-                int slots = table.length - 1;
-                if (8L * table[0] > 7L * slots) {
+                table[COUNT]++;
+                int slots = table.length - FIRST;
+                if (8L * table[COUNT] > 7L * slots) {
                     replace(row, spread(compact(table), slots + slots / 4));
                 }
             }
         } else if (isThere) {
             closeGap(table, slot);
-            table[0]--;
-            if (table[0] <= FEW_AGAIN) {
+            table[COUNT]--;
+            if (table[COUNT] <= FEW_AGAIN) {
                 replace(row, compact(table));
-            } else if (table.length > 2 * MANY_SLOTS && 4L * table[0] < table.length) {
+            } else if (table.length > 2 * MANY_SLOTS && 4L * table[COUNT] < table.length) {
                 replace(row, spread(compact(table), table.length / 2));
             }
         }
@@ -228,19 +238,20 @@ final class Links {
         table[gap] = 0;
     }
 
-    private static int[] spread(int[] links, int slots) {
-        int[] table = new int[1 + slots];
+    private int[] spread(int[] links, int slots) {
+        int[] table = new int[FIRST + slots];
+        table[SALT] = ++lastSalt;
         for (int link : links) {
             table[slotOf(table, numberOf(link))] = link;
         }
-        table[0] = links.length;
+        table[COUNT] = links.length;
         return table;
     }
 
     private static int[] compact(int[] table) {
-        int[] links = new int[table[0]];
+        int[] links = new int[table[COUNT]];
         int count = 0;
-        for (int at = 1; at < table.length; at++) {
+        for (int at = FIRST; at < table.length; at++) {
             if (table[at] != 0) {
                 links[count++] = table[at];
             }
@@ -249,16 +260,17 @@ final class Links {
     }
 
     private static int home(int[] table, int number) {
-        long spread = number * 0x9E3779B1 & 0xffffffffL;
-        return 1 + (int) (spread * (table.length - 1) >>> 32);
+        long mixed = ((long) table[SALT] << 32 | number) * 0x9E3779B97F4A7C15L;
+        mixed = (mixed ^ mixed >>> 32) * 0xD1B54A32D192ED03L;
+        return FIRST + (int) ((mixed >>> 32) * (table.length - FIRST) >>> 32);
     }
 
     private static int after(int[] table, int at) {
-        return at + 1 == table.length ? 1 : at + 1;
+        return at + 1 == table.length ? FIRST : at + 1;
     }
 
     private static int distance(int[] table, int from, int to) {
-        return to >= from ? to - from : to - from + table.length - 1;
+        return to >= from ? to - from : to - from + table.length - FIRST;
     }
 
     private static int linkIn(int[] few, int number) {

@@ -22,6 +22,12 @@ final class PathHash {
 
     /** The hash of the bytes in {@code [from, from + length)}. */
     int of(byte[] bytes, int from, int length) {
+        long h = wide(bytes, from, length);
+        return (int) (h ^ h >>> 32);
+    }
+
+    /** The same in 64 bits. */
+    long wide(byte[] bytes, int from, int length) {
         long h = start ^ length;
         int at = from;
         int end = from + length;
@@ -32,8 +38,7 @@ final class PathHash {
         for (; at < end; at++) {
             tail = tail << 8 | bytes[at] & 0xff;
         }
-        h = fold(h ^ tail, factor);
-        return (int) (h ^ h >>> 32);
+        return fold(h ^ tail, factor);
     }
 
     /** Both halves of the 128-bit product: every bit of the factors reaches every bit of the result. */

@@ -95,7 +95,12 @@ final class PathNumbers {
     }
 
     Path path(int number) {
-        return Path.ofUtf8(text.copy(places[number]));
+        return Path.ofUtf8(utf8(number));
+    }
+
+    /** A copy. */
+    byte[] utf8(int number) {
+        return text.copy(places[number]);
     }
 
     private void moved(byte[] utf8, int from, int to) {

@@ -16,7 +16,11 @@ public enum WatchKind {
     /** Stays, in the data registry, where it is also asked for every path below. */
     RECURSIVE(1 << 3);
 
+    /** Not to be changed. */
+    static final WatchKind[] ALL = values();
+
     static final int ALL_BITS = 0xf;
+    static final int STANDARD = DATA.bit | CHILD.bit;
     static final int DATA_REGISTRY = DATA.bit | PERSISTENT.bit | RECURSIVE.bit;
     static final int CHILD_REGISTRY = CHILD.bit | PERSISTENT.bit;
 
@@ -28,6 +32,10 @@ public enum WatchKind {
 
     int bit() {
         return bit;
+    }
+
+    boolean isAmong(int kinds) {
+        return (kinds & bit) != 0;
     }
 
     /** The kinds that a request to check or remove watches means. */

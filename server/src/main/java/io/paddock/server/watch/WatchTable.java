@@ -4,12 +4,13 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.protocol.WatchType;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Who watches what (client protocol, section 5). Owned by one event loop, whose connections are the watchers; a watcher is
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
  * watches. Whether a node exists, and whether the watcher may read it, is the caller's business: a standard watch is used
  * up by its event also when the caller tells the watcher nothing.
  *
- * <p>Adding and removing take constant time on average, firing takes the time to walk over the watchers of the path, and
+ * <p>Adding and removing take constant time on average, firing takes time in proportion to the watches that it fires, and
  * forgetting a watcher takes time in proportion to its watches. Iteration follows the numbers of watchers and paths, so
  * equal histories give equal orders.
  *
@@ -30,12 +31,10 @@ public final class WatchTable<W> {
 
     private final PathNumbers paths;
     private final Watchers<W> watchers = new Watchers<>();
-    /** The pairs: rows are paths, links are watchers. */
-    private final Links byPath = new Links();
-    /** The same pairs: rows are watchers, links are paths. */
+    /** The pairs: rows are watchers, links are paths. */
     private final Links byWatcher = new Links();
-    /** Every path with a recursive watch, and some that lost theirs since it was last looked at. */
-    private final BitSet maybeRecursive = new BitSet();
+    /** The same pairs. */
+    private final WatchersByPath byPath = new WatchersByPath();
 
     private int dataPairs;
     private int childPairs;
@@ -44,6 +43,7 @@ public final class WatchTable<W> {
     /** The watchers to tell of the event that is being fired; empty in between. */
     private final List<W> told = new ArrayList<>();
 
+    private final Links.Visitor tell = (w, kinds) -> tell(w);
     private boolean firing;
 
     /**
@@ -57,7 +57,7 @@ public final class WatchTable<W> {
     public void add(Path path, W watcher, WatchKind kind) {
         int p = paths.intern(path);
         int w = watchers.intern(watcher);
-        int before = byPath.get(p, w);
+        int before = byWatcher.get(w, p);
         set(p, w, before, before | kind.bit());
     }
 
@@ -65,7 +65,7 @@ public final class WatchTable<W> {
     public boolean holds(Path path, W watcher, WatchType type) {
         int p = find(path);
         int w = watchers.find(watcher);
-        return p >= 0 && w >= 0 && (byPath.get(p, w) & WatchKind.bitsOf(type)) != 0;
+        return p >= 0 && w >= 0 && (byWatcher.get(w, p) & WatchKind.bitsOf(type)) != 0;
     }
 
     /** Removes the watches of this type that the watcher holds on exactly this path; false if there was none. */
@@ -75,7 +75,7 @@ public final class WatchTable<W> {
         if (p < 0 || w < 0) {
             return false;
         }
-        int before = byPath.get(p, w);
+        int before = byWatcher.get(w, p);
         int removed = before & WatchKind.bitsOf(type);
         if (removed == 0) {
             return false;
@@ -91,7 +91,7 @@ public final class WatchTable<W> {
             return;
         }
         byWatcher.forEach(w, (p, kinds) -> {
-            byPath.put(p, w, 0);
+            byPath.change(p, w, kinds, 0);
             count(kinds, -1);
             releaseIfUnwatched(p);
         });
@@ -113,14 +113,14 @@ public final class WatchTable<W> {
         }
         switch (type) {
             case NODE_CREATED, NODE_DATA_CHANGED -> {
-                collect(path, WatchKind.DATA_REGISTRY, WatchKind.DATA.bit());
+                collect(path, WatchKind.DATA_REGISTRY);
                 collectRecursive(path);
             }
             case NODE_DELETED -> {
-                collect(path, WatchKind.ALL_BITS, WatchKind.DATA.bit() | WatchKind.CHILD.bit());
+                collect(path, WatchKind.ALL_BITS);
                 collectRecursive(path);
             }
-            case NODE_CHILDREN_CHANGED -> collect(path, WatchKind.CHILD_REGISTRY, WatchKind.CHILD.bit());
+            case NODE_CHILDREN_CHANGED -> collect(path, WatchKind.CHILD_REGISTRY);
         }
         return deliver(notify);
     }
@@ -140,21 +140,34 @@ public final class WatchTable<W> {
         return result;
     }
 
-    /** The data registry in numbers. Takes time in proportion to all watches. */
+    /** The data registry in numbers. Looks at each watcher until it finds such a watch. */
     public WatchSummary dataSummary() {
-        return new WatchSummary(
-                rowsWithData(byWatcher, watchers.limit()), rowsWithData(byPath, paths.limit()), dataPairs);
+        long connections = IntStream.range(0, watchers.limit())
+                .filter(w -> byWatcher.has(w, WatchKind.DATA_REGISTRY))
+                .count();
+        return new WatchSummary((int) connections, byPath.dataPaths(), dataPairs);
     }
 
     /** The watched paths of the data registry. A copy. */
     public List<Path> dataPaths() {
-        List<Path> result = new ArrayList<>();
-        for (int p = 0; p < paths.limit(); p++) {
-            if (hasData(byPath, p)) {
-                result.add(paths.path(p));
-            }
-        }
-        return result;
+        return dataPathNumbers().mapToObj(paths::path).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /**
+     * The same as hashes of 64 bits, to count the paths of several tables together.
+     *
+     * @param seed the same for each table, and unknown to clients
+     */
+    public long[] dataPathHashes(long seed) {
+        PathHash hash = new PathHash(seed);
+        return dataPathNumbers()
+                .mapToObj(paths::utf8)
+                .mapToLong(utf8 -> hash.wide(utf8, 0, utf8.length))
+                .toArray();
+    }
+
+    private IntStream dataPathNumbers() {
+        return IntStream.range(0, paths.limit()).filter(p -> byPath.has(p, WatchKind.DATA_REGISTRY));
     }
 
     /** The data registry with the paths of each watcher. A copy. */
@@ -174,34 +187,45 @@ public final class WatchTable<W> {
     }
 
     private void forEachDataPair(BiConsumer<Path, W> visitor) {
-        for (int p = 0; p < paths.limit(); p++) {
-            if (hasData(byPath, p)) {
-                Path path = paths.path(p);
-                byPath.forEach(p, (w, kinds) -> {
-                    if ((kinds & WatchKind.DATA_REGISTRY) != 0) {
-                        visitor.accept(path, watchers.watcher(w));
-                    }
-                });
+        dataPathNumbers().forEach(p -> {
+            Path path = paths.path(p);
+            watchers.beginEvent();
+            for (WatchKind kind : WatchKind.ALL) {
+                if (kind.isAmong(WatchKind.DATA_REGISTRY)) {
+                    byPath.forEach(p, kind, (w, bit) -> {
+                        if (watchers.isFirstTime(w)) {
+                            visitor.accept(path, watchers.watcher(w));
+                        }
+                    });
+                }
             }
-        }
+        });
     }
 
-    private void collect(Path path, int matching, int usedUp) {
+    private void collect(Path path, int matching) {
         watchers.beginEvent();
         int p = find(path);
         if (p < 0) {
             return;
         }
-        for (int link : byPath.of(p)) {
-            int kinds = Links.kindsOf(link);
-            if ((kinds & matching) != 0) {
-                int w = Links.numberOf(link);
-                tell(w);
-                if ((kinds & usedUp) != 0) {
-                    set(p, w, kinds, kinds & ~usedUp);
-                }
+        for (WatchKind kind : WatchKind.ALL) {
+            if (kind.isAmong(matching & WatchKind.STANDARD)) {
+                useUp(p, kind);
+            } else if (kind.isAmong(matching)) {
+                byPath.forEach(p, kind, tell);
             }
         }
+        releaseIfUnwatched(p);
+    }
+
+    /** The row goes as a whole: to take its links out one by one would move the others each time. */
+    private void useUp(int p, WatchKind kind) {
+        byPath.forEach(p, kind, (w, bit) -> {
+            tell(w);
+            int before = byWatcher.get(w, p);
+            setOfWatcher(p, w, before, before & ~bit);
+        });
+        byPath.clear(p, kind);
     }
 
     /** Collects the recursive watches above; those on the path itself have been found with the others. */
@@ -221,16 +245,9 @@ public final class WatchTable<W> {
     }
 
     private void collectRecursive(int p) {
-        if (p < 0 || !maybeRecursive.get(p)) {
-            return;
+        if (p >= 0) {
+            byPath.forEach(p, WatchKind.RECURSIVE, tell);
         }
-        maybeRecursive.clear(p);
-        byPath.forEach(p, (w, kinds) -> {
-            if ((kinds & WatchKind.RECURSIVE.bit()) != 0) {
-                maybeRecursive.set(p);
-                tell(w);
-            }
-        });
     }
 
     private void tell(int w) {
@@ -257,25 +274,25 @@ public final class WatchTable<W> {
         if (before == after) {
             return;
         }
-        byPath.put(p, w, after);
+        byPath.change(p, w, before, after);
+        setOfWatcher(p, w, before, after);
+        if (after == 0) {
+            releaseIfUnwatched(p);
+        }
+    }
+
+    private void setOfWatcher(int p, int w, int before, int after) {
         byWatcher.put(w, p, after);
         count(before, -1);
         count(after, 1);
-        if ((after & WatchKind.RECURSIVE.bit()) != 0) {
-            maybeRecursive.set(p);
-        }
-        if (after == 0) {
-            releaseIfUnwatched(p);
-            if (byWatcher.isEmpty(w)) {
-                watchers.release(w);
-            }
+        if (byWatcher.isEmpty(w)) {
+            watchers.release(w);
         }
     }
 
     private void releaseIfUnwatched(int p) {
-        if (byPath.isEmpty(p)) {
+        if (!byPath.has(p, WatchKind.ALL_BITS)) {
             paths.release(p);
-            maybeRecursive.clear(p);
         }
     }
 
@@ -287,17 +304,5 @@ public final class WatchTable<W> {
 
     private int find(Path path) {
         return paths.find(path.utf8(), path.length());
-    }
-
-    private static int rowsWithData(Links links, int limit) {
-        int rows = 0;
-        for (int row = 0; row < limit; row++) {
-            rows += hasData(links, row) ? 1 : 0;
-        }
-        return rows;
-    }
-
-    private static boolean hasData(Links links, int row) {
-        return (links.kindsIn(row) & WatchKind.DATA_REGISTRY) != 0;
     }
 }

@@ -2,16 +2,19 @@ package io.paddock.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinksTest {
+
+    /** Of a link, on average. Chance gives 3.5 in the fullest table. */
+    private static final long DISPLACEMENT_MAX = 10;
 
     private final Links links = new Links();
 
@@ -27,7 +30,8 @@ class LinksTest {
             links.put(3, i, 8);
         }
         assertThat(links.get(3, count)).isZero();
-        assertThat(links.kindsIn(3)).isEqualTo(8);
+        assertThat(links.has(3, 8)).isTrue();
+        assertThat(links.has(3, 7)).isFalse();
         for (int i = 0; i < count; i++) {
             links.put(3, count, 0);
             links.put(3, i, 0);
@@ -59,13 +63,47 @@ class LinksTest {
         }
     }
 
+    /** So it is when the numbers of a watcher that has gone are given to the next one. */
+    @ParameterizedTest(name = "{0} links")
+    @ValueSource(ints = {5_000, 50_000})
+    void aRowThatIsFilledInTheOrderOfAnotherKeepsItsSearchesShort(int count) {
+        List<Integer> order = orderOfRowWith(count);
+
+        for (int i = 1; i <= count; i++) {
+            links.put(1, order.get(count - i), 1);
+            if (i % (count / 20) == 0) {
+                assertThat(links.displacement(1)).as("with %d links", i).isLessThan(DISPLACEMENT_MAX * i);
+            }
+        }
+    }
+
+    @ParameterizedTest(name = "{0} links")
+    @ValueSource(ints = {5_000, 50_000})
+    void aRowThatIsEmptiedInItsOwnOrderKeepsItsSearchesShort(int count) {
+        List<Integer> order = orderOfRowWith(count);
+
+        for (int left = count - 1; left > 0; left--) {
+            links.put(0, order.get(left), 0);
+            if (left % (count / 20) == 0) {
+                assertThat(links.displacement(0)).as("with %d links", left).isLessThan(DISPLACEMENT_MAX * left);
+            }
+        }
+    }
+
+    private List<Integer> orderOfRowWith(int count) {
+        for (int i = 0; i < count; i++) {
+            links.put(0, i, 1);
+        }
+        List<Integer> order = new ArrayList<>();
+        links.forEach(0, (number, kinds) -> order.add(number));
+        return order;
+    }
+
     private Map<Integer, Integer> asMap(int row) {
         Map<Integer, Integer> visited = new HashMap<>();
         links.forEach(
                 row, (number, kinds) -> assertThat(visited.put(number, kinds)).isNull());
-        assertThat(Arrays.stream(links.of(row)).boxed().collect(Collectors.toMap(Links::numberOf, Links::kindsOf)))
-                .isEqualTo(visited)
-                .hasSize(links.size(row));
+        assertThat(visited).hasSize(links.size(row));
         return visited;
     }
 }

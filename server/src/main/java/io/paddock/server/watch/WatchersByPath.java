@@ -1,0 +1,65 @@
+package io.paddock.server.watch;
+
+/**
+ * The watchers of each path, kind by kind: an event walks over none that it does not concern, however many watch the same path in
+ * another way. Paths and watchers are numbers. Owned by its {@link WatchTable}.
+ */
+final class WatchersByPath {
+
+    private final Links data = new Links();
+    private final Links child = new Links();
+    private final Links persistent = new Links();
+    private final Links recursive = new Links();
+
+    private int dataPaths;
+
+    /** How many paths have a watch in the data registry. */
+    int dataPaths() {
+        return dataPaths;
+    }
+
+    /** The kinds of that pair, as bits, were these and become those. */
+    void change(int path, int watcher, int before, int after) {
+        dataPaths -= dataCount(path);
+        for (WatchKind kind : WatchKind.ALL) {
+            if (kind.isAmong(before ^ after)) {
+                of(kind).put(path, watcher, after & kind.bit());
+            }
+        }
+        dataPaths += dataCount(path);
+    }
+
+    /** Whether anybody has a watch of one of these kinds there. */
+    boolean has(int path, int kinds) {
+        for (WatchKind kind : WatchKind.ALL) {
+            if (kind.isAmong(kinds) && !of(kind).isEmpty(path)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The visitor must not change the watchers of this path. */
+    void forEach(int path, WatchKind kind, Links.Visitor visitor) {
+        of(kind).forEach(path, visitor);
+    }
+
+    void clear(int path, WatchKind kind) {
+        dataPaths -= dataCount(path);
+        of(kind).clear(path);
+        dataPaths += dataCount(path);
+    }
+
+    private int dataCount(int path) {
+        return has(path, WatchKind.DATA_REGISTRY) ? 1 : 0;
+    }
+
+    private Links of(WatchKind kind) {
+        return switch (kind) {
+            case DATA -> data;
+            case CHILD -> child;
+            case PERSISTENT -> persistent;
+            case RECURSIVE -> recursive;
+        };
+    }
+}
