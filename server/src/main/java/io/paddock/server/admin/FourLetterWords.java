@@ -69,7 +69,7 @@ public final class FourLetterWords {
                 usesPrometheus
                         ? MonitorText.prometheus(mode, server, metrics)
                         : MonitorText.mntr(mode, server, metrics);
-            case WCHS -> WatchText.wchs(server.watches());
+            case WCHS -> WatchText.wchs(server.watchTotals());
             case WCHC -> WatchText.wchc(server.watches());
             case WCHP -> WatchText.wchp(server.watches());
             case PEER -> peer(mode);

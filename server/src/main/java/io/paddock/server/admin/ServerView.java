@@ -75,6 +75,15 @@ public interface ServerView {
      */
     Map<Long, ? extends Collection<String>> watches();
 
+    /** What {@link #watches} has, counted. A server answers it without that copy: monitors ask often. */
+    default WatchTotals watchTotals() {
+        Collection<? extends Collection<String>> bySession = watches().values();
+        return new WatchTotals(
+                bySession.size(),
+                (int) bySession.stream().flatMap(Collection::stream).distinct().count(),
+                bySession.stream().mapToLong(Collection::size).sum());
+    }
+
     /** Digests that were kept, one in 128 zxids, oldest first. */
     List<DigestView> digests();
 
@@ -165,6 +174,9 @@ public interface ServerView {
         CLOSE_CONNECTION,
         RESET_STATISTICS
     }
+
+    /** A path counts once however many watch it; a watch is a pair of a connection and a path. */
+    record WatchTotals(int connections, int paths, long watches) {}
 
     /** Ephemerals, and watches at this server, of one session. */
     record Holdings(int ephemeralCount, List<String> ephemerals, int watchCount, List<String> watches) {}

@@ -2,10 +2,8 @@ package io.paddock.server.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The words {@code wchs}, {@code wchc} and {@code wchp}: who watches what. */
@@ -13,14 +11,9 @@ final class WatchText {
 
     private WatchText() {}
 
-    static String wchs(Map<Long, ? extends Collection<String>> watches) {
-        Set<String> paths = new HashSet<>();
-        long total = 0;
-        for (Collection<String> ofSession : watches.values()) {
-            paths.addAll(ofSession);
-            total += ofSession.size();
-        }
-        return watches.size() + " connections watching " + paths.size() + " paths\nTotal watches:" + total + "\n";
+    static String wchs(ServerView.WatchTotals totals) {
+        return totals.connections() + " connections watching " + totals.paths() + " paths\nTotal watches:"
+                + totals.watches() + "\n";
     }
 
     static String wchc(Map<Long, ? extends Collection<String>> watches) {

@@ -31,6 +31,7 @@ import io.paddock.server.zab.RecentTxns;
 import io.paddock.server.zab.Self;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -433,6 +434,11 @@ public final class Replica {
     /** Deadlines (monotonic ms) and the sessions that expire then, as far as this server decides it. */
     public SortedMap<Long, List<Long>> sessionsByDeadline() {
         return serving.sessionsByDeadline();
+    }
+
+    /** The same for some sessions, by their ids: a copy, without those that this server does not expire. */
+    public Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
+        return serving.deadlinesOf(sessionIds);
     }
 
     // The end of a step.

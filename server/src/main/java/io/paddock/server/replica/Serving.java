@@ -9,6 +9,7 @@ import io.paddock.server.zab.ClientSide;
 import io.paddock.server.zab.Proposal;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -92,6 +93,10 @@ interface Serving extends ClientSide {
     }
 
     default TreeMap<Long, List<Long>> sessionsByDeadline() {
+        return new TreeMap<>();
+    }
+
+    default Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
         return new TreeMap<>();
     }
 }

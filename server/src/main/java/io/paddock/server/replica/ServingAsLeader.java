@@ -21,6 +21,7 @@ import io.paddock.server.zab.Touch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -249,5 +250,10 @@ final class ServingAsLeader implements Serving {
     @Override
     public TreeMap<Long, List<Long>> sessionsByDeadline() {
         return sequencer.sessions().byDeadline();
+    }
+
+    @Override
+    public Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
+        return sequencer.sessions().deadlinesOf(sessionIds);
     }
 }

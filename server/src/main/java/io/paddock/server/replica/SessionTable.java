@@ -139,6 +139,19 @@ final class SessionTable {
         return view;
     }
 
+    /** What {@link #byDeadline} has of these sessions, by id. */
+    Map<Long, Long> deadlinesOf(List<Long> ids) {
+        Map<Long, Long> deadlines = new HashMap<>();
+        for (long id : ids) {
+            Session session = sessions.get(id);
+            if (session != null
+                    && buckets.getOrDefault(session.bucketMs, Set.of()).contains(id)) {
+                deadlines.put(id, session.bucketMs);
+            }
+        }
+        return deadlines;
+    }
+
     private void move(long id, Session session, long heardMs) {
         leaveBucket(id, session);
         session.bucketMs = bucketOf(heardMs + session.timeoutMs);

@@ -147,6 +147,27 @@ class FourLetterWordsTest {
     }
 
     @Test
+    void aPathThatClientsOfSeveralLoopsWatchCountsOnce() throws IOException {
+        try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("loops"))
+                        .property("zookeeper.nio.numSelectorThreads", "3")
+                        .start();
+                RawClient first = RawClient.session(server.port());
+                RawClient second = RawClient.session(server.port());
+                RawClient third = RawClient.session(server.port())) {
+            first.call(Op.EXISTS, Requests.read("/shared", true));
+            first.call(Op.ADD_WATCH, Requests.pathAndNumber("/shared", 0));
+            third.call(Op.GET_CHILDREN, Requests.read("/", true));
+            assertThat(FourLetterWord.ask(server.port(), "wchs"))
+                    .isEqualTo("1 connections watching 1 paths\nTotal watches:1\n");
+
+            second.call(Op.EXISTS, Requests.read("/shared", true));
+            second.call(Op.EXISTS, Requests.read("/own", true));
+            assertThat(FourLetterWord.ask(server.port(), "wchs"))
+                    .isEqualTo("2 connections watching 2 paths\nTotal watches:3\n");
+        }
+    }
+
+    @Test
     void theTraceMaskIsSetAndSaid() throws IOException {
         byte[] command = ByteBuffer.allocate(12)
                 .put("stmk".getBytes(StandardCharsets.US_ASCII))

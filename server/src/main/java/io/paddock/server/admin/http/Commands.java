@@ -10,7 +10,6 @@ import io.paddock.server.config.Setting;
 import io.paddock.server.config.ShownText;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.metrics.Metrics;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,13 +174,11 @@ public final class Commands {
     }
 
     private Map<String, Object> watchSummary() {
-        Map<Long, ? extends Collection<String>> watches = server.watches();
+        ServerView.WatchTotals totals = server.watchTotals();
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("num_connections", watches.size());
-        fields.put("num_paths", ConnectionFields.sessionsByPath(watches).size());
-        fields.put(
-                "num_total_watches",
-                watches.values().stream().mapToLong(Collection::size).sum());
+        fields.put("num_connections", totals.connections());
+        fields.put("num_paths", totals.paths());
+        fields.put("num_total_watches", totals.watches());
         return fields;
     }
 

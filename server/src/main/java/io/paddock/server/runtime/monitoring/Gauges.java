@@ -49,18 +49,16 @@ final class Gauges {
 
     /** Summed over the quotas below one znode of the root; what is not limited is left out. */
     private static void ofQuotas(Metrics metrics, Metric gauge, ServerState state, ToLongFunction<Quota> value) {
-        metrics.gaugeByKey(
-                gauge,
-                () -> state.replica((Replica replica) -> {
-                    Map<String, Long> byNamespace = new TreeMap<>();
-                    for (Quota quota : replica.tree().quotas()) {
-                        long amount = value.applyAsLong(quota);
-                        if (amount >= 0) {
-                            byNamespace.merge(ReplicaReports.namespace(quota.path()), amount, Long::sum);
-                        }
-                    }
-                    return byNamespace;
-                }));
+        metrics.gaugeByKey(gauge, () -> {
+            Map<String, Long> byNamespace = new TreeMap<>();
+            for (Quota quota : state.replica((Replica replica) -> replica.tree().quotas())) {
+                long amount = value.applyAsLong(quota);
+                if (amount >= 0) {
+                    byNamespace.merge(ReplicaReports.namespace(quota.path()), amount, Long::sum);
+                }
+            }
+            return byNamespace;
+        });
     }
 
     private static void ofTree(Metrics metrics, Metric gauge, ServerState state, ToLongFunction<Tree> value) {

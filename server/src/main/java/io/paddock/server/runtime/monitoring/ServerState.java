@@ -22,6 +22,7 @@ import io.paddock.server.session.SessionShard;
 import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.NewestSnapshot;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.watch.WatchSummary;
 import io.paddock.server.zab.Leading;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -37,6 +38,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -135,10 +137,16 @@ final class ServerState implements ServerView {
 
     @Override
     public List<ConnectionView> connections() {
-        Map<Long, Long> deadlines = new TreeMap<>();
-        sessions().forEach(session -> deadlines.put(session.id(), session.expiresAtMs()));
         List<ConnectionView> views = new ArrayList<>();
         shards(this::connectionsOf).forEach(views::addAll);
+        List<Long> ids = views.stream()
+                .filter(view -> view.session() != null)
+                .map(view -> view.session().id())
+                .toList();
+        // Of these alone: a leader knows the sessions of the whole ensemble, and nothing is written while it is asked.
+        Map<Long, Long> deadlines = replica(replica -> replica.deadlinesOf(ids));
+        long wallOffsetMs = wallOffsetMs();
+        deadlines.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
         return views.stream().map(view -> withDeadline(view, deadlines)).toList();
     }
 
@@ -192,7 +200,7 @@ final class ServerState implements ServerView {
     @Override
     public List<SessionView> sessions() {
         return replica(replica -> {
-            long wallOffsetMs = System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            long wallOffsetMs = wallOffsetMs();
             List<SessionView> views = new ArrayList<>();
             replica.sessionsByDeadline()
                     .forEach((deadlineMs, ids) -> ids.forEach(id -> {
@@ -201,6 +209,11 @@ final class ServerState implements ServerView {
                     }));
             return views;
         });
+    }
+
+    /** What makes a time of the replica's clock one of the wall clock. */
+    private static long wallOffsetMs() {
+        return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     @Override
@@ -272,18 +285,38 @@ final class ServerState implements ServerView {
     @Override
     public Map<Long, ? extends Collection<String>> watches() {
         Map<Long, List<String>> bySession = new LinkedHashMap<>();
-        shards(ServerState::watchesOf).forEach(bySession::putAll);
+        for (Map<Long, List<Path>> ofShard : shards(ServerState::watchesOf)) {
+            ofShard.forEach((session, paths) -> bySession.put(
+                    session, paths.stream().map(Path::toString).sorted().toList()));
+        }
         return bySession;
     }
 
-    private static Map<Long, List<String>> watchesOf(SessionShard shard) {
-        Map<Long, List<String>> bySession = new LinkedHashMap<>();
+    private static Map<Long, List<Path>> watchesOf(SessionShard shard) {
+        Map<Long, List<Path>> bySession = new LinkedHashMap<>();
         shard.watches()
                 .dataPathsByWatcher()
-                .forEach((connection, paths) -> bySession.put(
-                        connection.sessionId(),
-                        paths.stream().map(Path::toString).sorted().toList()));
+                .forEach((connection, paths) -> bySession.put(connection.sessionId(), paths));
         return bySession;
+    }
+
+    @Override
+    public WatchTotals watchTotals() {
+        List<WatchSummary> watching = shards(shard -> shard.watches().dataSummary()).stream()
+                .filter(summary -> summary.watches() > 0)
+                .toList();
+        return new WatchTotals(
+                watching.stream().mapToInt(WatchSummary::connections).sum(),
+                watching.size() > 1
+                        ? pathsOfAllShards()
+                        : watching.stream().mapToInt(WatchSummary::paths).sum(),
+                watching.stream().mapToLong(WatchSummary::watches).sum());
+    }
+
+    /** Clients of several loops may watch the same path. */
+    private int pathsOfAllShards() {
+        long seed = ThreadLocalRandom.current().nextLong();
+        return WatchSummary.distinct(shards(shard -> shard.watches().dataPathHashes(seed)));
     }
 
     @Override
