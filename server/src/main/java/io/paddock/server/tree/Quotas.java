@@ -181,7 +181,7 @@ final class Quotas {
         Usage outer = governing(usage.path.utf8(), usage.path.length());
         usages.put(mirror, usage);
         if (counting) {
-            count(usage, tops());
+            count(usage, topsWithin(mirror));
             usage.publish();
             if (outer != null) {
                 outer.add(-usage.count, -usage.bytes);
@@ -203,13 +203,29 @@ final class Quotas {
     /** The znodes that have a quota of their own. */
     private BitSet tops() {
         BitSet tops = new BitSet();
-        for (Usage usage : usages.values()) {
-            int top = find(usage.path);
-            if (top != Znodes.NONE) {
-                tops.set(top);
+        usages.values().forEach(usage -> markTop(usage, tops));
+        return tops;
+    }
+
+    /** The same inside one quota, found by the mirrors below its own: a new quota costs nothing for those beside it. */
+    private BitSet topsWithin(int mirror) {
+        BitSet tops = new BitSet();
+        int n = znodes.nextInSubtree(mirror, mirror, false);
+        while (n != Znodes.NONE) {
+            Usage inner = usages.get(n);
+            if (inner != null) {
+                markTop(inner, tops);
             }
+            n = znodes.nextInSubtree(n, mirror, inner != null);
         }
         return tops;
+    }
+
+    private void markTop(Usage usage, BitSet tops) {
+        int top = find(usage.path);
+        if (top != Znodes.NONE) {
+            tops.set(top);
+        }
     }
 
     private void count(Usage usage, BitSet tops) {

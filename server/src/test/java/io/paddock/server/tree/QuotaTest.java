@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Path;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,14 @@ class QuotaTest {
         quota("/a", "count=1");
         assertThat(stats("/a")).isEqualTo("count=2,bytes=5");
         assertThat(stats("/a/b")).isEqualTo("count=2,bytes=5");
+    }
+
+    @Test
+    void aLateQuotaLeavesOutAllThatAreDeepInsideIt() {
+        List.of("/t", "/t/u", "/t/u/one", "/t/u/one/x", "/t/u/two", "/t/v").forEach(path -> create(path, "1"));
+        List.of("/t/u/one", "/t/u/one/x", "/t/u/missing", "/t/u/two", "/a").forEach(path -> quota(path, "count=9"));
+        quota("/t", "count=9");
+        assertThat(stats("/t")).isEqualTo("count=3,bytes=3");
     }
 
     @ParameterizedTest
