@@ -276,9 +276,18 @@ final class Learners {
 
     /** PINGs go out from synchronization on, so that a learner does not take a slow quorum for a dead leader. */
     void ping(long zxid, EnsembleEffects effects) {
+        ping(zxid, learner -> true, effects);
+    }
+
+    /** For a quorum's word: observers have none, and there may be hundreds of them. */
+    void pingFollowers(long zxid, EnsembleEffects effects) {
+        ping(zxid, Learner::follower, effects);
+    }
+
+    private void ping(long zxid, Predicate<Learner> which, EnsembleEffects effects) {
         QuorumPacket ping = QuorumPacket.of(PacketType.PING, zxid);
         for (Learner learner : byLink.values()) {
-            if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0) {
+            if (which.test(learner) && learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0) {
                 learner.pinged();
                 effects.send(learner.link(), ping);
             }

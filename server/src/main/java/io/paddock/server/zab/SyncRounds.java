@@ -12,6 +12,10 @@ import java.util.TreeMap;
  * leader after they came. The second takes a round of PINGs: when a quorum has answered one that was sent after the sync
  * came, no other leader had committed anything before (hazard H26). Syncs that come during a round share the next one.
  *
+ * <p>A follower that passes a sync on says what its answer to a PING would: it still followed after the client had asked. Where it and the
+ * leader are a quorum, as among three, its syncs need no round. One of them may then overtake an older one of its link. A SYNC answers the
+ * oldest, so the packets only change places, and each leaves when a sync at least as young as its own is due.
+ *
  * <p>Owned by the replica thread.
  */
 public final class SyncRounds {
@@ -42,17 +46,27 @@ public final class SyncRounds {
     }
 
     void add(long link, WriteRequest.Origin origin, long lastProposed, long committed, EnsembleEffects effects) {
-        nextRound.add(new Waiting(link, origin, lastProposed));
-        if (inRound.isEmpty()) {
-            begin(lastProposed, effects);
+        Waiting sync = new Waiting(link, origin, lastProposed);
+        if (link != HERE && isQuorumWith(link)) {
+            confirmed.add(sync);
+        } else {
+            nextRound.add(sync);
+            if (inRound.isEmpty()) {
+                begin(lastProposed, effects);
+            }
         }
         onPong(committed, effects);
     }
 
-    /** Every learner was sent a PING: one that joined during the round can take part in it with its answer. */
+    private boolean isQuorumWith(long link) {
+        return learners.deciders(self.quorums())
+                .isQuorum(sid -> sid == self.sid() || learners.follows(sid, learner -> learner.link() == link));
+    }
+
+    /** Every follower was sent a PING: one that joined during the round can take part in it with its answer. */
     void onPinged() {
         for (Learner learner : learners.all()) {
-            if (learner.phase() == Learner.Phase.SERVING) {
+            if (learner.follower() && learner.phase() == Learner.Phase.SERVING) {
                 needed.putIfAbsent(learner.link(), learner.pings());
             }
         }
@@ -61,7 +75,7 @@ public final class SyncRounds {
     private void begin(long lastProposed, EnsembleEffects effects) {
         inRound.addAll(nextRound);
         nextRound.clear();
-        learners.ping(lastProposed, effects);
+        learners.pingFollowers(lastProposed, effects);
         needed.clear();
         onPinged();
     }

@@ -247,6 +247,32 @@ class LeaderRolesTest {
     }
 
     @Test
+    void theSyncOfAFollowerThatMakesAQuorumWaitsOnlyForWhatWasProposed() {
+        lead();
+        propose("2.1");
+        world.take();
+        leading().onSync(21, null, world);
+        assertThat(world.take()).isEmpty();
+        synced("2.1");
+        ack(21, "2.1");
+        assertThat(world.take()).containsExactly("commit 2.1", "21 COMMIT 2.1", "21 SYNC 0.0");
+    }
+
+    @Test
+    void theSyncOfAnObserverTakesARoundOfTheFollowers() {
+        lead();
+        role.onLinked(41, EnsembleRole.INBOUND, nowMs, world);
+        receive(41, Zab.observerInfo(4));
+        receive(41, Zab.ackEpoch(z("1.3"), 1));
+        ack(41, "2.0");
+        world.take();
+        leading().onSync(41, null, world);
+        assertThat(world.take()).containsExactly("21 PING 2.0");
+        receive(21, QuorumPacket.of(PacketType.PING, z("2.0"), new byte[0]));
+        assertThat(world.take()).containsExactly("41 SYNC 0.0");
+    }
+
+    @Test
     void aLeaderWithoutAQuorumResigns() {
         lead();
         role = role.onUnlinked(21, "test", nowMs, world);

@@ -17,6 +17,7 @@ import io.paddock.server.zab.ForwardedRequest;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,23 @@ class SessionScenarioTest {
         stage.done(before);
         stage.pass(50); // Every PING is answered.
         stage.isolate(old.sid());
+        Probe.Request after = stale.sync();
+        stage.await("the old leader resigns", () -> !old.serves());
+        assertThat(after.answered()).isFalse();
+    }
+
+    /** H26: among five, the follower that asks and its leader prove nothing. */
+    @Test
+    void aMinorityWithTheLeaderAnswersNoSync() {
+        Stage stage = new Stage(5, 0, ZabOptions.of(2_000, 10, 5));
+        stage.boot(1, 2, 3, 4, 5);
+        SimPeer old = stage.leaderOf(1, 2, 3, 4, 5);
+        SimPeer loyal = stage.peer(old.sid() == 1 ? 2 : 1);
+        Probe stale = stage.session(loyal);
+        stage.done(stale.sync());
+        LongStream.rangeClosed(1, 5)
+                .filter(sid -> sid != old.sid() && sid != loyal.sid())
+                .forEach(stage::isolate);
         Probe.Request after = stale.sync();
         stage.await("the old leader resigns", () -> !old.serves());
         assertThat(after.answered()).isFalse();
