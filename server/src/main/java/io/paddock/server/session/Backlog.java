@@ -8,6 +8,9 @@ import java.util.Set;
  * The unanswered requests of a shard in numbers, and the connections that are not read because of them (server
  * semantics, section 12).
  *
+ * <p>Requests of a client that does not take its replies wait for it, not for this server. They count against such clients alone: else
+ * one process that stands still would leave every other client one request at a time.
+ *
  * <p>Owned by its event loop.
  */
 final class Backlog {
@@ -20,9 +23,14 @@ final class Backlog {
 
     private final LimitListener listener;
     private final Set<Connection> stalled = new LinkedHashSet<>();
+    /** Stalled too, and {@link Connection#blocked}. */
+    private final Set<Connection> stalledAndBlocked = new LinkedHashSet<>();
+
     private int outstanding;
     /** Those with a positive xid, which count against the limit. */
     private int counted;
+    /** Of these, those of blocked connections. */
+    private int countedOfBlocked;
 
     private boolean ending;
 
@@ -56,8 +64,7 @@ final class Backlog {
         pending.connection.nextIsLarge = false;
         outstanding++;
         if (pending.xid > 0) {
-            counted++;
-            pending.connection.counted++;
+            count(pending.connection, 1);
         }
     }
 
@@ -66,8 +73,7 @@ final class Backlog {
         Connection connection = pending.connection;
         outstanding--;
         if (pending.xid > 0) {
-            counted--;
-            connection.counted--;
+            count(connection, -1);
         }
         if (pending.large) {
             connection.largeBytes -= pending.frameBytes;
@@ -77,21 +83,50 @@ final class Backlog {
 
     /** Nothing that this connection has asked will be answered. */
     void forget(Connection connection) {
-        stalled.remove(connection);
+        stalledLike(connection).remove(connection);
         outstanding -= connection.unanswered();
-        counted -= connection.counted;
-        connection.counted = 0;
+        count(connection, -connection.counted);
         if (connection.largeBytes > 0) {
             largeRequests.leave(connection.largeBytes);
             connection.largeBytes = 0;
         }
     }
 
+    private void count(Connection connection, int requests) {
+        counted += requests;
+        connection.counted += requests;
+        countedOfBlocked += connection.blocked ? requests : 0;
+    }
+
+    /** Its reads wait until its client has taken what was sent. */
+    void block(Connection connection) {
+        setBlocked(connection, true);
+    }
+
+    void unblock(Connection connection) {
+        setBlocked(connection, false);
+    }
+
+    private void setBlocked(Connection connection, boolean blocked) {
+        if (connection.blocked != blocked) {
+            boolean waits = stalledLike(connection).remove(connection);
+            connection.blocked = blocked;
+            countedOfBlocked += blocked ? connection.counted : -connection.counted;
+            if (waits) {
+                stalledLike(connection).add(connection);
+            }
+        }
+    }
+
+    private Set<Connection> stalledLike(Connection connection) {
+        return connection.blocked ? stalledAndBlocked : stalled;
+    }
+
     /** Reads no more of a connection that has enough in work. */
     void stallIfOver(Connection connection) {
         if (!connection.stalled && isOver(connection)) {
             connection.stalled = true;
-            stalled.add(connection);
+            stalledLike(connection).add(connection);
             connection.link.wantFrames(false);
         }
     }
@@ -99,7 +134,7 @@ final class Backlog {
     void resumeIfUnder(Connection connection) {
         if (connection.stalled && !isOver(connection)) {
             connection.stalled = false;
-            stalled.remove(connection);
+            stalledLike(connection).remove(connection);
             if (connection.phase == Connection.Phase.OPEN) {
                 read(connection);
             }
@@ -108,8 +143,11 @@ final class Backlog {
 
     /** The shard as a whole has answered much: others may go on, too. */
     void resumeAllUnder() {
-        if (!stalled.isEmpty() && counted <= outstandingMax) {
+        if (!stalled.isEmpty() && counted - countedOfBlocked <= outstandingMax) {
             List.copyOf(stalled).forEach(this::resumeIfUnder);
+        }
+        if (!stalledAndBlocked.isEmpty() && counted <= outstandingMax) {
+            List.copyOf(stalledAndBlocked).forEach(this::resumeIfUnder);
         }
     }
 
@@ -124,6 +162,7 @@ final class Backlog {
     }
 
     private boolean isOver(Connection connection) {
-        return connection.unanswered() >= CONNECTION_QUEUE_MAX || counted > outstandingMax && connection.counted > 0;
+        int against = connection.blocked ? counted : counted - countedOfBlocked;
+        return connection.unanswered() >= CONNECTION_QUEUE_MAX || against > outstandingMax && connection.counted > 0;
     }
 }

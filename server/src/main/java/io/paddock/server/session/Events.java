@@ -4,49 +4,57 @@ import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.replica.Answer;
-import io.paddock.server.replica.Applied;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.txn.Change;
 import io.paddock.server.watch.WatchTable;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
 
 /**
- * Tells the watchers of a shard what the replica has applied. It needs no tree.
+ * Tells the watchers of a shard what the replica has applied, and says when that is enough for one flush. It needs no tree.
  *
  * <p>Owned by the event loop of its shard.
  */
 final class Events {
 
+    /** Events for one flush: some milliseconds of work. With many watchers it is more, so that each gets a system call's worth. */
+    static final int FLUSH_BYTES = 4 << 20;
+
     private final WatchTable<Connection> watches;
     private final AclRules acls;
     private final Outbox outbox;
     private final ShardMeter meter;
+    private final LimitListener listener;
 
-    Events(WatchTable<Connection> watches, AclRules acls, Outbox outbox, ShardMeter meter) {
+    /** The event that is being fired, the same for all; empty until one watcher is found. */
+    private final WireOutput frame = new WireOutput();
+
+    /** Since the last flush. Those that a watcher may not see count too: they take their time. */
+    private long bytes;
+
+    /** The same for each watcher; null unless the busiest are to be cut off. */
+    private Map<Connection, Long> bytesByWatcher;
+
+    Events(WatchTable<Connection> watches, AclRules acls, Outbox outbox, ShardMeter meter, LimitListener listener) {
         this.watches = watches;
         this.acls = acls;
         this.outbox = outbox;
         this.meter = meter;
+        this.listener = listener;
     }
 
-    /** In zxid order: the events of a transaction, its answer, then those of the next. So no client's view goes back. */
-    void tell(Applied link, Consumer<Answer> onAnswer) {
-        List<Change> changes = watches.watchCount() > 0 ? link.changes() : List.of();
-        int told = 0;
-        for (Answer answer : link.answers()) {
-            while (told < changes.size() && changes.get(told).zxid() <= answer.zxid()) {
-                fire(changes.get(told++));
-            }
-            onAnswer.accept(answer);
-        }
-        while (told < changes.size()) {
-            fire(changes.get(told++));
-        }
+    boolean hasWatchers() {
+        return watches.watchCount() > 0;
     }
 
-    private void fire(Change change) {
+    /** Whether there is to be a flush before the next change is fired. */
+    boolean areEnough() {
+        return bytes >= FLUSH_BYTES && bytes >= (long) Outbox.OWN_BYTES_MAX * outbox.receivers();
+    }
+
+    void fire(Change change) {
         fire(change.type(), change.path(), change.acl(), change.zxid());
         if (change.parent() != null) {
             fire(WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.parentAcl(), change.zxid());
@@ -54,19 +62,48 @@ final class Events {
     }
 
     private void fire(WatchEventType type, Path path, List<Acl> acl, long zxid) {
-        int watchers = watches.fire(type, path, watcher -> notify(watcher, type, path, acl, zxid));
+        int watchers = watches.fire(type, path, watcher -> {
+            if (frame.size() == 0) {
+                Replies.event(frame, type, path, zxid);
+            }
+            notify(watcher, acl);
+        });
         if (watchers > 0) {
+            bytes += (long) watchers * frame.size();
+            frame.clear();
             meter.fired(type, watchers);
         }
     }
 
-    private void notify(Connection watcher, WatchEventType type, Path path, List<Acl> acl, long zxid) {
+    private void notify(Connection watcher, List<Acl> acl) {
         if (acls.allows(acl, Acl.READ, watcher.identities)) {
-            WireOutput out = outbox.of(watcher);
-            int start = out.size();
-            Replies.event(out, type, path, zxid);
+            outbox.of(watcher).raw(frame.array(), 0, frame.size());
             watcher.stats.sent();
-            meter.notified(out.size() - start);
+            meter.notified(frame.size());
         }
+        if (bytesByWatcher != null) {
+            bytesByWatcher.merge(watcher, (long) frame.size(), Long::sum);
+        }
+    }
+
+    /**
+     * Changes come faster than their events can be sent, and nothing can slow down the writers of a whole ensemble. If the next flush is a
+     * full one too, the connections that get the most of it end behind it.
+     */
+    void cutOffBusiest() {
+        if (bytesByWatcher == null) {
+            bytesByWatcher = new LinkedHashMap<>();
+        }
+    }
+
+    void beforeFlush() {
+        if (bytesByWatcher != null && !bytesByWatcher.isEmpty() && areEnough()) {
+            long most = Collections.max(bytesByWatcher.values());
+            bytesByWatcher.values().removeIf(ofOne -> 2 * ofOne < most);
+            outbox.endAll(bytesByWatcher.keySet());
+            listener.watchersCutOff(bytesByWatcher.keySet());
+        }
+        bytesByWatcher = null;
+        bytes = 0;
     }
 }

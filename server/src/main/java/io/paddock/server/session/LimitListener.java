@@ -2,6 +2,7 @@ package io.paddock.server.session;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import java.util.Collection;
 
 /** Told when a limit matters, to count it and to tell the operator. Called by the event loop of the shard alone. */
 public interface LimitListener {
@@ -48,6 +49,9 @@ public interface LimitListener {
      * @param bytes of the reply so far
      */
     default void replyRefused(int bytes) {}
+
+    /** These connections end, because their events come faster than their loop can send them. The collection is only lent. */
+    default void watchersCutOff(Collection<Connection> watchers) {}
 
     /** Data was written that a client with the same limit may be unable to read back. */
     default void dataNearFrameLimit(Path path, int bytes) {}

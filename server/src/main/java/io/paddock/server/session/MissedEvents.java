@@ -27,6 +27,7 @@ final class MissedEvents {
     private final Set<Path> recursive;
     private final Set<Path> told = new HashSet<>();
     private final Set<Path> toldOfChildren = new HashSet<>();
+    private int lookedAt;
 
     MissedEvents(Pending asker, SetWatches set, AclRules acls, WireOutput out) {
         this.asker = asker;
@@ -36,13 +37,16 @@ final class MissedEvents {
         this.recursive = new HashSet<>(set.recursive());
     }
 
-    void tell(RecentChanges changes, long since) {
+    /** Answers how many changes it has looked at. */
+    int tell(RecentChanges changes, long since) {
         if (!persistent.isEmpty() || !recursive.isEmpty()) {
             changes.forEachBehind(since, this::tell);
         }
+        return lookedAt;
     }
 
     private void tell(Change change) {
+        lookedAt++;
         if ((persistent.contains(change.path()) || isBelow(change.path())) && mayKnow(change.acl())) {
             Replies.event(out, change.type(), change.path(), change.zxid());
             told.add(change.path());

@@ -42,6 +42,11 @@ final class Outbox {
         return connection.out;
     }
 
+    /** Connections that the next flush sends to. */
+    int receivers() {
+        return withOutput.size();
+    }
+
     private WireOutput takeSpare() {
         WireOutput out = spare.pollFirst();
         if (out == null) {

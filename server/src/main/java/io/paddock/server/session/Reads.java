@@ -48,6 +48,9 @@ final class Reads {
     private final RecentChanges recent;
     private final int multiReadBytesMax;
 
+    /** Znodes, watches and changes that were walked over and may not show in a reply. */
+    private long steps;
+
     Reads(
             Tree tree,
             AclRules acls,
@@ -87,6 +90,13 @@ final class Reads {
             return getEphemerals(asker, get.prefix(), out);
         }
         return watchRequest(asker, request, out);
+    }
+
+    /** Since the last call. */
+    long takeSteps() {
+        long taken = steps;
+        steps = 0;
+        return taken;
     }
 
     private ErrorCode watchRequest(Pending asker, ClientRequest request, WireOutput out) {
@@ -184,7 +194,9 @@ final class Reads {
         if (!mayRead(asker, node)) {
             return ErrorCode.NO_AUTH;
         }
-        out.int32(tree.descendants(node));
+        int descendants = tree.descendants(node);
+        steps += path.isRoot() ? 0 : descendants;
+        out.int32(descendants);
         return ErrorCode.OK;
     }
 
@@ -194,6 +206,7 @@ final class Reads {
         String start = all ? "" : prefix.toString();
         List<Path> matching = new ArrayList<>();
         for (Path path : tree.ephemeralsOf(asker.connection.sessionId)) {
+            steps++;
             if (all || path.toString().startsWith(start)) {
                 matching.add(path);
             }
@@ -246,8 +259,10 @@ final class Reads {
         boolean complete = known && recent.reachBackTo(set.changesSince());
         MissedEvents missed = new MissedEvents(asker, set, acls, out);
         if (complete) {
-            missed.tell(recent, set.changesSince());
+            steps += missed.tell(recent, set.changesSince());
         }
+        steps += set.data().size() + set.exist().size() + set.child().size();
+        steps += set.persistent().size() + set.recursive().size();
         long since = set.relativeZxid();
         for (Path path : set.data()) {
             int node = tree.find(path);

@@ -40,15 +40,11 @@ import java.util.function.Consumer;
  *       an event is before any later read, and no answer shows a state that an event before it has left behind.
  * </ol>
  *
+ * <p>A burst may leave work undone, events by the million or costly reads, so that the loop gets to its sockets: see {@link #callAtNanos}.
+ *
  * <p>Owned by its event loop, but for {@link #isConcernedBy}.
  */
 public final class SessionShard {
-
-    /** Requests served in one passage of the gate: some 100 us of work. */
-    private static final int PASSAGE_REQUESTS = 256;
-
-    /** The same in bytes of their replies, which are sent while they are in the processor's cache. */
-    private static final int PASSAGE_OUTPUT_BYTES = 256 << 10;
 
     /** A link keeps the requests that it answers in memory. With more bytes of them than this it waits for no shard. */
     private static final int HEAVY_LINK_BYTES = 64 << 10;
@@ -71,6 +67,9 @@ public final class SessionShard {
     private final Handshakes handshakes;
     private final Intake intake;
     private final Events events;
+    private final StreamCursor cursor;
+    private final Reads reads;
+    private final ReadBudget budget = new ReadBudget();
     private final Answers answers;
     private final EagerAclCheck eagerAcls;
     private final Gathering gathering = new Gathering();
@@ -86,10 +85,9 @@ public final class SessionShard {
     /** Something among them is no write, and does not wait. */
     private boolean urgent;
 
-    private Applied cursor;
     private Consumer<Applied> onAdvanced = reached -> {};
-    private int served;
-    private long servedBytes;
+    /** The last burst has left work undone. */
+    private boolean paused;
 
     /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
     private volatile boolean watched;
@@ -102,14 +100,13 @@ public final class SessionShard {
             Authenticator authenticator,
             ShardOptions options,
             ShardClock clock,
-            Applied cursor,
+            Applied start,
             long hashSeed,
             ShardMeter meter) {
         ShardLimits limits = options.limits();
         this.gate = gate;
         this.replica = replica;
         this.clock = clock;
-        this.cursor = cursor;
         this.meter = meter;
         this.limitListener = limits.listener();
         this.checksAclsEagerly = limits.eagerAclCheck();
@@ -119,8 +116,9 @@ public final class SessionShard {
         this.throttle = new RequestThrottle(limits.throttle(), limitListener);
         this.handshakes = new Handshakes(tree, options, outbox, clock, meter);
         this.intake = new Intake(authenticator, options, clock, backlog, this::enqueue);
-        this.events = new Events(watches, acls, outbox, meter);
-        Reads reads = new Reads(tree, acls, authenticator, watches, cursor.recent(), limits.multiReadBytesMax());
+        this.events = new Events(watches, acls, outbox, meter, limitListener);
+        this.cursor = new StreamCursor(start, gate, clock, events, new Told());
+        this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), limits.multiReadBytesMax());
         this.answers = new Answers(tree, reads, outbox, limits, clock, meter);
         this.eagerAcls = new EagerAclCheck(tree, acls);
     }
@@ -243,12 +241,13 @@ public final class SessionShard {
 
     /** All frames that had arrived have been given. */
     public void endOfBurst() {
+        budget.beginBurst();
         do {
             if (throttle.isOn()) {
                 admit();
             }
             workBeforeGate();
-            if (!dirty.isEmpty() || cursor.next() != null) {
+            if (!dirty.isEmpty() || !cursor.isAtEnd()) {
                 passGate();
             }
             if (!submissions.isEmpty() && !writesWait()) {
@@ -258,7 +257,8 @@ public final class SessionShard {
                 replica.submit(batch);
             }
             flush();
-        } while (!dirty.isEmpty() || throttle.hasRoom());
+            paused = cursor.isBehind() || budget.isBurstFull();
+        } while (!paused && (!dirty.isEmpty() || throttle.hasRoom()));
     }
 
     private boolean writesWait() {
@@ -267,13 +267,16 @@ public final class SessionShard {
 
     /** When {@link #endOfBurst} is to be called, by the clock's nanoseconds, if no burst ends before; 0 if it need not be. */
     public long callAtNanos() {
+        if (paused) {
+            return clock.nanos() | 1; // Now, but not 0.
+        }
         return submissions.isEmpty() ? 0 : gathering.askAgainNanos();
     }
 
     /** The client has taken what was sent: {@link #endOfBurst} serves what waited for that. */
     public void onWritable(Connection connection) {
         if (connection.blocked) {
-            connection.blocked = false;
+            backlog.unblock(connection);
             markDirty(connection);
         }
     }
@@ -320,7 +323,9 @@ public final class SessionShard {
 
     /** What needs no tree: so a loop that has only writes, and keeps up, neither waits for the replica nor keeps it waiting. */
     private void workBeforeGate() {
-        advance(LINKS_BEFORE_GATE);
+        if (!cursor.isBehind()) { // Else it goes on inside the gate, which slows the stream down.
+            cursor.advance(LINKS_BEFORE_GATE);
+        }
         while (!dirty.isEmpty() && !needsTree(dirty.peek()) && gate.isOpen()) {
             drain(takeDirty());
         }
@@ -339,18 +344,17 @@ public final class SessionShard {
     }
 
     private void passGate() {
-        served = 0;
-        servedBytes = 0;
+        budget.beginPassage();
         gate.enter();
         try {
-            advance(Integer.MAX_VALUE);
+            cursor.advance(Integer.MAX_VALUE);
             if (!gate.isOpen()) { // Asked last: the end of the term may have cut the stream short.
                 dirty.forEach(connection -> connection.dirty = false);
                 dirty.clear();
                 return;
             }
-            int round = dirty.size();
-            while (round-- > 0 && !isPassageFull()) {
+            int round = cursor.isBehind() ? 0 : dirty.size();
+            while (round-- > 0 && !budget.isPassageFull()) {
                 Connection connection = takeDirty();
                 if (connection.phase == Connection.Phase.KNOCKING) {
                     open(connection);
@@ -379,60 +383,67 @@ public final class SessionShard {
         }
     }
 
-    /** A link is looked at before the term is: one of a later term is never told. */
-    private void advance(int linksMax) {
-        for (int links = 0; links < linksMax && cursor.next() != null && gate.leadsBeyond(cursor); links++) {
-            Applied next = cursor.next();
-            cursor = next;
-            next.opened().forEach(this::onOpened);
-            events.tell(next, this::onAnswer);
-            next.closedSessions().forEach(this::onSessionClosed);
-            onAdvanced.accept(next);
-        }
-    }
-
-    private void onAnswer(Answer answer) {
-        Pending pending = (Pending) answer.origin();
-        Connection connection = pending.connection;
-        if (connection.shard != this) {
-            return;
-        }
-        pending.answer = answer;
-        if (connection.gone) {
-            limitListener.replyStale();
-            throttle.left(1);
-        } else {
-            answerInFlight(connection);
-            if (gathersWrites && connection.unanswered() == 0) {
-                gathering.answered(connection, clock.nanos());
+    /** What the stream means for the connections here. */
+    private final class Told implements StreamCursor.Listener {
+        @Override
+        public void onAnswer(Answer answer) {
+            Pending pending = (Pending) answer.origin();
+            Connection connection = pending.connection;
+            if (connection.shard != SessionShard.this) {
+                return;
             }
-            markDirty(connection); // What waited behind it is due.
+            pending.answer = answer;
+            if (connection.gone) {
+                limitListener.replyStale();
+                throttle.left(1);
+            } else {
+                answerInFlight(connection);
+                if (gathersWrites && connection.unanswered() == 0) {
+                    gathering.answered(connection, clock.nanos());
+                }
+                markDirty(connection); // What waited behind it is due.
+            }
         }
-    }
 
-    private void onOpened(SessionOpened session) {
-        Connection former = bySession.get(session.sessionId());
-        if (former != null && former != session.connection() && session.timeoutMs() > 0) {
-            outbox.end(former); // The session lives on another connection now.
+        @Override
+        public void onOpened(SessionOpened session) {
+            Connection former = bySession.get(session.sessionId());
+            if (former != null && former != session.connection() && session.timeoutMs() > 0) {
+                outbox.end(former); // The session lives on another connection now.
+            }
+            if (!connections.contains(session.connection())) {
+                return;
+            }
+            Connection connection = (Connection) session.connection();
+            if (connection.phase != Connection.Phase.OPENING) {
+                return;
+            }
+            if (session.refused()) {
+                handshakes.refuse(connection);
+                return;
+            } else if (session.isElsewhere()) {
+                handshakes.turnAway(connection);
+                return;
+            }
+            handshakes.open(connection, session, cursor.lastZxid());
+            bySession.put(session.sessionId(), connection);
+            backlog.read(connection);
+            takeHeld(connection);
         }
-        if (!connections.contains(session.connection())) {
-            return;
+
+        @Override
+        public void onSessionClosed(long sessionId) {
+            Connection connection = bySession.get(sessionId);
+            if (connection != null) {
+                connection.sessionEnded = true;
+                markDirty(connection);
+            }
         }
-        Connection connection = (Connection) session.connection();
-        if (connection.phase != Connection.Phase.OPENING) {
-            return;
+
+        @Override
+        public void onPassed(Applied link) {
+            onAdvanced.accept(link);
         }
-        if (session.refused()) {
-            handshakes.refuse(connection);
-            return;
-        } else if (session.isElsewhere()) {
-            handshakes.turnAway(connection);
-            return;
-        }
-        handshakes.open(connection, session, cursor.lastZxid());
-        bySession.put(session.sessionId(), connection);
-        backlog.read(connection);
-        takeHeld(connection);
     }
 
     /** A step of a login that took longer is done. To be followed by {@link #endOfBurst}. */
@@ -456,14 +467,6 @@ public final class SessionShard {
         }
     }
 
-    private void onSessionClosed(long sessionId) {
-        Connection connection = bySession.get(sessionId);
-        if (connection != null) {
-            connection.sessionEnded = true;
-            markDirty(connection);
-        }
-    }
-
     /** Answers the reads that are due, in order, and moves writes that are due to the replica. */
     private void drain(Connection connection) {
         throttle.cameBack(connection.outsideThrottle);
@@ -480,11 +483,11 @@ public final class SessionShard {
             } else if (!connection.inFlight.isEmpty()) {
                 break;
             } else if (!connection.link.isWritable()) {
-                connection.blocked = true;
+                backlog.block(connection);
                 connection.outsideThrottle = connection.waiting.size();
                 throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
                 break;
-            } else if (isPassageFull()) {
+            } else if (budget.isPassageFull()) {
                 markDirty(connection);
                 break;
             } else {
@@ -502,18 +505,13 @@ public final class SessionShard {
         }
     }
 
-    private boolean isPassageFull() {
-        return served >= PASSAGE_REQUESTS || servedBytes >= PASSAGE_OUTPUT_BYTES;
-    }
-
     /** False if its connection is to be closed instead. */
     private boolean tryServe(Pending read) {
         release(read);
         WireOutput out = outbox.of(read.connection);
         int before = out.size();
         boolean answered = answers.read(read);
-        served++;
-        servedBytes += out.size() - before;
+        budget.served(out.size() - before, reads.takeSteps());
         return answered;
     }
 
@@ -546,6 +544,7 @@ public final class SessionShard {
     }
 
     private void flush() {
+        events.beforeFlush();
         outbox.flush(this::disconnected);
         backlog.resumeAllUnder();
     }

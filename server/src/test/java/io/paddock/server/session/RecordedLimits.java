@@ -3,6 +3,7 @@ package io.paddock.server.session;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** Keeps what a shard says about limits, as words. */
@@ -23,6 +24,11 @@ final class RecordedLimits implements LimitListener {
     @Override
     public void connectAdmitted(int deficit) {
         events.add("connect admitted, deficit " + deficit);
+    }
+
+    @Override
+    public void watchersCutOff(Collection<Connection> watchers) {
+        events.add(watchers.size() + " watchers cut off");
     }
 
     @Override

@@ -64,6 +64,50 @@ class ShardLimitsTest {
     }
 
     @Test
+    void requestsThatWaitForTheirClientCountAgainstNoOtherUntilItTakesAgain() {
+        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenClient slow = server.client();
+        HandDrivenClient other = server.client();
+        slow.takes = false;
+        slow.call(1, new GetData(Path.ROOT, false));
+        for (int xid = 2; xid <= 5; xid++) {
+            slow.call(xid, create("/slow" + xid, 0));
+        }
+        other.call(1, create("/a", 0));
+        other.call(2, create("/b", 0));
+        assertThat(slow.isRead).isFalse();
+        assertThat(other.isRead).isTrue();
+
+        slow.takes = true;
+        server.shard.onWritable(slow.connection);
+        other.call(3, create("/c", 0));
+        assertThat(other.isRead).isFalse();
+
+        server.sync();
+        assertThat(slow.takeXids()).containsExactly(1, 2, 3, 4, 5);
+        assertThat(slow.isRead).isTrue();
+        assertThat(other.isRead).isTrue();
+    }
+
+    @Test
+    void clientsThatTakeNothingShareOneLimit() {
+        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenClient first = server.client();
+        HandDrivenClient second = server.client();
+        first.takes = false;
+        second.takes = false;
+        for (int xid = 1; xid <= 2; xid++) {
+            first.call(xid, new GetData(Path.ROOT, false));
+            second.call(xid, new GetData(Path.ROOT, false));
+        }
+        assertThat(second.isRead).isFalse();
+
+        first.disconnect();
+        server.shard.endOfBurst();
+        assertThat(second.isRead).isTrue();
+    }
+
+    @Test
     void readsWaitForAClientThatDoesNotTakeTheirReplies() {
         HandDrivenShard server = new HandDrivenShard(1000, ShardLimits.NONE);
         HandDrivenClient slow = server.client();

@@ -8,6 +8,7 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.session.Connection;
 import io.paddock.server.session.LimitListener;
+import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,7 @@ final class LimitReports implements LimitListener {
     private final OccasionalWarning refusals = new OccasionalWarning(LOG);
     private final OccasionalWarning longReplies = new OccasionalWarning(LOG);
     private final OccasionalWarning longData = new OccasionalWarning(LOG);
+    private final OccasionalWarning cutOff = new OccasionalWarning(LOG);
     private final Counters counters;
     private final int frameBytesMax;
 
@@ -85,6 +87,15 @@ final class LimitReports implements LimitListener {
     public void replyRefused(int bytes) {
         longReplies.warn("A multiRead asked for more than " + bytes + " bytes, and its connection was closed. Let the"
                 + " client ask for less at once, or give the server a larger heap.");
+    }
+
+    @Override
+    public void watchersCutOff(Collection<Connection> watchers) {
+        cutOff.warn("Znodes change faster than their watchers can be told, so the " + watchers.size()
+                + " connections with the most events were closed, among them that of "
+                + ClientPort.remoteOf(watchers.iterator().next())
+                + ". Their sessions stay. Let persistent watches cover"
+                + " less, or spread their clients over more servers.");
     }
 
     @Override

@@ -1,0 +1,231 @@
+package io.paddock.server.session;
+
+import static io.paddock.server.session.Client.getData;
+import static io.paddock.server.session.Client.setData;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.GetAllChildrenNumber;
+import io.paddock.common.protocol.Multi;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Work that is too much for one burst: the shard leaves the rest, lets its loop go on, and asks to be called again. */
+class LongBurstsTest {
+
+    /** Few events of this path fill a flush. */
+    private static final String LONG = "/busy/" + "x".repeat(20_000);
+
+    private static final int WATCHERS = 4;
+    private static final int CHANGES_PER_FLUSH = Events.FLUSH_BYTES / WATCHERS / LONG.length() + 1;
+
+    private final RecordedLimits heard = new RecordedLimits();
+    private final ShardBench bench = new ShardBench(new ShardOptions(
+            2000,
+            20_000,
+            1000,
+            new ShardLimits(
+                    Admission.OPEN,
+                    LargeRequests.UNLIMITED,
+                    RequestThrottleOptions.OFF,
+                    false,
+                    Integer.MAX_VALUE,
+                    heard)));
+    private final Client writer = bench.client(bench.addShard()).connect();
+    private final Client reader = bench.connected();
+    private final List<Client> watchers = new ArrayList<>();
+
+    @BeforeEach
+    void watchOneFolder() {
+        writer.ok(Client.create("/busy"));
+        writer.ok(Client.create(LONG));
+        for (int i = 0; i < WATCHERS; i++) {
+            watchers.add(watching("/busy"));
+        }
+    }
+
+    @Test
+    void theEventsOfOneTransactionLeaveInPieces() {
+        int changes = 90;
+        carryOut(new Multi(Collections.nCopies(changes, setData(LONG, "new"))));
+
+        bench.shard.onApplied();
+        assertThat(watchers).allSatisfy(each -> assertThat(each.takenFrames()).hasSize(CHANGES_PER_FLUSH));
+        assertThat(bench.shard.callAtNanos()).isNotZero();
+
+        bench.shard.endOfBurst();
+        assertThat(watchers).allSatisfy(each -> assertThat(each.takenFrames()).hasSize(changes - CHANGES_PER_FLUSH));
+        assertThat(bench.shard.callAtNanos()).isZero();
+    }
+
+    @Test
+    void nothingIsReadBeforeTheLastEventOfWhatItShows() {
+        int changes = 4 * CHANGES_PER_FLUSH;
+        change(changes);
+        Client watcher = watchers.get(0);
+        int xid = watcher.send(getData("/busy"));
+        reader.send(getData("/busy"));
+
+        bench.shard.endOfBurst();
+        assertThat(reader.takenFrames()).isEmpty();
+        finish();
+
+        List<Client.Frame> frames = watcher.takenFrames();
+        assertThat(frames).hasSize(changes + 1);
+        assertThat(frames.get(changes).header().xid()).isEqualTo(xid);
+        assertThat(frames.stream().map(frame -> frame.header().zxid())).isSorted();
+        assertThat(reader.takenFrames()).hasSize(1);
+    }
+
+    @Test
+    void answersStayBehindTheirEventsAcrossThePieces() {
+        Client watcher = watchers.get(0);
+        int changes = 3 * CHANGES_PER_FLUSH;
+        submit(watcher, changes);
+        apply();
+
+        finish();
+
+        List<Client.Frame> frames = watcher.takenFrames();
+        assertThat(frames).hasSize(2 * changes);
+        for (int i = 0; i < frames.size(); i += 2) {
+            assertThat(frames.get(i).event()).isNotNull();
+            assertThat(frames.get(i + 1).event()).isNull();
+            assertThat(frames.get(i + 1).header().zxid())
+                    .isEqualTo(frames.get(i).header().zxid());
+        }
+    }
+
+    @Test
+    void aSessionThatEndsAmongThemIsClosedBehindThem() {
+        Client watcher = watchers.get(0);
+        submit(writer, 2 * CHANGES_PER_FLUSH);
+        watcher.send(new CloseSession());
+        watcher.endBurst();
+        apply();
+
+        bench.shard.onApplied();
+        assertThat(watcher.closed).isFalse();
+        finish();
+
+        assertThat(watcher.closed).isTrue();
+        assertThat(watcher.takenFrames()).hasSize(2 * CHANGES_PER_FLUSH + 1);
+    }
+
+    @Test
+    void whoeverGetsTheMostIsCutOffWhenTheStreamRunsAway() {
+        writer.ok(Client.create("/quiet"));
+        Client modest = watching("/quiet");
+        change(CHANGES_PER_FLUSH + 1);
+        bench.shard.onApplied();
+        carryOut(setData("/quiet", "new"));
+        // Each weighs its path twice: as a change, and as a request.
+        change((int) (StreamCursor.AHEAD_BYTES_MAX / LONG.length() / 2) + 1);
+        reader.send(getData("/busy"));
+
+        finish();
+
+        assertThat(heard.count(WATCHERS + " watchers cut off")).isOne();
+        assertThat(watchers).allMatch(each -> each.closed);
+        assertThat(modest.closed).isFalse();
+        assertThat(modest.takenFrames()).hasSize(1);
+        assertThat(reader.takenFrames()).hasSize(1);
+    }
+
+    @Test
+    void theyAreCutOffWhenReadsHaveWaitedTooLong() {
+        change(5 * CHANGES_PER_FLUSH);
+        bench.shard.onApplied();
+        bench.nowMs += StreamCursor.BEHIND_MS_MAX;
+        bench.shard.endOfBurst();
+        assertThat(watchers).noneMatch(each -> each.closed);
+
+        bench.nowMs++;
+        bench.shard.endOfBurst();
+
+        assertThat(watchers).allMatch(each -> each.closed);
+    }
+
+    @Test
+    void floodsThatPassCutNobodyOffHoweverManyThereAre() {
+        for (int flood = 0; flood < 10; flood++) {
+            change(CHANGES_PER_FLUSH + 1);
+            bench.shard.onApplied();
+            change(2 * CHANGES_PER_FLUSH);
+            finish();
+            watchers.forEach(Client::takenFrames);
+            bench.nowMs += StreamCursor.BEHIND_MS_MAX;
+        }
+
+        assertThat(watchers).noneMatch(each -> each.closed);
+    }
+
+    @Test
+    void costlyReadsWithShortRepliesLetOthersIn() {
+        writer.ok(Client.create("/wide"));
+        writer.ok(new Multi(IntStream.range(0, ReadBudget.PASSAGE_STEPS)
+                .<ClientRequest>mapToObj(i -> Client.create("/wide/" + i))
+                .toList()));
+        Client counter = bench.connected();
+        for (int i = 0; i < 3 * ReadBudget.BURST_PASSAGES; i++) {
+            counter.send(new GetAllChildrenNumber(Path.of("/wide")));
+        }
+
+        int before = bench.gate.passages;
+        bench.shard.endOfBurst();
+        assertThat(bench.gate.passages - before).isEqualTo(ReadBudget.BURST_PASSAGES);
+        assertThat(counter.takenFrames()).hasSize(ReadBudget.BURST_PASSAGES);
+
+        reader.send(getData("/wide"));
+        bench.shard.endOfBurst();
+        assertThat(reader.takenFrames()).hasSize(1);
+
+        finish();
+        assertThat(counter.takenFrames()).hasSize(2 * ReadBudget.BURST_PASSAGES);
+    }
+
+    private Client watching(String path) {
+        Client client = bench.connected();
+        client.ok(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT_RECURSIVE));
+        return client;
+    }
+
+    /** One link with so many transactions, of which the shard is not told yet. */
+    private void change(int times) {
+        submit(writer, times);
+        apply();
+    }
+
+    private static void submit(Client client, int times) {
+        for (int i = 0; i < times; i++) {
+            client.send(setData(LONG, "new"));
+        }
+        client.endBurst();
+    }
+
+    private void carryOut(ClientRequest request) {
+        writer.send(request);
+        writer.endBurst();
+        apply();
+    }
+
+    private void apply() {
+        bench.deliver();
+        bench.sync();
+    }
+
+    /** As the loop does. */
+    private void finish() {
+        do {
+            bench.shard.endOfBurst();
+        } while (bench.shard.callAtNanos() != 0);
+    }
+}
