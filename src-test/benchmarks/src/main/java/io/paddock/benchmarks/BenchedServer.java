@@ -216,10 +216,14 @@ final class BenchedServer implements AutoCloseable {
         if (contender.isFloor()) {
             return sid == Replication.LEADER;
         }
+        return word("srvr").contains("Mode: leader");
+    }
+
+    /** The answer to a four-letter word. */
+    String word(String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)
-                    .contains("Mode: leader");
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }
     }
 

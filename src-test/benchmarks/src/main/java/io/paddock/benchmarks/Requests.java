@@ -29,6 +29,14 @@ final class Requests {
         return random(PATHS.folders(), i -> Frames.getChildren(PATHS.folder(i)));
     }
 
+    static Work getChildrenWithStat() {
+        return random(PATHS.folders(), i -> Frames.getChildrenWithStat(PATHS.folder(i)));
+    }
+
+    static Work sync() {
+        return random(1, i -> Frames.sync(Paths.TOP));
+    }
+
     static Work setData() {
         return setData(TrafficServers.DATA_BYTES);
     }

@@ -8,6 +8,9 @@ import io.paddock.benchmarks.load.Swarm;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -25,18 +28,23 @@ final class Scales {
     /** So many creations of this kind fill {@code jute.maxbuffer}. */
     private static final int MULTI_PARTS = 12_600;
 
+    private static final String QUOTAS = "/zookeeper/quota";
     private static final byte[] NO_DATA = {};
 
     private Scales() {}
 
     static List<Workload> all() {
-        return List.of(
+        int connectionsMax = (int) Math.min(20_000, openFilesMax() - OTHER_FILES);
+        List<Workload> all = new ArrayList<>(List.of(
                 new Scale("znodes", 10_000_000, Scales::znodes),
                 new Scale("children", 1_000_000, Scales::children),
                 new Scale("watches", 1_000_000, Scales::watches),
-                new Scale("sessions", (int) Math.min(20_000, openFilesMax() - OTHER_FILES), Scales::sessions),
+                new Scale("sessions", connectionsMax, Scales::sessions),
                 new Scale("ephemerals", 50_000, Scales::ephemerals),
-                new Scale("multi", MULTI_PARTS, Scales::multi));
+                new Scale("multi", MULTI_PARTS, Scales::multi),
+                new Scale("quotas", 10_000, Scales::quotas)));
+        all.addAll(WatchScales.all(connectionsMax));
+        return all;
     }
 
     private static long openFilesMax() {
@@ -79,12 +87,20 @@ final class Scales {
                                 Work.counted(trial.size(), i -> Frames.exists(paths.leaf(i), true)),
                                 MULTIS_OUTSTANDING));
                 trial.noteHeap(server);
+                trial.time("wchs", server, () -> requireSummary(server, trial.size()));
                 trial.time("fire", server, () -> {
                     inMultis(server, paths, Frames::deleteAll);
                     // An answer comes behind all events of its connection.
                     watchers.finish(Work.counted(WATCHERS, i -> Frames.exists("/", false)), 1);
                 });
             }
+        }
+    }
+
+    private static void requireSummary(BenchedServer server, int watches) throws IOException {
+        String summary = server.word("wchs");
+        if (!summary.contains("Total watches:" + watches)) {
+            throw new IOException("wchs answers " + summary);
         }
     }
 
@@ -128,7 +144,28 @@ final class Scales {
         }
     }
 
-    private static void create(BenchedServer server, Paths paths, byte[] data) throws IOException {
+    /** Each tenant gets a znode and a quota on it, as {@code setquota} makes one. */
+    private static void quotas(Trial trial) throws IOException {
+        byte[] limits = "count=1000,bytes=-1".getBytes(StandardCharsets.US_ASCII);
+        Iterator<byte[]> creates = IntStream.range(0, trial.size())
+                .mapToObj(i -> "/tenant-" + i)
+                .flatMap(tenant -> Stream.of(
+                        Frames.create(tenant, NO_DATA),
+                        Frames.create(QUOTAS + tenant, NO_DATA),
+                        Frames.create(QUOTAS + tenant + "/zookeeper_limits", limits),
+                        Frames.create(QUOTAS + tenant + "/zookeeper_stats", limits)))
+                .toList()
+                .iterator();
+        try (BenchedServer server = trial.startServer();
+                Loader operator = Loader.connect(server.port(), 1)) {
+            trial.time(
+                    "create",
+                    server,
+                    () -> operator.finish(connection -> creates.hasNext() ? creates.next() : null, OUTSTANDING));
+        }
+    }
+
+    static void create(BenchedServer server, Paths paths, byte[] data) throws IOException {
         createFolders(server, paths);
         inMultis(server, paths, some -> Frames.createAll(some, data));
         requireLast(server, paths);

@@ -4,6 +4,7 @@ import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Regulars;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.HdrHistogram.Histogram;
@@ -18,8 +19,23 @@ record Trial(Contender contender, Options options, int size, Readings readings) 
         void take() throws IOException;
     }
 
+    /** Takes that step on another thread. */
+    static CompletableFuture<Void> meanwhile(Step step) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        step.take();
+                    } catch (IOException failed) {
+                        throw new UncheckedIOException(failed);
+                    }
+                },
+                task -> new Thread(task, "benchmark-step").start());
+    }
+
     BenchedServer startServer() throws IOException {
-        return new BenchedServer(contender, options).start();
+        return new BenchedServer(contender, options)
+                .config("4lw.commands.whitelist", "srvr,wchs")
+                .start();
     }
 
     void note(String quantity, double value) {

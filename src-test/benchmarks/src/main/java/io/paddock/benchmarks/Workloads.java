@@ -36,6 +36,9 @@ final class Workloads {
                 new Traffic(follower, "three-follower-setData", Requests::setData, 50, 1, threefold),
                 new Traffic(all, "three-all-setData", Requests::setData, 50, 1, threefold),
                 new Traffic(all, "three-all-mixed", Requests::mixed, 50, 1, threefold),
+                new Traffic(leader.withoutFloors(), "three-leader-sync", Requests::sync, 1, 1, NONE),
+                new Traffic(follower.withoutFloors(), "three-follower-sync", Requests::sync, 1, 1, NONE),
+                new Traffic(all.withoutFloors(), "three-all-sync", Requests::sync, 50, 1, NONE),
                 new FollowerReturn());
     }
 
@@ -53,6 +56,7 @@ final class Workloads {
                 new Traffic(servers, "getData", Requests::getData, 50, 16, new Aims(Aim.ratioAtLeast(5), null, null)),
                 new Traffic(servers, "exists", Requests::exists, 50, 1, NONE),
                 new Traffic(servers, "getChildren", Requests::getChildren, 50, 1, NONE),
+                new Traffic(servers, "getChildren2", Requests::getChildrenWithStat, 50, 1, NONE),
                 new Traffic(
                         servers,
                         "setData",
@@ -78,6 +82,11 @@ final class Workloads {
                         "idle-sessions",
                         Loads.besideIdle(2_000, Loads.closedLoop(Requests::mixed, 20, 1)),
                         new Aims(null, null, null, Aim.ratioAtMost(0.5), null)),
+                new Traffic(
+                        servers.withoutFloors(),
+                        "beside-slow-reader",
+                        SlowReader.beside(Loads.closedLoop(Requests::mixed, 50, 16)),
+                        NONE),
                 // These four leave a larger tree behind.
                 new Traffic(
                         servers,

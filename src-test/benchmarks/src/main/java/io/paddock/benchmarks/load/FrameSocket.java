@@ -31,6 +31,15 @@ public final class FrameSocket implements AutoCloseable {
         requireSuccess(receive());
     }
 
+    /** Sends a request so many times at once, with the xids from 1 on, and waits for no reply. */
+    public void sendRepeatedly(byte[] frame, int times) throws IOException {
+        ByteBuffer all = ByteBuffer.allocate(frame.length * times);
+        for (int i = 0; i < times; i++) {
+            all.put(frame).putInt(i * frame.length + Frames.XID_AT, i + 1);
+        }
+        send(all.array());
+    }
+
     static void requireSuccess(byte[] reply) throws IOException {
         int err = ByteBuffer.wrap(reply).getInt(ERR_AT);
         if (err != 0) {

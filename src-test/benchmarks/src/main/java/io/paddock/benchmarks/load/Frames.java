@@ -4,16 +4,20 @@ import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
 import java.util.stream.Stream;
 
@@ -51,6 +55,18 @@ public final class Frames {
 
     public static byte[] getChildren(String path) {
         return request(new GetChildren(Path.of(path), false));
+    }
+
+    public static byte[] getChildrenWithStat(String path) {
+        return request(new GetChildren2(Path.of(path), false));
+    }
+
+    public static byte[] watchRecursively(String path) {
+        return request(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT_RECURSIVE));
+    }
+
+    public static byte[] sync(String path) {
+        return request(new Sync(Path.of(path)));
     }
 
     public static byte[] setData(String path, byte[] data) {

@@ -1,0 +1,85 @@
+package io.paddock.benchmarks;
+
+import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameSocket;
+import io.paddock.benchmarks.load.Frames;
+import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Work;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Watches at ten times their usual number, in other shapes than many clients with a few each. */
+final class WatchScales {
+    private static final int OUTSTANDING = 200;
+    private static final int HERD_ROUNDS = 5;
+    private static final int WRITES_BESIDE_HERD = 50_000;
+    private static final int RECURSIVE_WATCHERS = 1_000;
+    private static final byte[] NO_DATA = {};
+
+    private WatchScales() {}
+
+    /** @param connectionsMax how many this process may open */
+    static List<Workload> all(int connectionsMax) {
+        return List.of(
+                new Scale("cache", 200_000, WatchScales::cache),
+                new Scale("herd", connectionsMax, WatchScales::herd),
+                new Scale("events", 10_000, WatchScales::events));
+    }
+
+    /** One client watches a whole tree, ends, and its successor does the same. */
+    private static void cache(Trial trial) throws IOException {
+        Paths paths = LargeData.paths(trial.size());
+        try (BenchedServer server = trial.startServer()) {
+            Scales.create(server, paths, NO_DATA);
+            for (String step : List.of("set", "set again")) {
+                try (Loader cache = Loader.connect(server.port(), 1)) {
+                    Work watches = Work.counted(trial.size(), i -> Frames.exists(paths.leaf(i), true));
+                    trial.time(step, server, () -> cache.finish(watches, OUTSTANDING));
+                }
+            }
+        }
+    }
+
+    /** All clients watch the data of one znode. */
+    private static void herd(Trial trial) throws IOException {
+        byte[] watch = Frames.exists(Paths.TOP, true);
+        try (BenchedServer server = trial.startServer();
+                Audience herd = Audience.of(server.port(), trial.size());
+                FrameSocket writer = FrameSocket.withSession(server.port())) {
+            writer.ask(Frames.create(Paths.TOP, NO_DATA));
+            herd.ask(watch);
+            trial.time("fire and set again, " + HERD_ROUNDS + " times", server, () -> {
+                for (int round = 0; round < HERD_ROUNDS; round++) {
+                    writer.ask(Frames.setData(Paths.TOP, NO_DATA));
+                    herd.awaitFrames(1);
+                    herd.ask(watch);
+                }
+            });
+            try (Loader creator = Loader.connect(server.port(), 1)) {
+                Work creates = Work.counted(WRITES_BESIDE_HERD, i -> Frames.create(Paths.TOP + "/" + i, NO_DATA));
+                trial.time(
+                        "create " + Figure.number(WRITES_BESIDE_HERD) + " children of it",
+                        () -> creator.finish(creates, OUTSTANDING));
+            }
+        }
+    }
+
+    /** One transaction deletes that many ephemerals, and a thousand clients are told of each. */
+    private static void events(Trial trial) throws IOException {
+        try (BenchedServer server = trial.startServer();
+                Audience watchers = Audience.of(server.port(), RECURSIVE_WATCHERS)) {
+            Loader owner = Loader.connect(server.port(), 1);
+            owner.finish(
+                    Work.counted(trial.size(), i -> Frames.createEphemeral("/instance-of-some-service-of-ours-" + i)),
+                    OUTSTANDING);
+            watchers.ask(Frames.watchRecursively("/"));
+            trial.time("tell all", server, () -> {
+                CompletableFuture<Void> ended = Trial.meanwhile(owner::close);
+                watchers.awaitFrames(trial.size());
+                ended.join();
+            });
+            trial.note("resident process, MB", server.residentBytes() / 1e6);
+        }
+    }
+}
