@@ -142,6 +142,8 @@ final class Wire extends ChannelDuplexHandler {
         }
         if (!collected.isReadable()) {
             takeCollected().release();
+        } else if (collected.refCnt() == 1) { // Else frames that were passed on still lie in it.
+            collected.discardSomeReadBytes();
         }
     }
 

@@ -186,6 +186,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         takeFrames();
         if (!collected.isReadable()) {
             replaceCollected(Unpooled.EMPTY_BUFFER);
+        } else if (collected.refCnt() == 1) {
+            collected.discardSomeReadBytes(); // A busy client may never end a read with a frame, and the cumulator only
+            // appends.
         }
     }
 

@@ -25,6 +25,9 @@ final class Collected {
     void trim() {
         if (!bytes.isReadable()) {
             release();
+        } else if (bytes.refCnt() == 1) {
+            bytes.discardSomeReadBytes(); // A busy link may never end a read with a message, and Netty's cumulator
+            // only appends.
         }
     }
 
