@@ -194,9 +194,7 @@ final class Reads {
         if (!mayRead(asker, node)) {
             return ErrorCode.NO_AUTH;
         }
-        int descendants = tree.descendants(node);
-        steps += path.isRoot() ? 0 : descendants;
-        out.int32(descendants);
+        out.int32(tree.descendants(node));
         return ErrorCode.OK;
     }
 

@@ -216,24 +216,12 @@ public final class Tree {
     }
 
     public Path path(int n) {
-        if (n == Znodes.ROOT) {
-            return Path.ROOT;
-        }
-        byte[] path = new byte[znodes.pathLength(n)];
-        znodes.writePath(n, path.length, path);
-        return Path.ofUtf8(path);
+        return znodes.path(n);
     }
 
-    /** Number of znodes below this one, at any depth. Takes time in proportion. */
+    /** Number of znodes below this one, at any depth. */
     public int descendants(int n) {
-        if (n == Znodes.ROOT) {
-            return size() - 1;
-        }
-        int count = 0;
-        for (int at = znodes.nextInSubtree(n, n, false); at != NONE; at = znodes.nextInSubtree(at, n, false)) {
-            count++;
-        }
-        return count;
+        return znodes.descendants(n);
     }
 
     /** Number of znodes, the root included. */
@@ -418,6 +406,13 @@ public final class Tree {
     /** The ephemerals of a session, in order of creation: a copy. */
     public Collection<Path> ephemeralsOf(long sessionId) {
         return paths(owned.ephemeralsOf(sessionId));
+    }
+
+    /** Those of all sessions, for another thread to spell out. To be closed. */
+    public EphemeralsCapture captureEphemerals() {
+        Map<Long, int[]> bySession = new LinkedHashMap<>();
+        owned.sessions().forEach(session -> bySession.put(session, owned.ephemeralsOf(session)));
+        return new EphemeralsCapture(generations.capture(), znodes.frozen(), bySession);
     }
 
     /** The sessions that own ephemerals, in the table or not: a copy. */

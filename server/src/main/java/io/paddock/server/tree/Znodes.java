@@ -1,5 +1,6 @@
 package io.paddock.server.tree;
 
+import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
 
@@ -32,6 +33,9 @@ final class Znodes {
 
     private final Slabs nodes;
     private final Slabs families;
+
+    /** By family: the znodes below it, at any depth. No image needs that, so it is in no slab, and a frozen one lacks it. */
+    private int[] descendants = new int[16];
 
     Znodes(Generations generations) {
         this(new Slabs(generations, true), new Slabs(generations, false));
@@ -72,6 +76,11 @@ final class Znodes {
     int childCount(int n) {
         int family = nodes.get(n, FAMILY);
         return family == NONE ? 0 : families.get(family, COUNT);
+    }
+
+    int descendants(int n) {
+        int family = nodes.get(n, FAMILY);
+        return family == NONE ? 0 : descendants[family];
     }
 
     int cversion(int n) {
@@ -144,6 +153,15 @@ final class Znodes {
                         one, from, from + Znode.nameLength(one), other, otherFrom, otherFrom + Znode.nameLength(other));
     }
 
+    Path path(int n) {
+        if (n == ROOT) {
+            return Path.ROOT;
+        }
+        byte[] path = new byte[pathLength(n)];
+        writePath(n, path.length, path);
+        return Path.ofUtf8(path);
+    }
+
     /** In bytes; 0 for the root. */
     int pathLength(int n) {
         int length = 0;
@@ -200,12 +218,20 @@ final class Znodes {
         row[at + FAMILY] = NONE;
         row[at + DIGEST] = digest;
         nodes.blob(n, packed);
-
+        countInAncestors(n, 1);
         return n;
+    }
+
+    private void countInAncestors(int n, int change) {
+        for (int at = n; at != ROOT; ) {
+            at = parent(at);
+            descendants[nodes.get(at, FAMILY)] += change;
+        }
     }
 
     /** Removes a znode without children, not the root. */
     void remove(int n) {
+        countInAncestors(n, -1);
         unlink(n);
         int family = nodes.get(n, FAMILY);
         if (family != NONE) {
@@ -248,6 +274,9 @@ final class Znodes {
     private int newFamily(int n) {
         long czxid = Znode.czxid(packed(n));
         int family = families.allocate();
+        if (family == descendants.length) {
+            descendants = Arrays.copyOf(descendants, family + family / 2);
+        }
         int[] row = families.writableInts(family);
         int at = Slabs.firstColumn(family);
         row[at + FIRST] = NONE;

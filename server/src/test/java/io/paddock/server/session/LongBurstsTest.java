@@ -4,12 +4,13 @@ import static io.paddock.server.session.Client.getData;
 import static io.paddock.server.session.Client.setData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.CreateMode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
-import io.paddock.common.protocol.GetAllChildrenNumber;
+import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Multi;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -170,26 +171,25 @@ class LongBurstsTest {
 
     @Test
     void costlyReadsWithShortRepliesLetOthersIn() {
-        writer.ok(Client.create("/wide"));
-        writer.ok(new Multi(IntStream.range(0, ReadBudget.PASSAGE_STEPS)
-                .<ClientRequest>mapToObj(i -> Client.create("/wide/" + i))
+        Client owner = bench.connected();
+        owner.ok(new Multi(IntStream.range(0, ReadBudget.PASSAGE_STEPS)
+                .<ClientRequest>mapToObj(i -> Client.create("/" + i, CreateMode.EPHEMERAL.flags()))
                 .toList()));
-        Client counter = bench.connected();
         for (int i = 0; i < 3 * ReadBudget.BURST_PASSAGES; i++) {
-            counter.send(new GetAllChildrenNumber(Path.of("/wide")));
+            owner.send(new GetEphemerals(Path.of("/none")));
         }
 
         int before = bench.gate.passages;
         bench.shard.endOfBurst();
         assertThat(bench.gate.passages - before).isEqualTo(ReadBudget.BURST_PASSAGES);
-        assertThat(counter.takenFrames()).hasSize(ReadBudget.BURST_PASSAGES);
+        assertThat(owner.takenFrames()).hasSize(ReadBudget.BURST_PASSAGES);
 
-        reader.send(getData("/wide"));
+        reader.send(getData("/busy"));
         bench.shard.endOfBurst();
         assertThat(reader.takenFrames()).hasSize(1);
 
         finish();
-        assertThat(counter.takenFrames()).hasSize(2 * ReadBudget.BURST_PASSAGES);
+        assertThat(owner.takenFrames()).hasSize(2 * ReadBudget.BURST_PASSAGES);
     }
 
     private Client watching(String path) {

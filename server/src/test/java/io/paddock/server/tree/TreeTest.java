@@ -212,6 +212,19 @@ class TreeTest {
     }
 
     @Test
+    void aCaptureOfTheEphemeralsKeepsThoseOfItsMoment() {
+        int gone = tree.create(Path.of("/gone"), null, null, 7, -1, 1, 1);
+        tree.create(Path.of("/stays"), null, null, 7, -1, 2, 1);
+
+        try (EphemeralsCapture capture = tree.captureEphemerals()) {
+            tree.delete(gone, 3);
+            tree.create(Path.of("/later"), null, null, 8, -1, 4, 1);
+
+            assertThat(capture.paths()).isEqualTo(Map.of(7L, List.of("/gone", "/stays")));
+        }
+    }
+
+    @Test
     void ownersAreIndexedAndTheirMarksAreNotShown() {
         create("/e", "", 5, 1, 1);
         create("/c", "", EphemeralOwner.CONTAINER, 2, 1);

@@ -21,6 +21,7 @@ import io.paddock.server.session.ConnectionStats;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.NewestSnapshot;
+import io.paddock.server.tree.EphemeralsCapture;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.watch.WatchSummary;
 import io.paddock.server.zab.Leading;
@@ -222,17 +223,15 @@ final class ServerState implements ServerView {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // To close does not fail.
     public Map<Long, ? extends Collection<String>> ephemerals() {
-        return replica(replica -> {
-            Tree tree = replica.tree();
-            Map<Long, List<String>> bySession = new LinkedHashMap<>();
-            for (long session : tree.ephemeralOwners()) {
-                bySession.put(
-                        session,
-                        tree.ephemeralsOf(session).stream().map(Path::toString).toList());
-            }
-            return bySession;
-        });
+        CompletableFuture<EphemeralsCapture> asked =
+                server.replicaThread().ask(replica -> replica.tree().captureEphemerals());
+        try {
+            return join(asked).paths();
+        } finally {
+            asked.thenAccept(EphemeralsCapture::close); // Also one that comes too late.
+        }
     }
 
     @Override

@@ -1,0 +1,37 @@
+package io.paddock.server.tree;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The ephemerals of a {@link Tree} at one moment. To make the paths of millions takes seconds, which the replica thread does not have.
+ * Immutable; whoever took it closes it, as a {@link TreeCapture}.
+ */
+public final class EphemeralsCapture implements AutoCloseable {
+
+    private final Generations.Image image;
+    private final Znodes znodes;
+    private final Map<Long, int[]> bySession;
+
+    EphemeralsCapture(Generations.Image image, Znodes znodes, Map<Long, int[]> bySession) {
+        this.image = image;
+        this.znodes = znodes;
+        this.bySession = bySession;
+    }
+
+    /** By session, in order of creation. */
+    public Map<Long, List<String>> paths() {
+        Map<Long, List<String>> paths = new LinkedHashMap<>();
+        bySession.forEach((session, owned) -> paths.put(
+                session,
+                Arrays.stream(owned).mapToObj(n -> znodes.path(n).toString()).toList()));
+        return paths;
+    }
+
+    @Override
+    public void close() {
+        image.close();
+    }
+}
