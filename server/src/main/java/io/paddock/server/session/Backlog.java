@@ -18,6 +18,9 @@ final class Backlog {
     /** Requests of one connection that may wait here before no more of them is read. */
     private static final int CONNECTION_QUEUE_MAX = 4096;
 
+    /** A request counts once more for so many bytes: the usual limit of 1,000 lets 16 MB in, and not 1 GB. */
+    static final int REQUEST_BYTES = 16 << 10;
+
     private final int outstandingMax;
     private final LargeRequests largeRequests;
 
@@ -27,7 +30,7 @@ final class Backlog {
     private final Set<Connection> stalledAndBlocked = new LinkedHashSet<>();
 
     private int outstanding;
-    /** Those with a positive xid, which count against the limit. */
+    /** Those with a positive xid, which count against the limit, each by its weight. */
     private int counted;
     /** Of these, those of blocked connections. */
     private int countedOfBlocked;
@@ -64,7 +67,7 @@ final class Backlog {
         pending.connection.nextIsLarge = false;
         outstanding++;
         if (pending.xid > 0) {
-            count(pending.connection, 1);
+            count(pending.connection, weigh(pending));
         }
     }
 
@@ -73,7 +76,7 @@ final class Backlog {
         Connection connection = pending.connection;
         outstanding--;
         if (pending.xid > 0) {
-            count(connection, -1);
+            count(connection, -weigh(pending));
         }
         if (pending.large) {
             connection.largeBytes -= pending.frameBytes;
@@ -90,6 +93,10 @@ final class Backlog {
             largeRequests.leave(connection.largeBytes);
             connection.largeBytes = 0;
         }
+    }
+
+    private static int weigh(Pending pending) {
+        return 1 + pending.frameBytes / REQUEST_BYTES;
     }
 
     private void count(Connection connection, int requests) {

@@ -68,7 +68,7 @@ public final class Connection implements ClientConnection {
     int throttled;
     /** Requests in {@link #waiting} that have left the throttle because they wait for the client alone. */
     int outsideThrottle;
-    /** Unanswered requests that the limit on outstanding ones counts: those with a positive xid. */
+    /** Unanswered requests that the limit on outstanding ones counts: those with a positive xid, a long one as several. */
     int counted;
     /** Sum of the large requests that are not answered. */
     long largeBytes;

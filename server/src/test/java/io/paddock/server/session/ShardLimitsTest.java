@@ -49,6 +49,20 @@ class ShardLimitsTest {
     }
 
     @Test
+    void aLongRequestCountsAsSeveral() {
+        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenClient client = server.client();
+        client.call(1, create("/a", 2 * Backlog.REQUEST_BYTES));
+        assertThat(client.isRead).isTrue();
+        client.call(2, create("/b", 0));
+        assertThat(client.isRead).isFalse();
+        assertThat(server.shard.outstanding()).isEqualTo(2);
+        server.sync();
+        client.call(3, create("/c", 2 * Backlog.REQUEST_BYTES));
+        assertThat(client.isRead).isTrue();
+    }
+
+    @Test
     void onlyRequestsWithAPositiveXidCountAgainstTheLimit() {
         HandDrivenShard server = new HandDrivenShard(1, ShardLimits.NONE);
         HandDrivenClient client = server.client();
