@@ -1,10 +1,17 @@
 package io.paddock.server.auth;
 
 import io.paddock.common.AuthId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Judges auth packets (opcode 100) and whether a client has authenticated enough (client protocol, sections 7.2, 7.6). */
 public final class AuthPackets {
+
+    /**
+     * Of all identities of a connection. Each write that a learner passes on carries them, and a leader ends the link at 1 MiB; the rest is
+     * for a login by SASL.
+     */
+    public static final int IDENTITIES_BYTES_MAX = 1_000_000;
 
     private final Schemes schemes;
     private final List<String> enforced;
@@ -16,11 +23,23 @@ public final class AuthPackets {
 
     /**
      * An auth packet from a connection with these identities; scheme and auth may be null. A scheme that is unknown or
-     * off is refused, and so are those that no packet can prove: world, auth, super, sasl.
+     * off is refused, and so are those that no packet can prove: world, auth, super, sasl. So is a packet that would make the identities
+     * longer than {@link #IDENTITIES_BYTES_MAX}.
      */
     public Decision accept(String scheme, byte[] auth, List<AuthId> who) {
         Scheme known = schemes.find(scheme);
-        return known == null ? Decision.refused(who) : known.onPacket(auth, who);
+        Decision decision = known == null ? Decision.refused(who) : known.onPacket(auth, who);
+        boolean grows = decision.identities().size() > who.size();
+        return grows && bytes(decision.identities()) > IDENTITIES_BYTES_MAX ? Decision.refused(who) : decision;
+    }
+
+    private static long bytes(List<AuthId> identities) {
+        long bytes = 0;
+        for (AuthId identity : identities) {
+            bytes += 2 * Integer.BYTES + identity.scheme().length();
+            bytes += identity.id().getBytes(StandardCharsets.UTF_8).length;
+        }
+        return bytes;
     }
 
     /** False if authentication is enforced and none of these identities satisfies it. */

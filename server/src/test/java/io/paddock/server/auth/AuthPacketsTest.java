@@ -56,6 +56,17 @@ class AuthPacketsTest {
     }
 
     @Test
+    void identitiesThatNoLeaderWouldTakeAreRefused() {
+        String name = "x".repeat(AuthPackets.IDENTITIES_BYTES_MAX / 2);
+        Decision first = accept("digest", name + ":one", NEW);
+        Decision second = accept("digest", name + ":two", first.identities());
+
+        assertThat(first.outcome()).isEqualTo(Outcome.ACCEPTED);
+        assertThat(second.outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(second.identities()).hasSameSizeAs(first.identities());
+    }
+
+    @Test
     void theHashIsConfigurable() {
         draft.digestAlg = "SHA-256";
 

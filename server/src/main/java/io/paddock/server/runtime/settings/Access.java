@@ -79,7 +79,8 @@ public record Access(
                         ? "scheme " + scheme
                         : "an unknown scheme";
                 refused.warn("Client " + address(identities) + " failed to authenticate by " + shown
-                        + ": this server does not have it for addauth, or does not take what came with it");
+                        + ": this server does not have it for addauth, or does not take what came with it, or the identities of"
+                        + " the connection would be longer than " + AuthPackets.IDENTITIES_BYTES_MAX + " bytes");
             }
             return new Verdict(
                     decision.outcome() == Decision.Outcome.ACCEPTED,
