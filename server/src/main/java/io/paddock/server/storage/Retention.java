@@ -113,6 +113,12 @@ public final class Retention {
      */
     public List<Path> purge(int keep) throws IOException {
         List<Path> removable = removable(keep);
+        remove(removable);
+        return removable;
+    }
+
+    /** What {@link #removable} has answered, if no file was cut or replaced since. */
+    public void remove(List<Path> removable) throws IOException {
         for (Path file : removable) {
             LOG.info("Removing file: {}", file);
             disk.delete(file);
@@ -121,7 +127,6 @@ public final class Retention {
             disk.forceDirectory(snapDirectory);
             disk.forceDirectory(logDirectory);
         }
-        return removable;
     }
 
     /** The zxid of the oldest of the newest usable snapshots; -1 if there is none. */

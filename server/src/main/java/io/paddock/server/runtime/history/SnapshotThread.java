@@ -10,7 +10,9 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
+    private static final long PURGE_AGAIN_MS = 1_000;
 
     private final ScheduledThreadPoolExecutor executor;
     private final SnapshotWriter writer;
@@ -151,13 +154,33 @@ public final class SnapshotThread {
         }
     }
 
+    /** The snapshots that stay are read without the lock: a leader's snapshot would wait for it, and the leader not for that. */
     private void purge() {
+        long history = changes.current();
         try {
+            List<Path> removable = history == HistoryChanges.CHANGING ? List.of() : retention.removable(keep);
             synchronized (files) {
-                retention.purge(keep);
+                if (changes.isStill(history)) {
+                    retention.remove(removable);
+                    return;
+                }
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Old snapshots and logs could not be removed: {}", e.getMessage());
+            if (changes.isStill(history)) {
+                LOG.warn("Old snapshots and logs could not be removed: {}", e.getMessage());
+                return;
+            }
+        }
+        purgeLater();
+    }
+
+    /** The history was cut or replaced meanwhile. */
+    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
+    private void purgeLater() {
+        try {
+            executor.schedule(this::purge, PURGE_AGAIN_MS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException stopped) {
+            // The next start purges.
         }
     }
 

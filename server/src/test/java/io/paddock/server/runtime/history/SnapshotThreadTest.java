@@ -12,6 +12,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,29 @@ class SnapshotThreadTest {
         thread.tryRequest();
         captured.complete(tree.capture());
         expect("snapshot.100000007");
+    }
+
+    @ParameterizedTest(name = "being replaced: {0}")
+    @CsvSource({"false, false", "true, true"})
+    void nothingIsPurgedOfAHistoryThatIsBeingReplaced(boolean replaced, boolean oldestStays) throws Exception {
+        SnapshotWriter writer =
+                new SnapshotWriter(disk, SNAPSHOTS, new SnapshotOptions(Compression.NONE, false, false));
+        for (long zxid = 1; zxid <= 4; zxid++) {
+            tree.lastZxid(zxid);
+            try (TreeCapture image = tree.capture()) {
+                writer.write(image);
+            }
+        }
+        if (replaced) {
+            changes.begin();
+        }
+
+        thread.startPurging(Duration.ofHours(1));
+        captured.complete(tree.capture());
+        thread.take().join(); // Behind the purge.
+
+        assertThat(thread.stop()).isTrue();
+        assertThat(disk.list(SNAPSHOTS).contains("snapshot.1")).isEqualTo(oldestStays);
     }
 
     /** That there are these files when the thread has ended. */
