@@ -17,6 +17,9 @@ import io.paddock.server.txn.WriteRequest;
  */
 final class LocalSessions {
 
+    /** Each takes a line of the log, and no PING leaves meanwhile. */
+    private static final int ENDED_PER_TICK = 1_000;
+
     private final SessionTable table;
     private final SessionScope newSessions;
     private final AppliedStream stream;
@@ -76,7 +79,7 @@ final class LocalSessions {
     }
 
     void onTick() {
-        for (long id : table.expired(time.nowMs())) {
+        for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {
             listener.sessionExpired(id, table.timeoutMs(id));
             end(id);
         }

@@ -208,6 +208,7 @@ public final class Replica {
     /** To be called some times per tick. */
     public void onTick() {
         participation.onTick();
+        serving.afterCommits();
         serving.onTick();
         if (!stopping && (serves() || readOnly)) { // Or nobody of them could be heard.
             locals.onTick();
@@ -237,6 +238,7 @@ public final class Replica {
     /** A SNAP packet comes here when the stream behind it has been received. */
     public void onPacket(long link, QuorumPacket packet) {
         participation.onPacket(link, packet);
+        serving.afterCommits();
     }
 
     /** A snapshot is on its way over this link, and some more of it has got through. */
@@ -270,6 +272,7 @@ public final class Replica {
     /** All of the log up to that zxid is on disk. */
     public void onLogSynced(long zxid) {
         participation.onLogSynced(zxid);
+        serving.afterCommits();
     }
 
     /**

@@ -28,6 +28,14 @@ final class Sequencer {
     /** A tick that comes this many ticks late means that the process stood still. */
     private static final long PAUSE_TICKS = 1;
 
+    /**
+     * Sessions that are ended in one step, and the bytes of these transactions, about: some milliseconds of work. Tens of thousands may
+     * be due at once, and no PING leaves during a step.
+     */
+    static final int PORTION_SESSIONS = 256;
+
+    static final int PORTION_BYTES = 256 << 10;
+
     private final Leading leading;
     private final boolean alone;
     private final EnsembleEffects effects;
@@ -44,6 +52,12 @@ final class Sequencer {
     private long timeMs;
 
     private long lastTickMs;
+
+    /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for its commit. */
+    private long portionEnd;
+
+    /** Of all that was proposed here. */
+    private long proposedBytes;
 
     /** @param timeMs no transaction before has a later time */
     Sequencer(
@@ -76,7 +90,7 @@ final class Sequencer {
                 prepareOptions,
                 listener);
         this.listener = listener;
-        this.sweeper = new Sweeper(tree, options);
+        this.sweeper = new Sweeper(tree, proposed, options);
         tree.sessions().forEach((id, timeoutMs) -> sessions.add(id, timeoutMs, null, time.nowMs()));
         this.unknownOwners = new TreeSet<>(tree.ephemeralOwners());
         unknownOwners.removeAll(tree.sessions().keySet());
@@ -145,6 +159,7 @@ final class Sequencer {
 
     private void propose(LoggedTxn txn, WriteRequest request) {
         Proposal proposal = alone ? Proposal.forLogOnly(txn, request) : Proposal.of(txn, request);
+        proposedBytes += proposal.isEncoded() ? proposal.bytes() : 0;
         leading.onProposed(proposal, time.memberMs(), effects);
     }
 
@@ -155,11 +170,35 @@ final class Sequencer {
         if (stoodStill) {
             sessions.forgive(nowMs); // What was said meanwhile still waits in buffers, here and at the learners.
         }
-        for (long id : leading.accepts() ? sessions.expired(nowMs) : List.<Long>of()) {
-            listener.sessionExpired(id, sessions.timeoutMs(id));
-            write(new WriteRequest(null, id, 0, OpCode.CLOSE_SESSION, null, List.of()), null);
+        if (portionEnd == 0) {
+            expirePortion();
         }
         sweeper.onTick(nowMs, time.wallMs(), request -> write(request, null));
+    }
+
+    void afterCommits() {
+        if (portionEnd != 0 && leading.committed() >= portionEnd) {
+            portionEnd = 0;
+            expirePortion();
+        }
+    }
+
+    /** As of the last tick: only a tick knows whether the process has stood still. */
+    private void expirePortion() {
+        long bytesEnd = proposedBytes + PORTION_BYTES;
+        int ended = 0;
+        for (long id : sessions.expired(lastTickMs, PORTION_SESSIONS)) {
+            if (!leading.accepts()) {
+                return;
+            }
+            long zxid = leading.nextZxid();
+            listener.sessionExpired(id, sessions.timeoutMs(id));
+            write(new WriteRequest(null, id, 0, OpCode.CLOSE_SESSION, null, List.of()), null);
+            if (++ended == PORTION_SESSIONS || proposedBytes >= bytesEnd) {
+                portionEnd = zxid;
+                return;
+            }
+        }
     }
 
     void onClosed(long sessionId) {

@@ -96,6 +96,9 @@ interface Serving extends ClientSide {
         return new TreeMap<>();
     }
 
+    /** The role has taken an event that may have committed something: what waited for that may go on. */
+    default void afterCommits() {}
+
     default Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
         return new TreeMap<>();
     }

@@ -18,7 +18,7 @@ import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Revalidation;
 import io.paddock.server.zab.SyncRounds;
 import io.paddock.server.zab.Touch;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +40,14 @@ final class ServingAsLeader implements Serving {
     /** Connections that wait for the createSession with that zxid. */
     private final TreeMap<Long, ClientConnection> openings = new TreeMap<>();
 
-    /** What came while there was no number to give, in its order: a session has to find all that it has asked for before. */
-    private List<Runnable> held = new ArrayList<>();
+    /**
+     * What came while there was no number to give or no room, and all that came behind it, in its order: a session has to find all that
+     * it has asked for before. As much as the servers take from their clients.
+     */
+    private final ArrayDeque<Runnable> held = new ArrayDeque<>();
+
+    /** The oldest of them is being carried out. */
+    private boolean releasing;
 
     private boolean stopping;
 
@@ -63,17 +69,31 @@ final class ServingAsLeader implements Serving {
     /** The next epoch has begun. It may end while these are numbered. */
     @Override
     public void onNextEpoch() {
-        List<Runnable> waiting = held;
-        held = new ArrayList<>();
-        for (Runnable request : waiting) {
-            if (!holds(request)) {
-                request.run();
-            }
+        release();
+    }
+
+    @Override
+    public void afterCommits() {
+        if (!stopping) {
+            sequencer.afterCommits();
+        }
+        release();
+    }
+
+    private void release() {
+        while (!held.isEmpty() && mayPropose()) {
+            releasing = true;
+            held.remove().run();
+            releasing = false;
         }
     }
 
+    private boolean mayPropose() {
+        return leading.accepts() && leading.hasRoom();
+    }
+
     private boolean holds(Runnable request) {
-        return !leading.accepts() && held.add(request);
+        return !releasing && (!held.isEmpty() || !mayPropose()) && held.add(request);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.paddock.server.replica;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,11 +110,13 @@ final class SessionTable {
         }
     }
 
-    /** Sessions whose bucket has come. They stay until they are marked closing. */
-    List<Long> expired(long nowMs) {
+    /** Sessions whose bucket has come, the oldest first. They stay until they are marked closing. */
+    List<Long> expired(long nowMs, int max) {
         List<Long> ids = new ArrayList<>();
         for (Set<Long> bucket : buckets.headMap(nowMs, true).values()) {
-            ids.addAll(bucket);
+            for (Iterator<Long> next = bucket.iterator(); next.hasNext() && ids.size() < max; ) {
+                ids.add(next.next());
+            }
         }
         return ids;
     }

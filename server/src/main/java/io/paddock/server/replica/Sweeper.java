@@ -6,27 +6,38 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.Delete;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.ProposedTree;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Asks for the deletion of containers that are empty and of TTL nodes whose time has passed (server semantics, section
- * 3). Preparation judges each candidate again. Owned by the replica thread.
+ * 3). A candidate may wait for minutes, so it is judged again when its turn comes: a TTL node that was written meanwhile, or a new znode
+ * of the same name, stays. Owned by the replica thread.
  */
 final class Sweeper {
 
     private static final List<AuthId> NOBODY = List.of();
 
+    /** Whatever the limit of a minute allows: no PING leaves during a step. */
+    static final int CANDIDATES_PER_TICK = 1_000;
+
+    /** By number: a path of each of a million would hold up the writer. */
+    private record Candidate(int node, long czxid) {}
+
     private final Tree tree;
+    private final ProposedTree proposed;
     private final ReplicaOptions options;
-    private final ArrayDeque<Path> candidates = new ArrayDeque<>();
+    private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
     private long nextLookMs = Long.MIN_VALUE;
     private long nextDeletionMs;
 
-    Sweeper(Tree tree, ReplicaOptions options) {
+    Sweeper(Tree tree, ProposedTree proposed, ReplicaOptions options) {
         this.tree = tree;
+        this.proposed = proposed;
         this.options = options;
     }
 
@@ -40,28 +51,43 @@ final class Sweeper {
             look(wallMs);
         }
         long pauseMs = 60_000L / Math.max(1, options.sweepsPerMinuteMax());
-        while (!candidates.isEmpty() && nowMs >= nextDeletionMs) {
-            nextDeletionMs += pauseMs;
-            Path path = candidates.remove();
-            Delete delete = new Delete(path, -1);
-            submit.accept(new WriteRequest(null, 0, 0, OpCode.DELETE_CONTAINER, delete, NOBODY));
+        for (int i = 0; i < CANDIDATES_PER_TICK && !candidates.isEmpty() && nowMs >= nextDeletionMs; i++) {
+            Path path = pathIfStillDue(candidates.remove(), wallMs);
+            if (path != null) {
+                nextDeletionMs += pauseMs;
+                Delete delete = new Delete(path, -1);
+                submit.accept(new WriteRequest(null, 0, 0, OpCode.DELETE_CONTAINER, delete, NOBODY));
+            }
         }
     }
 
     private void look(long wallMs) {
-        // By number: most stay, and a path of each would hold up the writer.
-        tree.forEachContainer(node -> {
-            if (tree.childCount(node) == 0 && isDone(node, wallMs)) {
-                candidates.add(tree.path(node));
+        IntConsumer judge = node -> {
+            if (isDue(node, wallMs)) {
+                candidates.add(new Candidate(node, tree.czxid(node)));
             }
-        });
+        };
+        tree.forEachContainer(judge);
         if (options.sweepTtlNodes()) {
-            tree.forEachTtlNode(node -> {
-                if (isOver(node, wallMs) && tree.childCount(node) == 0) {
-                    candidates.add(tree.path(node));
-                }
-            });
+            tree.forEachTtlNode(judge);
         }
+    }
+
+    /** Null too if a change of it is on its way: the next check sees what has come of that. */
+    private Path pathIfStillDue(Candidate candidate, long wallMs) {
+        if (!tree.isStill(candidate.node, candidate.czxid) || !isDue(candidate.node, wallMs)) {
+            return null;
+        }
+        Path path = tree.path(candidate.node);
+        return proposed.changes(path) ? null : path;
+    }
+
+    private boolean isDue(int node, long wallMs) {
+        long owner = tree.owner(node);
+        return tree.childCount(node) == 0
+                && (EphemeralOwner.isContainer(owner)
+                        ? isDone(node, wallMs)
+                        : options.sweepTtlNodes() && EphemeralOwner.isTtl(owner) && isOver(node, wallMs));
     }
 
     private boolean isOver(int ttlNode, long wallMs) {

@@ -57,6 +57,11 @@ public final class ProposedTree {
         return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
+    /** Whether something that the tree does not show yet creates, changes or deletes the znode, or one of its children comes or goes. */
+    public boolean changes(Path path) {
+        return nodes.containsKey(path);
+    }
+
     /** Gives a znode a new form. The former one must be what {@link #find} answered, null for none. */
     void put(Path path, ProposedZnode former, ProposedZnode now, long zxid) {
         now.changedBy = zxid;

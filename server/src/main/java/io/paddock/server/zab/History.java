@@ -28,6 +28,8 @@ public final class History {
 
     private final RecentTxns recent;
     private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
+    /** Of their payloads, as far as they have any: a server that is alone encodes late. */
+    private long outstandingBytes;
     /** Committed, and not in the tree yet: that changes at the end of a step only. */
     private final ArrayDeque<Proposal> unapplied = new ArrayDeque<>();
 
@@ -147,6 +149,14 @@ public final class History {
         return outstanding.size();
     }
 
+    long outstandingBytes() {
+        return outstandingBytes;
+    }
+
+    private static int sentBytes(Proposal proposal) {
+        return proposal.isEncoded() ? proposal.bytes() : 0;
+    }
+
     /** Wall clock of the newest transaction that is still known; 0 without one. */
     public long newestTimeMs() {
         return recent.newestTimeMs();
@@ -178,6 +188,7 @@ public final class History {
         }
         end = proposal.zxid();
         outstanding.add(proposal);
+        outstandingBytes += sentBytes(proposal);
         if (!skipsLog) {
             effects.append(proposal);
         }
@@ -185,6 +196,7 @@ public final class History {
 
     void commitOldest() {
         Proposal proposal = outstanding.remove();
+        outstandingBytes -= sentBytes(proposal);
         committed = proposal.zxid();
         recent.add(proposal);
         unapplied.add(proposal);
@@ -210,7 +222,7 @@ public final class History {
         skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
 
         while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
-            outstanding.removeLast();
+            outstandingBytes -= sentBytes(outstanding.removeLast());
         }
         end = zxid;
         if (zxid < committed) {
@@ -232,6 +244,7 @@ public final class History {
         fresh = false;
         skipsLog = false;
         outstanding.clear();
+        outstandingBytes = 0;
         end = zxid;
         committed = zxid;
         recent.reset(zxid);
@@ -269,6 +282,7 @@ public final class History {
         committed = -1;
         recent.reset(-1);
         outstanding.clear();
+        outstandingBytes = 0;
     }
 
     public void onSnapshotSaved(long zxid) {

@@ -21,6 +21,9 @@ import java.util.TreeSet;
  */
 public final class Leading implements EnsembleRole {
 
+    /** A quarter of what a link holds at least. It lets 160 MB a second pass where a commit takes 100 ms. */
+    public static final long OUTSTANDING_BYTES_MAX = 16 << 20;
+
     private static final long NEVER = -1;
 
     private final Self self;
@@ -104,6 +107,18 @@ public final class Leading implements EnsembleRole {
      */
     public boolean accepts() {
         return next == null && Zxid.counter(lastZxid) < self.options().counterMax();
+    }
+
+    /**
+     * Whether more should be proposed before some is committed. All that is outstanding may wait in each link, and a link that holds too
+     * much is ended (hazard H47): without this a burst of long writes would cost a leader all of its followers.
+     */
+    public boolean hasRoom() {
+        return history.outstandingBytes() < OUTSTANDING_BYTES_MAX;
+    }
+
+    public long committed() {
+        return history.committed();
     }
 
     /** The number for the next proposal, which must follow. */

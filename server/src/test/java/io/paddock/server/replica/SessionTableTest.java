@@ -28,8 +28,8 @@ class SessionTableTest {
     })
     void aDeadlineIsTheEndOfTheTickThatTheTimeoutEndsIn(long heard, int timeout, long deadline) {
         table.add(1, timeout, connection, heard);
-        assertThat(table.expired(deadline - 1)).isEmpty();
-        assertThat(table.expired(deadline)).containsExactly(1L);
+        assertThat(table.expired(deadline - 1, 100)).isEmpty();
+        assertThat(table.expired(deadline, 100)).containsExactly(1L);
         assertThat(table.byDeadline()).containsExactly(Map.entry(deadline, List.of(1L)));
     }
 
@@ -38,8 +38,8 @@ class SessionTableTest {
         for (long heard = 0; heard < 5000; heard += 37) {
             SessionTable one = new SessionTable(TICK_MS);
             one.add(1, 2000, connection, heard);
-            assertThat(one.expired(heard + 2000 - 1)).isEmpty();
-            assertThat(one.expired(heard + 2000 + TICK_MS)).containsExactly(1L);
+            assertThat(one.expired(heard + 2000 - 1, 100)).isEmpty();
+            assertThat(one.expired(heard + 2000 + TICK_MS, 100)).containsExactly(1L);
         }
     }
 
@@ -48,18 +48,18 @@ class SessionTableTest {
         table.add(1, 4100, connection, 0);
         table.add(2, 2000, connection, 0);
         table.add(3, 2999, connection, 0);
-        assertThat(table.expired(3000)).containsExactly(2L, 3L);
-        assertThat(table.expired(60_000)).containsExactly(2L, 3L, 1L);
+        assertThat(table.expired(3000, 100)).containsExactly(2L, 3L);
+        assertThat(table.expired(60_000, 100)).containsExactly(2L, 3L, 1L);
     }
 
     @Test
     void aTouchMovesTheDeadlineForwardAndNeverBack() {
         table.add(1, 2000, connection, 0);
         table.touch(1, 2500);
-        assertThat(table.expired(4999)).isEmpty();
+        assertThat(table.expired(4999, 100)).isEmpty();
         table.touch(1, 100);
-        assertThat(table.expired(4999)).isEmpty();
-        assertThat(table.expired(5000)).containsExactly(1L);
+        assertThat(table.expired(4999, 100)).isEmpty();
+        assertThat(table.expired(5000, 100)).containsExactly(1L);
     }
 
     @Test
@@ -69,7 +69,7 @@ class SessionTableTest {
         table.add(1, 2000, connection, 0);
         table.markClosing(1);
         table.touch(1, 1000);
-        assertThat(table.expired(Long.MAX_VALUE / 2)).isEmpty();
+        assertThat(table.expired(Long.MAX_VALUE / 2, 100)).isEmpty();
         assertThat(table.isOpen(1)).isFalse();
         assertThat(table.contains(1)).isTrue();
     }
@@ -77,10 +77,10 @@ class SessionTableTest {
     @Test
     void aSessionThatExpiresStaysUntilItIsClosed() {
         table.add(1, 2000, connection, 0);
-        assertThat(table.expired(3000)).containsExactly(1L);
+        assertThat(table.expired(3000, 100)).containsExactly(1L);
         assertThat(table.isOpen(1)).isTrue();
         table.markClosing(1);
-        assertThat(table.expired(3000)).isEmpty();
+        assertThat(table.expired(3000, 100)).isEmpty();
         table.remove(1);
         assertThat(table.contains(1)).isFalse();
     }
@@ -91,7 +91,7 @@ class SessionTableTest {
         table.add(1, 10_000, connection, 0);
         assertThat(table.resume(1, 2000, other, 500)).isTrue();
         assertThat(table.timeoutMs(1)).isEqualTo(2000);
-        assertThat(table.expired(3000)).containsExactly(1L);
+        assertThat(table.expired(3000, 100)).containsExactly(1L);
         assertThat(table.takeOrIsOwnedBy(1, other)).isTrue();
         assertThat(table.takeOrIsOwnedBy(1, connection)).isFalse();
     }
@@ -120,9 +120,9 @@ class SessionTableTest {
         table.add(3, 2000, connection, 0);
         table.markClosing(3);
         table.forgive(20_000);
-        assertThat(table.expired(21_999)).isEmpty();
-        assertThat(table.expired(23_000)).containsExactly(1L);
-        assertThat(table.expired(49_999)).containsExactly(1L);
-        assertThat(table.expired(51_000)).containsExactly(1L, 2L);
+        assertThat(table.expired(21_999, 100)).isEmpty();
+        assertThat(table.expired(23_000, 100)).containsExactly(1L);
+        assertThat(table.expired(49_999, 100)).containsExactly(1L);
+        assertThat(table.expired(51_000, 100)).containsExactly(1L, 2L);
     }
 }

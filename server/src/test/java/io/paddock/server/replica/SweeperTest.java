@@ -13,7 +13,10 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.Proposal;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Removal of containers and TTL nodes: server semantics, section 3. */
 class SweeperTest {
@@ -140,6 +143,49 @@ class SweeperTest {
         bench.pass(INTERVAL_MS + 1000);
         bench.sync();
         assertThat(bench.exists("/c")).isTrue();
+    }
+
+    @ParameterizedTest(name = "made anew {0}, applied {1}")
+    @CsvSource({"false, true", "false, false", "true, true", "true, false"})
+    void aTtlNodeThatIsWrittenWhileItWaitsForItsTurnStays(boolean madeAnew, boolean applied) {
+        ReplicaBench slow = new ReplicaBench(new Tree(1), new ReplicaOptions(1, 1000, INTERVAL_MS, 6, 0, true));
+        long id = slow.open(connection, Integer.MAX_VALUE / 2);
+        for (String path : List.of("/first", "/second", "/third")) {
+            slow.write(ASKER, id, connection, ttl(path, 30_000));
+        }
+        slow.sync();
+        slow.pass(INTERVAL_MS + 500);
+        slow.sync();
+        assertThat(slow.tree.ttlNodes()).hasSize(2);
+
+        if (madeAnew) {
+            slow.write(ASKER, id, connection, new Delete(Path.of("/second"), -1));
+        }
+        slow.write(ASKER, id, connection, madeAnew ? ttl("/second", 30_000) : setData("/second"));
+        if (applied) {
+            slow.sync();
+        }
+        slow.pass(25_000);
+        slow.sync();
+
+        assertThat(slow.tree.ttlNodes()).containsExactly(Path.of("/second"));
+    }
+
+    @Test
+    void withoutALimitOneTickStillTakesOnlySome() {
+        ReplicaBench fast =
+                new ReplicaBench(new Tree(1), new ReplicaOptions(1, 1000, INTERVAL_MS, Integer.MAX_VALUE, 0, true));
+        long id = fast.open(connection, Integer.MAX_VALUE / 2);
+        for (int i = 0; i <= Sweeper.CANDIDATES_PER_TICK; i++) {
+            fast.write(ASKER, id, connection, ttl("/t" + i, 1));
+        }
+        fast.sync();
+
+        fast.pass(INTERVAL_MS);
+        assertThat(fast.replica.outstanding()).isEqualTo(Sweeper.CANDIDATES_PER_TICK);
+        fast.pass(1);
+        fast.sync();
+        assertThat(fast.tree.ttlNodes()).isEmpty();
     }
 
     @Test

@@ -10,13 +10,16 @@ import io.paddock.common.Zxid;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Reconfig;
+import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.ForwardedRequest;
+import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +59,26 @@ class SessionScenarioTest {
         Probe.Request after = stale.sync();
         stage.await("the old leader resigns", () -> !old.serves());
         assertThat(after.answered()).isFalse();
+    }
+
+    /** H47: what a leader proposes may wait in each of its links. */
+    @Test
+    void aBurstOfLongWritesIsProposedAsFastAsItIsCommitted() {
+        Stage stage = new Stage(3);
+        stage.boot(1, 2, 3);
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        Probe probe = stage.session(leader);
+        byte[] data = new byte[500_000];
+        int room = (int) (Leading.OUTSTANDING_BYTES_MAX / data.length) + 1;
+        List<Probe.Request> writes = IntStream.range(0, room + 3)
+                .mapToObj(version -> probe.send(OpCode.SET_DATA, new SetData(Path.ROOT, data, version)))
+                .toList();
+        Probe.Request sync = probe.sync();
+        assertThat(leader.replica().outstanding()).isEqualTo(room);
+
+        stage.done(sync);
+
+        assertThat(writes).allMatch(write -> write.answered() && write.err() == 0);
     }
 
     /** H35: what was forwarded on one link is not answered on the next. */

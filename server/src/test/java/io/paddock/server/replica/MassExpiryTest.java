@@ -1,0 +1,70 @@
+package io.paddock.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.CreateMode;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** More sessions are due than one step should end. */
+class MassExpiryTest {
+
+    private static final int TIMEOUT_MS = 4_000;
+
+    private final ReplicaBench bench = new ReplicaBench();
+    private final ClientConnection connection = new ClientConnection() {};
+
+    @Test
+    void eachPortionIsProposedWhenTheOneBeforeIsCommitted() {
+        open(2 * Sequencer.PORTION_SESSIONS + 7);
+
+        bench.pass(2 * TIMEOUT_MS);
+
+        assertThat(bench.replica.outstanding()).isEqualTo(Sequencer.PORTION_SESSIONS);
+        assertThat(bench.sync().closedSessions()).hasSize(Sequencer.PORTION_SESSIONS);
+        assertThat(bench.sync().closedSessions()).hasSize(Sequencer.PORTION_SESSIONS);
+        assertThat(bench.sync().closedSessions()).hasSize(7);
+        assertThat(bench.tree.sessions()).isEmpty();
+    }
+
+    @Test
+    void sessionsWithManyEphemeralsMakeSmallerPortions() {
+        String name = "/" + "x".repeat(Sequencer.PORTION_BYTES / 2);
+        for (long id : open(5)) {
+            bench.write(
+                    new ReplicaBench.Asker("owner"),
+                    id,
+                    connection,
+                    ReplicaBench.create(name, CreateMode.EPHEMERAL_SEQUENTIAL));
+        }
+        bench.sync();
+
+        bench.pass(2 * TIMEOUT_MS);
+
+        assertThat(bench.sync().closedSessions()).hasSize(2);
+        assertThat(bench.sync().closedSessions()).hasSize(2);
+        assertThat(bench.sync().closedSessions()).hasSize(1);
+    }
+
+    @Test
+    void aPauseBetweenTwoPortionsCostsNobodyASession() {
+        open(Sequencer.PORTION_SESSIONS + 1);
+        long alive = bench.open(connection, 3 * TIMEOUT_MS);
+        bench.pass(2 * TIMEOUT_MS);
+
+        bench.stall(10 * TIMEOUT_MS);
+        bench.sync();
+        bench.sync();
+
+        assertThat(bench.tree.sessions()).containsOnlyKeys(alive);
+    }
+
+    private List<Long> open(int sessions) {
+        List<Long> ids = new ArrayList<>();
+        for (int i = 0; i < sessions; i++) {
+            ids.add(bench.open(connection, TIMEOUT_MS));
+        }
+        return ids;
+    }
+}
