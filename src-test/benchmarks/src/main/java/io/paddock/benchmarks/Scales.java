@@ -44,6 +44,7 @@ final class Scales {
                 new Scale("multi", MULTI_PARTS, Scales::multi),
                 new Scale("quotas", 10_000, Scales::quotas)));
         all.addAll(WatchScales.all(connectionsMax));
+        all.addAll(EnsembleScales.all());
         return all;
     }
 
@@ -105,8 +106,7 @@ final class Scales {
     }
 
     private static void sessions(Trial trial) throws IOException {
-        try (BenchedEnsemble ensemble = new BenchedEnsemble(trial.contender(), trial.options())) {
-            ensemble.start();
+        try (BenchedEnsemble ensemble = trial.startEnsemble()) {
             BenchedServer leader = ensemble.leader();
             try (Swarm swarm = new Swarm(ensemble.targets(), trial.size(), PING_MS)) {
                 trial.time("open", () -> swarm.awaitAnswers(trial.size()));

@@ -38,6 +38,17 @@ record Trial(Contender contender, Options options, int size, Readings readings) 
                 .start();
     }
 
+    BenchedEnsemble startEnsemble() throws IOException {
+        BenchedEnsemble ensemble = new BenchedEnsemble(contender, options);
+        try {
+            ensemble.start();
+            return ensemble;
+        } catch (IOException failed) {
+            ensemble.close();
+            throw failed;
+        }
+    }
+
     void note(String quantity, double value) {
         readings.add(contender, quantity, value, null);
     }

@@ -8,6 +8,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Thousands of sessions that all ask the same and are all told the same. They count frames and look into none, so they take events as
@@ -21,6 +22,9 @@ public final class Audience implements AutoCloseable {
     private static final int OPENING_MAX = 40;
 
     private static final long SILENCE_MS_MAX = 30_000;
+
+    /** A full socket holds what its server needs longer for. */
+    private static final long FULL_SOCKET_NANOS = 200_000;
 
     private final List<Listener> listeners = new ArrayList<>();
     private final Selector selector = Selector.open();
@@ -36,7 +40,7 @@ public final class Audience implements AutoCloseable {
         byte[] connect = Frames.connect(SESSION_TIMEOUT_MS);
         try {
             for (int i = 1; i <= size; i++) {
-                audience.admit(Target.plain(port).connect()).send(connect);
+                audience.admit(Target.plain(port).connect()).send(ByteBuffer.wrap(connect));
                 audience.due++;
                 if (i % OPENING_MAX == 0 || i == size) {
                     audience.awaitFrames(0);
@@ -56,12 +60,20 @@ public final class Audience implements AutoCloseable {
         return listener;
     }
 
-    /** Each sends that short request, and gets its reply. */
+    /** Each sends that request, and gets its reply. */
     public void ask(byte[] frame) throws IOException {
-        for (Listener listener : listeners) {
-            listener.send(frame);
+        ask(frame, 1);
+    }
+
+    /** The same so many times, with no reply taken before all are sent. They have the xid 1, since servers limit no requests with 0. */
+    public void ask(byte[] frame, int times) throws IOException {
+        ByteBuffer out = ByteBuffer.allocateDirect(frame.length).put(frame).putInt(Frames.XID_AT, 1);
+        for (int i = 0; i < times; i++) {
+            for (Listener listener : listeners) {
+                listener.send(out.clear());
+            }
         }
-        awaitFrames(1);
+        awaitFrames(times);
     }
 
     /** Until so many further frames for each have come. */
@@ -101,10 +113,11 @@ public final class Audience implements AutoCloseable {
             this.socket = socket;
         }
 
-        void send(byte[] frame) throws IOException {
-            ByteBuffer out = ByteBuffer.wrap(frame);
+        void send(ByteBuffer out) throws IOException {
             while (out.hasRemaining()) {
-                socket.write(out);
+                if (socket.write(out) == 0) {
+                    LockSupport.parkNanos(FULL_SOCKET_NANOS);
+                }
             }
         }
 

@@ -19,6 +19,7 @@ import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
+import java.util.Collections;
 import java.util.stream.Stream;
 
 /** Whole frames, each with its length in front and the xid 0, which the sender replaces. */
@@ -93,6 +94,13 @@ public final class Frames {
         return request(new Multi(paths.<ClientRequest>map(
                         path -> new Create(OpCode.CREATE, Path.of(path), data, Acl.OPEN, CreateMode.PERSISTENT))
                 .toList()));
+    }
+
+    /** One multi. */
+    public static byte[] createSequentialEphemerals(String prefix, int count) {
+        Create create =
+                new Create(OpCode.CREATE, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
+        return request(new Multi(Collections.nCopies(count, create)));
     }
 
     /** One multi. */
