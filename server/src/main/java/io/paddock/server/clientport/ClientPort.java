@@ -207,7 +207,7 @@ public final class ClientPort {
         execute(timer, () -> timer.executor.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
         for (Loop loop : loopList) {
             execute(loop, () -> {
-                loop.services.guarded(SessionShard::onApplied);
+                loop.services.guarded(SessionShard::finishStream);
                 loop.services.use(null);
             });
         }
@@ -379,6 +379,7 @@ public final class ClientPort {
         List<Future<?>> closing = new ArrayList<>();
         for (Loop loop : loopList) {
             Callable<Void> closeAll = () -> {
+                loop.services.guarded(SessionShard::finishStream);
                 loop.services.guarded(SessionShard::closeAll);
                 return null;
             };

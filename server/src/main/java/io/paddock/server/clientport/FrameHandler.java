@@ -187,8 +187,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         if (!collected.isReadable()) {
             replaceCollected(Unpooled.EMPTY_BUFFER);
         } else if (collected.refCnt() == 1) {
-            collected.discardSomeReadBytes(); // A busy client may never end a read with a frame, and the cumulator only
-            // appends.
+            // A busy client may never end a read with a frame, and the cumulator only appends.
+            collected.discardSomeReadBytes();
         }
     }
 
@@ -327,6 +327,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             output.nothingWaits();
             if (!closing) {
                 loop.endBurst();
+                shard.onLeaving(connection);
             }
             shard.disconnected(connection);
         }

@@ -26,8 +26,8 @@ final class Collected {
         if (!bytes.isReadable()) {
             release();
         } else if (bytes.refCnt() == 1) {
-            bytes.discardSomeReadBytes(); // A busy link may never end a read with a message, and Netty's cumulator
-            // only appends.
+            // A busy link may never end a read with a message, and Netty's cumulator only appends.
+            bytes.discardSomeReadBytes();
         }
     }
 

@@ -213,6 +213,7 @@ final class ServingAsLeader implements Serving {
 
     private Runnable revalidation(long link, QuorumPacket packet) {
         Revalidation.Question question = Revalidation.Question.read(packet.data());
+        sequencer.sessions().touch(question.sessionId(), time.nowMs()); // The rest may be held.
         return () -> {
             boolean valid = sequencer
                     .sessions()

@@ -143,6 +143,19 @@ public final class SessionShard {
         return connection;
     }
 
+    /**
+     * The client has closed its end, behind a burst. If that has paused before it came to the client's writes, they are still carried out:
+     * the last one often ends its session. To be followed by {@link #disconnected}.
+     */
+    public void onLeaving(Connection connection) {
+        if (paused && connection.dirty) {
+            throttle.cameBack(connection.outsideThrottle);
+            connection.outsideThrottle = 0;
+            connection.waiting.stream().filter(Pending::isWrite).forEach(this::submit);
+            connection.waiting.removeIf(Pending::isWrite);
+        }
+    }
+
     /** The client is gone: its watches, identities and unanswered requests go with it, its session stays. */
     public void disconnected(Connection connection) {
         if (connection.gone) {
@@ -321,6 +334,13 @@ public final class SessionShard {
         endOfBurst();
     }
 
+    /** The connections are about to end: they are told all of the stream that is theirs, without a pause. */
+    public void finishStream() {
+        do {
+            endOfBurst();
+        } while (cursor.isBehind());
+    }
+
     /** What needs no tree: so a loop that has only writes, and keeps up, neither waits for the replica nor keeps it waiting. */
     private void workBeforeGate() {
         if (!cursor.isBehind()) { // Else it goes on inside the gate, which slows the stream down.
@@ -353,7 +373,7 @@ public final class SessionShard {
                 dirty.clear();
                 return;
             }
-            int round = cursor.isBehind() ? 0 : dirty.size();
+            int round = dirty.size();
             while (round-- > 0 && !budget.isPassageFull()) {
                 Connection connection = takeDirty();
                 if (connection.phase == Connection.Phase.KNOCKING) {
@@ -478,8 +498,7 @@ public final class SessionShard {
             }
             if (pending.isWrite()) {
                 connection.waiting.remove();
-                connection.inFlight.add(pending);
-                submissions.add(new Submission.Write(pending.write, connection));
+                submit(pending);
             } else if (!connection.inFlight.isEmpty()) {
                 break;
             } else if (!connection.link.isWritable()) {
@@ -487,7 +506,7 @@ public final class SessionShard {
                 connection.outsideThrottle = connection.waiting.size();
                 throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
                 break;
-            } else if (budget.isPassageFull()) {
+            } else if (budget.isPassageFull() || (cursor.isBehind() && !tryDecidePing(pending))) {
                 markDirty(connection);
                 break;
             } else {
@@ -503,6 +522,20 @@ public final class SessionShard {
         } else {
             backlog.resumeIfUnder(connection);
         }
+    }
+
+    private void submit(Pending write) {
+        write.connection.inFlight.add(write);
+        submissions.add(new Submission.Write(write.write, write.connection));
+    }
+
+    /** The one read that shows nothing of the tree. Clients note its zxid as one whose events they have. */
+    private boolean tryDecidePing(Pending read) {
+        boolean isPing = read.type == OpCode.PING && read.verdict == null;
+        if (isPing) {
+            read.decide(ErrorCode.OK, cursor.toldZxid(), false);
+        }
+        return isPing;
     }
 
     /** False if its connection is to be closed instead. */

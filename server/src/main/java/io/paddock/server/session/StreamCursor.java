@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>The events of a link are its changes times their watchers, and can be more than the heap holds. So the cursor stops, also within a
  * link, when {@link Events} has enough to send. The shard is behind then: the tree shows what watchers have not been told, and nothing
- * may be read from it.
+ * may be read from it. Writes, pings and connect requests go on.
  *
  * <p>Owned by the event loop of its shard.
  */
@@ -69,6 +69,11 @@ final class StreamCursor {
 
     long lastZxid() {
         return link.lastZxid();
+    }
+
+    /** While it is behind: everything up to here is told, and nothing later is answered. */
+    long toldZxid() {
+        return link.changes().get(changesTold).zxid() - 1;
     }
 
     /** Whether it has stopped to let events be sent. */

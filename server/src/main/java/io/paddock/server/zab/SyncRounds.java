@@ -31,7 +31,7 @@ public final class SyncRounds {
     private final List<Waiting> nextRound = new ArrayList<>();
     /** Which PING each learner must have answered, by link. */
     private final TreeMap<Long, Long> needed = new TreeMap<>();
-    /** Confirmed, in the order in which they came. */
+    /** In the order in which they were confirmed. */
     private final ArrayDeque<Waiting> confirmed = new ArrayDeque<>();
 
     private ClientSide clients = ClientSide.NOBODY;

@@ -12,6 +12,9 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.RequestHeader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -119,6 +122,55 @@ class LongBurstsTest {
 
         assertThat(watcher.closed).isTrue();
         assertThat(watcher.takenFrames()).hasSize(2 * CHANGES_PER_FLUSH + 1);
+    }
+
+    @Test
+    void pingsAndWritesGoOnMeanwhile() {
+        Client other = bench.connected();
+        change(3 * CHANGES_PER_FLUSH);
+        reader.send(getData("/busy"));
+        Client watcher = watchers.get(0);
+        watcher.send(RequestHeader.PING_XID, new Ping());
+        other.send(Client.create("/other"));
+
+        bench.shard.endOfBurst();
+
+        List<Client.Frame> frames = watcher.takenFrames();
+        assertThat(frames).hasSize(CHANGES_PER_FLUSH + 1);
+        ReplyHeader pong = frames.get(CHANGES_PER_FLUSH).header();
+        assertThat(pong.xid()).isEqualTo(RequestHeader.PING_XID);
+        assertThat(pong.zxid())
+                .isEqualTo(frames.get(CHANGES_PER_FLUSH - 1).header().zxid());
+        assertThat(bench.submitted).hasSize(1);
+        assertThat(reader.takenFrames()).isEmpty();
+    }
+
+    @Test
+    void aClientThatLeavesMeanwhileStillEndsItsSession() {
+        change(2 * CHANGES_PER_FLUSH);
+        reader.send(getData("/busy"));
+        reader.send(new CloseSession());
+        reader.endBurst();
+
+        bench.shard.onLeaving(reader.connection);
+        reader.disconnect();
+        finish();
+        bench.settle();
+
+        assertThat(bench.tree.sessions()).doesNotContainKey(reader.session);
+        assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    @Test
+    void theEndOfATermWaitsForAllOfThem() {
+        submit(writer, 3 * CHANGES_PER_FLUSH);
+        reader.send(Client.create("/last"));
+        reader.endBurst();
+        apply();
+
+        bench.shard.finishStream();
+
+        assertThat(reader.takenFrames()).hasSize(1);
     }
 
     @Test
