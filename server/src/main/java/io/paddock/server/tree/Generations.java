@@ -1,18 +1,22 @@
 package io.paddock.server.tree;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tells which chunks an open capture still needs. Time is cut into generations by the captures: an image of generation g
  * holds the chunks that were made in generation g or before. The writer may change a chunk in place unless an open image
  * holds it; a copy that it makes instead belongs to the current generation and so to no image yet.
  *
- * <p>Owned by the replica thread; only {@link Image#close} is for the reader of the image.
+ * <p>Owned by the replica thread; only the methods of an {@link Image} are for its reader.
  */
 final class Generations {
 
     /** Images in order of generation. Closed ones leave when they come to the end. */
     private final ArrayDeque<Image> images = new ArrayDeque<>();
+
+    /** Bytes of blobs that the writer has given up while an image had them, ever. Read by the readers of images. */
+    private final AtomicLong displacedBytes = new AtomicLong();
 
     private int current;
 
@@ -22,7 +26,7 @@ final class Generations {
     }
 
     Image capture() {
-        Image image = new Image(current++);
+        Image image = new Image(current++, displacedBytes);
         images.addLast(image);
         return image;
     }
@@ -39,6 +43,10 @@ final class Generations {
         return !images.isEmpty();
     }
 
+    void onDisplaced(int bytes) {
+        displacedBytes.lazySet(displacedBytes.get() + bytes);
+    }
+
     static final class Image {
 
         private final int generation;
@@ -46,8 +54,18 @@ final class Generations {
         /** Written by the reader when it will touch the image no more, read by the writer. */
         private volatile boolean closed;
 
-        private Image(int generation) {
+        private final AtomicLong displaced;
+        private final long displacedBefore;
+
+        private Image(int generation, AtomicLong displaced) {
             this.generation = generation;
+            this.displaced = displaced;
+            this.displacedBefore = displaced.get();
+        }
+
+        /** Of blobs that the tree has no more; too much if a later image is open as well. */
+        long displacedBytes() {
+            return displaced.get() - displacedBefore;
         }
 
         void close() {

@@ -48,6 +48,9 @@ final class Slabs {
     /** Head of the list of freed numbers, linked by column 0; -1 = none. */
     private int free = -1;
 
+    /** Of all blobs. */
+    private long blobBytes;
+
     Slabs(Generations generations, boolean withBlobs) {
         this(generations, withBlobs, new Chunk[4]);
     }
@@ -61,6 +64,25 @@ final class Slabs {
     /** The records as they are now. They stay so as long as the image of this moment is open. */
     Slabs frozen() {
         return new Slabs(null, withBlobs, Arrays.copyOf(chunks, end + MASK >>> SHIFT));
+    }
+
+    long blobBytes() {
+        return blobBytes;
+    }
+
+    /** Of a frozen one: from now on it shares its blobs, but not its references to them. */
+    void allowForgetting() {
+        Arrays.setAll(chunks, at -> new Chunk(0, chunks[at].ints, chunks[at].blobs.clone()));
+    }
+
+    /** Only behind {@link #allowForgetting}. */
+    void forget(int n) {
+        chunks[n >>> SHIFT].blobs[n & MASK] = null;
+    }
+
+    /** It is of no use afterwards. Frozen ones keep what they have. */
+    void discard() {
+        chunks = new Chunk[0];
     }
 
     int get(int n, int column) {
@@ -86,8 +108,20 @@ final class Slabs {
 
     void blob(int n, byte[] blob) {
         Chunk chunk = writable(n);
+        giveUp(chunk, n);
+        blobBytes += blob.length;
         chunk.blobs[n & MASK] = blob;
         chunk.inherited[(n & MASK) / Long.SIZE] &= ~(1L << n);
+    }
+
+    private void giveUp(Chunk chunk, int n) {
+        byte[] former = chunk.blobs[n & MASK];
+        if (former != null) {
+            blobBytes -= former.length;
+            if (!ownsBlob(n)) {
+                generations.onDisplaced(former.length);
+            }
+        }
     }
 
     /** True if no open image has the blob of this record, which is about to change: then its bytes may be overwritten. */
@@ -112,6 +146,7 @@ final class Slabs {
         Chunk chunk = writable(n);
         chunk.ints[(n & MASK) * COLUMNS] = free;
         if (withBlobs) {
+            giveUp(chunk, n);
             chunk.blobs[n & MASK] = null;
         }
         free = n;

@@ -34,6 +34,9 @@ public final class Tree {
 
     private static final Path CONFIGURATION = Path.of("/zookeeper/config");
 
+    /** The head of its array, the reference to that, its columns, and its slot in the index. */
+    private static final long HEAP_BYTES_BESIDE_PACKED = 48;
+
     private static final byte[] NO_DATA = {};
     private static final StatPersisted UNTOUCHED = new StatPersisted(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
@@ -482,7 +485,31 @@ public final class Tree {
     /** The tree as it is now, readable on any thread while it goes on changing. */
     public TreeCapture capture() {
         return new TreeCapture(
-                generations.capture(), znodes.frozen(), acls.frozen(), sessions, size(), lastZxid, digest());
+                generations.capture(),
+                znodes.frozen(),
+                acls.frozen(),
+                sessions,
+                size(),
+                lastZxid,
+                digest(),
+                znodes.packedBytes());
+    }
+
+    /** What the znodes take in the heap, about, and rather less than more. */
+    public long heapBytes() {
+        return heapBytes(size(), znodes.packedBytes());
+    }
+
+    static long heapBytes(int size, long packedBytes) {
+        return packedBytes + size * HEAP_BYTES_BESIDE_PACKED;
+    }
+
+    /**
+     * Lets go of the znodes, so that their memory is free although closed connections still refer to this tree. Nothing may be asked of it
+     * afterwards. Captures stay whole.
+     */
+    public void discard() {
+        znodes.discard();
     }
 
     // Parts of the above.

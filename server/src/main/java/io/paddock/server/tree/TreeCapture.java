@@ -11,9 +11,28 @@ import java.util.Map;
 /**
  * The exact image of a {@link Tree} at the moment of {@link Tree#capture()}. Immutable: any thread may read it, without
  * the gate, while the tree goes on changing. Whoever took it closes it; until then each change of the tree costs a copy
- * of the chunk it touches, once per chunk.
+ * of the chunk it touches, once per chunk, and what it replaces stays in the heap: see {@link #readOnce}.
  */
 public final class TreeCapture implements AutoCloseable {
+
+    /** Znodes that are shorter on average are not worth a reference of their own. */
+    private static final int FORGOTTEN_BYTES_MIN = 1 << 10;
+
+    /** What is left of the heap for all else, as a part of it. */
+    private static final int HEAP_PARTS_SPARE = 8;
+
+    /** So much may be kept however full the heap is, as a part of it: else no snapshot would be finished. */
+    private static final int HEAP_PARTS_ALWAYS = 16;
+
+    /** The tree has changed so much that the heap cannot hold this image beside it. */
+    public static final class Outgrown extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Outgrown(long keptBytes) {
+            super("znodes of " + (keptBytes >> 20)
+                    + " MB were replaced meanwhile, and the heap has no room for more of them");
+        }
+    }
 
     private final Generations.Image image;
     private final Znodes znodes;
@@ -23,6 +42,13 @@ public final class TreeCapture implements AutoCloseable {
     private final int size;
     private final long zxid;
     private final long digest;
+    private final long packedBytes;
+
+    // Of the one reader, behind readOnce.
+
+    private long keptBytesMax = Long.MAX_VALUE;
+    private boolean forgets;
+    private long forgottenBytes;
 
     /** Takes the image in time that depends on the number of chunks, sessions and ACL lists only. */
     TreeCapture(
@@ -32,7 +58,9 @@ public final class TreeCapture implements AutoCloseable {
             Map<Long, Integer> sessions,
             int size,
             long zxid,
-            long digest) {
+            long digest,
+            long packedBytes) {
+        this.packedBytes = packedBytes;
         this.image = image;
         this.znodes = znodes;
         this.acls = acls;
@@ -76,6 +104,24 @@ public final class TreeCapture implements AutoCloseable {
         return Collections.unmodifiableMap(acls.toMap());
     }
 
+    /**
+     * The calling thread is going to walk over the znodes once, and nobody else. It then lets go of long ones that it has passed, and ends
+     * with {@link Outgrown} rather than fill a heap of that size.
+     */
+    public void readOnce(long heapBytes) {
+        long freeBytes = heapBytes - heapBytes / HEAP_PARTS_SPARE - Tree.heapBytes(size, packedBytes);
+        keptBytesMax = Math.max(freeBytes, heapBytes / HEAP_PARTS_ALWAYS);
+        forgets = packedBytes / size >= FORGOTTEN_BYTES_MIN;
+        if (forgets) {
+            znodes.allowForgetting();
+        }
+    }
+
+    /** What stays in the heap for this image alone, at most. For its reader. */
+    public long keptBytes() {
+        return Math.min(image.displacedBytes(), packedBytes - forgottenBytes);
+    }
+
     /** Shows every znode to the visitor, in pre-order; siblings in order of creation. */
     public void forEach(NodeVisitor visitor) {
         walk((n, path, length) -> show(n, path, length, visitor));
@@ -106,6 +152,7 @@ public final class TreeCapture implements AutoCloseable {
             int next = znodes.firstChild(n);
             while (next == Znodes.NONE && n != Znodes.ROOT) {
                 length -= 1 + Znode.nameLength(znodes.packed(n));
+                leave(n);
                 next = znodes.nextSibling(n);
                 n = znodes.parent(n);
             }
@@ -122,6 +169,16 @@ public final class TreeCapture implements AutoCloseable {
             System.arraycopy(packed, Znode.nameFrom(packed), path, length + 1, nameLength);
             length += 1 + nameLength;
             step.at(n, path, length);
+        }
+    }
+
+    private void leave(int n) {
+        if (forgets) {
+            forgottenBytes += znodes.packed(n).length;
+            znodes.forget(n);
+        }
+        if (packedBytes > keptBytesMax && keptBytes() > keptBytesMax) {
+            throw new Outgrown(keptBytes());
         }
     }
 

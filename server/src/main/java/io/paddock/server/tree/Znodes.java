@@ -50,6 +50,26 @@ final class Znodes {
         return new Znodes(nodes.frozen(), families.frozen());
     }
 
+    /** Of all packed forms. Not of a frozen one. */
+    long packedBytes() {
+        return nodes.blobBytes();
+    }
+
+    /** See {@link Slabs#allowForgetting}. */
+    void allowForgetting() {
+        nodes.allowForgetting();
+    }
+
+    /** Lets go of its packed form. */
+    void forget(int n) {
+        nodes.forget(n);
+    }
+
+    void discard() {
+        nodes.discard();
+        families.discard();
+    }
+
     // Reading.
 
     byte[] packed(int n) {

@@ -29,6 +29,11 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /** A snapshot that keeps more of what was replaced in the heap gives way to nothing. */
+    private static final long UNHURRIED_BYTES_MAX = HEAP_BYTES / 32;
+
     private static final long PURGE_AGAIN_MS = 1_000;
 
     private final ScheduledThreadPoolExecutor executor;
@@ -137,13 +142,23 @@ public final class SnapshotThread {
                             Zxid.toHex(image.zxid()));
                     return null;
                 }
-                SnapshotPace pace = new SnapshotPace(() -> !urgent && hasTime.getAsBoolean(), LockSupport::parkNanos);
+                image.readOnce(HEAP_BYTES);
+                SnapshotPace pace = new SnapshotPace(
+                        () -> !urgent && image.keptBytes() < UNHURRIED_BYTES_MAX && hasTime.getAsBoolean(),
+                        LockSupport::parkNanos);
                 file = !awaited && passesCache.getAsBoolean()
                         ? writer.writeUncached(image, pace)
                         : writer.writePaced(image, pace);
             }
             counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             return new DataAccess.Taken(file, image.zxid());
+        } catch (TreeCapture.Outgrown e) {
+            LOG.warn(
+                    "The snapshot {} is given up: {}. Nothing is lost, the log holds everything; it is tried again when the"
+                            + " log has grown. Give this server a heap of twice its data (ZK_SERVER_HEAP).",
+                    Zxid.toHex(image.zxid()),
+                    e.getMessage());
+            return null;
         } catch (IOException e) {
             LOG.warn(
                     "The snapshot 0x{} could not be written: {}. Nothing is lost, the log holds everything; it is"

@@ -281,6 +281,7 @@ final class Membership implements RunMode, PeerWorld {
         port.sendSnapshot(link, label, new SnapshotSource() {
             @Override
             public void writeTo(OutputStream out) throws IOException {
+                capture.readOnce(Runtime.getRuntime().maxMemory());
                 SnapshotWriter.streamToLearner(capture, out);
             }
 

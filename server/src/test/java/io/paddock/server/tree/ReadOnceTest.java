@@ -1,0 +1,113 @@
+package io.paddock.server.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.paddock.common.Path;
+import io.paddock.common.wire.WireOutput;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a capture keeps in the heap while the tree is written anew. */
+class ReadOnceTest {
+
+    private static final int ZNODES = 100;
+    private static final int BYTES = 10_000;
+    private static final long ALL_BYTES = (long) ZNODES * BYTES;
+
+    private final Tree tree = new Tree(1);
+    private final List<Integer> nodes = new ArrayList<>();
+
+    @BeforeEach
+    void fill() {
+        tree.create(Path.of("/folder"), null, null, 0, -1, 1, 1);
+        for (int i = 0; i < ZNODES; i++) {
+            nodes.add(tree.create(Path.of("/folder/" + i), data(0), null, 0, -1, 2 + i, 1));
+        }
+    }
+
+    @Test
+    void itGivesTheSameBytesAndTakesNothingFromTheTreeOrAnotherCapture() {
+        try (TreeCapture once = tree.capture();
+                TreeCapture other = tree.capture()) {
+            once.readOnce(10 * ALL_BYTES);
+            byte[] written = bytes(once, () -> {});
+
+            assertThat(bytes(other, () -> {})).isEqualTo(written);
+            assertThat(nodes).allSatisfy(n -> assertThat(tree.data(n)).isEqualTo(data(0)));
+        }
+    }
+
+    @Test
+    void whatIsReplacedCountsOnceAndOnlyUntilItIsWritten() {
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(10 * ALL_BYTES);
+            assertThat(capture.keptBytes()).isZero();
+            rewrite(ZNODES / 2, 1);
+            rewrite(ZNODES / 2, 2);
+            assertThat(capture.keptBytes()).isCloseTo(ALL_BYTES / 2, withinPercentage(2));
+
+            bytes(capture, () -> {});
+
+            assertThat(capture.keptBytes()).isLessThan(BYTES);
+        }
+    }
+
+    @Test
+    void itEndsBeforeTheHeapIsFull() {
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(3 * ALL_BYTES / 2);
+            rewrite(ZNODES / 2, 1);
+
+            assertThatThrownBy(() -> bytes(capture, () -> {})).isInstanceOf(TreeCapture.Outgrown.class);
+        }
+    }
+
+    @Test
+    void inSuchAHeapItIsFinishedIfItKeepsAhead() {
+        byte[] before;
+        try (TreeCapture capture = tree.capture()) {
+            before = bytes(capture, () -> {});
+        }
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(3 * ALL_BYTES / 2);
+            int[] written = new int[1];
+
+            byte[] meanwhile = bytes(capture, () -> {
+                if (++written[0] == 9 * ZNODES / 10) {
+                    rewrite(ZNODES, 1);
+                }
+            });
+
+            assertThat(meanwhile).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void theTreeKnowsWhatItTakes() {
+        rewrite(ZNODES, 1);
+        assertThat(tree.heapBytes()).isCloseTo(ALL_BYTES, withinPercentage(2));
+        nodes.forEach(n -> tree.delete(n, 1_000));
+        assertThat(tree.heapBytes()).isLessThan(BYTES);
+    }
+
+    private void rewrite(int count, int version) {
+        nodes.subList(0, count).forEach(n -> tree.setData(n, data(version), version, 500 + version, 2));
+    }
+
+    private static byte[] data(int version) {
+        byte[] data = new byte[BYTES];
+        Arrays.fill(data, (byte) version);
+        return data;
+    }
+
+    private static byte[] bytes(TreeCapture capture, Runnable afterEach) {
+        WireOutput out = new WireOutput();
+        capture.writeNodes(out, afterEach);
+        return out.toByteArray();
+    }
+}
