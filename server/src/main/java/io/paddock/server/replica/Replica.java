@@ -1,7 +1,9 @@
 package io.paddock.server.replica;
 
+import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
 import io.paddock.server.election.ElectionOptions;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
@@ -294,6 +296,22 @@ public final class Replica {
     /** The tree that this peer has is on disk, as it has asked by {@code OWN_TREE}. */
     public void onOwnTreeSaved(long zxid) {
         participation.onSnapshotSaved(zxid);
+    }
+
+    /**
+     * Frees the heap of the tree, for the one that {@link #onSnapshotSaved} brings. Only while that is awaited: until then no role begins, and
+     * nobody may be served. Operators see an empty tree meanwhile, on which they have no rights.
+     */
+    public void makeRoomForSnapshot() {
+        assert !history.atRest() && !serves() && !readOnly : "the tree is in use";
+        world.alone(() -> {
+            Tree former = tree;
+            Tree standIn = new Tree(0);
+            standIn.setAcl(standIn.find(Path.ROOT), Acl.READ_ONLY, 0);
+            standIn.lastZxid(former.lastZxid());
+            use(standIn);
+            former.discard();
+        });
     }
 
     public void onSnapshotSaved(long zxid, Tree received) {

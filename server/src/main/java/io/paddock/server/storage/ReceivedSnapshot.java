@@ -7,12 +7,18 @@ import java.util.function.Supplier;
 /**
  * A tree that a leader has sent: the whole content of the stream behind a SNAP packet, checked.
  *
+ * @param tree null if there is a spool
  * @param unread what came behind the stream and was read with it
  * @param draft waits for the same tree as a forced file, for {@link HistoryFiles#replace}; answers null if there is none
+ * @param spool where it waits instead of in the heap; else null
  */
-public record ReceivedSnapshot(Tree tree, byte[] unread, Supplier<Path> draft) {
+public record ReceivedSnapshot(Tree tree, byte[] unread, Supplier<Path> draft, SnapshotSpool spool) {
 
     public static final Supplier<Path> NO_DRAFT = () -> null;
+
+    public ReceivedSnapshot(Tree tree, byte[] unread, Supplier<Path> draft) {
+        this(tree, unread, draft, null);
+    }
 
     public ReceivedSnapshot(Tree tree, byte[] unread) {
         this(tree, unread, NO_DRAFT);

@@ -69,7 +69,7 @@ final class SnapshotDraft implements AutoCloseable {
         }
     }
 
-    private static void remove(Disk disk, Path draft) {
+    static void remove(Disk disk, Path draft) {
         try {
             disk.delete(draft);
         } catch (IOException e) {

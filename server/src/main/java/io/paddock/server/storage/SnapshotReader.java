@@ -116,6 +116,15 @@ public final class SnapshotReader {
         return new ReceivedSnapshot(sink.tree, in.unread());
     }
 
+    /** Reads the same and keeps nothing, to find its end. Answers what came behind it and was read with it. */
+    static byte[] passFromLeader(InputStream stream, long recordBytesMax) throws IOException {
+        SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
+        sessions(in, SnapshotSink.NOTHING);
+        new SnapshotNodes(in, acls(in), SnapshotSink.NOTHING).passAll();
+        in.signature();
+        return in.unread();
+    }
+
     /** Reads a snapshot of a data directory. */
     public static Content read(Disk disk, SnapshotFile snapshot) throws IOException {
         return read(disk, snapshot, 0, SnapshotInput.HELD_BYTES_MAX);

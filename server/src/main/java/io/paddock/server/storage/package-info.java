@@ -5,7 +5,8 @@
  * <ul>
  *   <li>{@link Disk} is all that this room knows of the outside: {@link FileDisk} in production, one in memory in tests.
  *   <li>{@link TxnLog} appends records and forces them in batches; {@link TxnLogReader} reads them back.
- *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file. {@link SnapshotIntake} takes one from a leader.
+ *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file. {@link SnapshotIntake} takes one from a leader,
+ *       into a {@link SnapshotSpool} if the heap has no room for it yet.
  *   <li>{@link Recovery} makes a tree of what is on disk, {@link MemberRecovery} does so for a member of an ensemble, whose data
  *       may go into {@link Quarantine} instead, {@link Retention} removes what recovery no longer needs, and
  *       {@link DataDirs} checks the directories before either. {@link DirectoryLock} locks them, and knows whether other

@@ -1,7 +1,6 @@
 package io.paddock.server.tree;
 
 import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tells which chunks an open capture still needs. Time is cut into generations by the captures: an image of generation g
@@ -16,7 +15,7 @@ final class Generations {
     private final ArrayDeque<Image> images = new ArrayDeque<>();
 
     /** Bytes of blobs that the writer has given up while an image had them, ever. Read by the readers of images. */
-    private final AtomicLong displacedBytes = new AtomicLong();
+    private volatile long displacedBytes;
 
     private int current;
 
@@ -26,7 +25,7 @@ final class Generations {
     }
 
     Image capture() {
-        Image image = new Image(current++, displacedBytes);
+        Image image = new Image(current++);
         images.addLast(image);
         return image;
     }
@@ -43,29 +42,27 @@ final class Generations {
         return !images.isEmpty();
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     void onDisplaced(int bytes) {
-        displacedBytes.lazySet(displacedBytes.get() + bytes);
+        displacedBytes += bytes;
     }
 
-    static final class Image {
+    final class Image {
 
         private final int generation;
 
         /** Written by the reader when it will touch the image no more, read by the writer. */
         private volatile boolean closed;
 
-        private final AtomicLong displaced;
-        private final long displacedBefore;
+        private final long displacedBefore = displacedBytes;
 
-        private Image(int generation, AtomicLong displaced) {
+        private Image(int generation) {
             this.generation = generation;
-            this.displaced = displaced;
-            this.displacedBefore = displaced.get();
         }
 
         /** Of blobs that the tree has no more; too much if a later image is open as well. */
         long displacedBytes() {
-            return displaced.get() - displacedBefore;
+            return displacedBytes - displacedBefore;
         }
 
         void close() {

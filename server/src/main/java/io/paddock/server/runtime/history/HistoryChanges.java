@@ -25,6 +25,11 @@ public final class HistoryChanges {
         over++;
     }
 
+    /** Whether the replica has asked for a change, and has not got its tree yet. */
+    public boolean isUnderWay() {
+        return current() == CHANGING;
+    }
+
     /** Which history this is; {@link #CHANGING} while it is being changed. To be asked before the tree is captured. */
     long current() {
         long changes = over;

@@ -10,6 +10,7 @@ import io.paddock.server.storage.Quarantine;
 import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.Recovery;
 import io.paddock.server.storage.SnapshotIntake;
+import io.paddock.server.storage.SnapshotSpool;
 import io.paddock.server.storage.StorageFailure;
 import io.paddock.server.storage.TxnLog;
 import io.paddock.server.tree.Tree;
@@ -85,6 +86,11 @@ public final class HistoryKeeper {
     /** Reads what a leader sends in the place of the history. */
     public SnapshotIntake intake() throws IOException {
         return SnapshotIntake.drafting(disk, directories.snapshots(), StorageSettings.snapshots(config));
+    }
+
+    /** The same for a member whose heap does not hold a second tree. */
+    public SnapshotIntake spoolingIntake() throws IOException {
+        return SnapshotSpool.intake(disk, directories.snapshots());
     }
 
     /** Before the log thread starts. */
@@ -200,23 +206,42 @@ public final class HistoryKeeper {
         TreeCapture capture = received.capture();
         logThread.carryOutLater(log -> {
             log.close();
-            if (withoutData && zxid != 0) {
-                // What is there if the power fails now is no proof of what was there before.
-                quarantine.declare("it began without data, and was not given all of it");
-                quarantined = true;
-            }
-            withoutData = false;
-            Path drafted = draft.get();
-            moved.run();
-            try (capture) {
-                synchronized (lock) {
-                    files.replace(capture, drafted, StorageSettings.snapshots(config), moved);
-                }
-            }
-            restored = quarantined;
-            quarantined = false;
+            replace(capture, draft, moved, zxid);
             answer.run();
             return logs.apply(zxid);
         });
+    }
+
+    /** The same with the tree of a spool, which is answered. If it cannot be made, no file has been changed. */
+    public void replace(SnapshotSpool spool, Runnable moved, long zxid, Consumer<Tree> answer) {
+        logThread.carryOutLater(log -> {
+            log.close();
+            Tree tree;
+            synchronized (lock) { // A snapshot that is being written still has the former tree.
+                tree = spool.load(moved);
+            }
+            replace(tree.capture(), ReceivedSnapshot.NO_DRAFT, moved, zxid);
+            answer.accept(tree);
+            return logs.apply(zxid);
+        });
+    }
+
+    /** Closes the capture. */
+    private void replace(TreeCapture capture, Supplier<Path> draft, Runnable moved, long zxid) throws IOException {
+        if (withoutData && zxid != 0) {
+            // What is there if the power fails now is no proof of what was there before.
+            quarantine.declare("it began without data, and was not given all of it");
+            quarantined = true;
+        }
+        withoutData = false;
+        Path drafted = draft.get();
+        moved.run();
+        try (capture) {
+            synchronized (lock) {
+                files.replace(capture, drafted, StorageSettings.snapshots(config), moved);
+            }
+        }
+        restored = quarantined;
+        quarantined = false;
     }
 }

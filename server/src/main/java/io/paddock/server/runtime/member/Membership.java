@@ -26,6 +26,8 @@ import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.RecoveredState;
+import io.paddock.server.storage.SnapshotIntake;
+import io.paddock.server.storage.SnapshotSpool;
 import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
@@ -62,6 +64,9 @@ final class Membership implements RunMode, PeerWorld {
 
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
+    /** Beside a tree that takes more of the heap there may be no room for the leader's, and for what is proposed meanwhile. */
+    private static final double LARGE_TREE_SHARE = 0.375;
+
     private final EnsembleConfig config;
     private final long sid;
     private final RoleQuestions questions;
@@ -92,6 +97,9 @@ final class Membership implements RunMode, PeerWorld {
     private boolean joined;
     /** Whether this server has rehearsed to lead, or leads. */
     private boolean rehearsed;
+
+    /** As of the last change of role. Read by the thread that receives a snapshot. */
+    private volatile boolean treeIsLarge;
 
     private Runnable onRoleChanged = () -> {};
     private volatile Mode mode = Mode.NOT_SERVING;
@@ -206,7 +214,10 @@ final class Membership implements RunMode, PeerWorld {
     public void enter() throws IOException {
         replicaThread.afterStep(this::afterStep);
         replicaThread.prepare();
-        port.receiveBy(history.intake());
+        SnapshotIntake inHeap = history.intake();
+        SnapshotIntake onDisk = history.spoolingIntake();
+        port.receiveBy((stream, hashSeed, zxid, recordBytesMax) ->
+                (treeIsLarge ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax));
         port.start();
         LOG.info(
                 "Member {} of the ensemble of {}, with everything up to {}: looking for a leader",
@@ -235,7 +246,11 @@ final class Membership implements RunMode, PeerWorld {
         if (!replica.serves()) {
             roleLog.look(replica.role(), System.nanoTime());
         }
-        if (mode == Mode.NOT_SERVING && readOnlyDelay.isOver(System.nanoTime()) && replica.onReadOnly(true)) {
+        if (mode == Mode.NOT_SERVING
+                && keepsTree(replica.role())
+                && !changes.isUnderWay()
+                && readOnlyDelay.isOver(System.nanoTime())
+                && replica.onReadOnly(true)) {
             LOG.warn("No quorum: clients that allow it may read what this server has, which may be old");
             mode = Mode.READ_ONLY;
             clients.serve(replica, true);
@@ -254,6 +269,10 @@ final class Membership implements RunMode, PeerWorld {
         if (replica.serves()) {
             snapshots.onAgreed();
         }
+    }
+
+    private static boolean keepsTree(EnsembleRole role) {
+        return role instanceof Looking || role instanceof Discovering || role instanceof Establishing;
     }
 
     // What the replica asks for. Replica thread.
@@ -358,7 +377,29 @@ final class Membership implements RunMode, PeerWorld {
         ReceivedSnapshot received = link == EnsembleEffects.NOTHING
                 ? new ReceivedSnapshot(new Tree(new Random().nextLong()), new byte[0])
                 : events.takeReceived(link);
-        save(received.tree(), received.draft(), zxid, () -> replica.onSnapshotSaved(zxid, received.tree()));
+        if (received.spool() != null) {
+            saveSpooled(received.spool(), zxid);
+        } else {
+            save(received.tree(), received.draft(), zxid, () -> replica.onSnapshotSaved(zxid, received.tree()));
+        }
+    }
+
+    /** There is no way back to the tree: if the new one cannot be made the process ends, and the next start finds the old files. */
+    private void saveSpooled(SnapshotSpool spool, long zxid) {
+        LOG.info(
+                "The tree of this server takes {} MB of its heap, and makes room for that of its leader",
+                replica.tree().heapBytes() >> 20);
+        replicaThread.handOverAppends();
+        changes.begin();
+        replica.makeRoomForSnapshot();
+        history.replace(
+                spool,
+                () -> replicaThread.post(replica::onDiskMoved),
+                zxid,
+                tree -> replicaThread.post(() -> {
+                    changes.end();
+                    replica.onSnapshotSaved(zxid, tree);
+                }));
     }
 
     private void save(Tree tree, Supplier<Path> draft, long zxid, Runnable saved) {
@@ -384,12 +425,14 @@ final class Membership implements RunMode, PeerWorld {
     public void transition(EnsembleRole from, EnsembleRole to) {
         if (mode != Mode.READ_ONLY) {
             mode = modeOf(to);
-        } else if (!(to instanceof Looking || to instanceof Discovering || to instanceof Establishing)) {
+        } else if (!keepsTree(to)) {
             mode = modeOf(to); // From here on the tree changes.
             replica.onReadOnly(false);
             clients.stopServing();
             onRoleChanged.run();
         }
+        treeIsLarge = replica.tree().heapBytes()
+                > LARGE_TREE_SHARE * Runtime.getRuntime().maxMemory();
         gauges.became(to);
         times.became(from, to, System.nanoTime());
         roleLog.became(from, to, System.nanoTime());
