@@ -45,6 +45,7 @@ final class Scales {
                 new Scale("quotas", 10_000, Scales::quotas)));
         all.addAll(WatchScales.all(connectionsMax));
         all.addAll(EnsembleScales.all());
+        all.addAll(HeapScales.all());
         return all;
     }
 
