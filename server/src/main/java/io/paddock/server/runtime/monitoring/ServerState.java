@@ -113,10 +113,13 @@ final class ServerState implements ServerView {
 
     @Override
     public StatusView status() {
-        long[] ofTree = replica(replica -> new long[] {shownZxid(replica), reportedNodes(replica.tree())});
+        // Replica and loops are asked at once: health checks ask this all the time.
+        CompletableFuture<long[]> asked =
+                server.replicaThread().ask(replica -> new long[] {shownZxid(replica), reportedNodes(replica.tree())});
         long outstanding = shards(SessionShard::outstanding).stream()
                 .mapToLong(Integer::longValue)
                 .sum();
+        long[] ofTree = join(asked);
         return new StatusView(
                 ofTree[0],
                 server.clients().port().connections(),
