@@ -164,6 +164,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     private void onReceived(QuorumPacket snap, ReceivedSnapshot snapshot, ByteBuf rest) {
         if (isDeaf()) {
             rest.release();
+            snapshot.discard();
             return;
         }
         SnapshotReceiving finished = receiving;

@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The stream behind a SNAP packet on its way in. It has no length: a helper reads it as the records that it consists of, and
  * makes a tree of them; what it has read too much is given back. So what cannot be a tree ends the link, and is never taken
- * for the history of this server.
+ * for the history of this server. Of one that is spooled only the records are checked here: if they make no tree the process ends, with its
+ * files as they were.
  */
 final class SnapshotReceiving {
 

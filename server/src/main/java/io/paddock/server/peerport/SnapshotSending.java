@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +19,8 @@ final class SnapshotSending {
     private static final int CHUNK_BYTES = 64 << 10;
     /** Chunks that may be on their way. */
     private static final int CHUNKS_MAX = 16;
+
+    private static final long LOOK_MS = 50;
 
     private final Sockets sockets;
     private final Channel channel;
@@ -99,7 +102,9 @@ final class SnapshotSending {
 
         private void begin() throws IOException {
             try {
-                room.acquire();
+                while (!room.tryAcquire(LOOK_MS, TimeUnit.MILLISECONDS)) {
+                    source.onWaiting();
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("this server stops", e);

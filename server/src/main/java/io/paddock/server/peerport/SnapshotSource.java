@@ -15,6 +15,9 @@ public interface SnapshotSource {
      */
     void writeTo(OutputStream out) throws IOException;
 
+    /** Called now and then within {@link #writeTo}, while the learner takes nothing. Any exception ends the link. */
+    default void onWaiting() {}
+
     /** Called exactly once, whether or not it was written, on some thread of the port. */
     void close();
 }

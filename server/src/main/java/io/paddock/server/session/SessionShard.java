@@ -52,6 +52,8 @@ public final class SessionShard {
     /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
     private static final int LINKS_BEFORE_GATE = 4;
 
+    static final long FINISH_MS = 200;
+
     private final ReadGate gate;
     private final Submission.Port replica;
     private final ShardClock clock;
@@ -334,9 +336,16 @@ public final class SessionShard {
         endOfBurst();
     }
 
-    /** The connections are about to end: they are told all of the stream that is theirs, without a pause. */
+    /**
+     * The connections are about to end: they are told all of the stream that is theirs, without a pause. The next term waits for this loop, so
+     * after a moment the busiest watchers are cut off, and the answers of the others come at once.
+     */
     public void finishStream() {
+        long patientUntilMs = clock.nowMs() + FINISH_MS;
         do {
+            if (clock.nowMs() > patientUntilMs) {
+                events.cutOffBusiest();
+            }
             endOfBurst();
         } while (cursor.isBehind());
     }
@@ -529,7 +538,7 @@ public final class SessionShard {
         submissions.add(new Submission.Write(write.write, write.connection));
     }
 
-    /** The one read that shows nothing of the tree. Clients note its zxid as one whose events they have. */
+    /** The one read that shows nothing of the tree. A client may note its zxid as one whose events it has. */
     private boolean tryDecidePing(Pending read) {
         boolean isPing = read.type == OpCode.PING && read.verdict == null;
         if (isPing) {

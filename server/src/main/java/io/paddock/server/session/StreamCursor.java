@@ -11,7 +11,7 @@ import java.util.List;
  *
  * <p>The events of a link are its changes times their watchers, and can be more than the heap holds. So the cursor stops, also within a
  * link, when {@link Events} has enough to send. The shard is behind then: the tree shows what watchers have not been told, and nothing
- * may be read from it. Writes, pings and connect requests go on.
+ * may be read from it. Writes and connect requests are submitted meanwhile, and a ping with nothing before it is answered.
  *
  * <p>Owned by the event loop of its shard.
  */

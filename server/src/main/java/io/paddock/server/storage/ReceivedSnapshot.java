@@ -23,4 +23,11 @@ public record ReceivedSnapshot(Tree tree, byte[] unread, Supplier<Path> draft, S
     public ReceivedSnapshot(Tree tree, byte[] unread) {
         this(tree, unread, NO_DRAFT);
     }
+
+    /** Its link has ended before it was taken. */
+    public void discard() {
+        if (spool != null) {
+            spool.discard();
+        }
+    }
 }

@@ -45,7 +45,7 @@ public final class SnapshotSpool {
             Path path = directory.resolve(
                     PREFIX + Long.toHexString(ThreadLocalRandom.current().nextLong()));
             try (DiskFile file = disk.create(path)) {
-                Watched copied = new Watched(stream, file::write);
+                Watched copied = new Watched(stream, (position, bytes) -> write(path, file, position, bytes));
                 byte[] unread = SnapshotReader.passFromLeader(copied, recordBytesMax);
                 long checksum = copied.checksum.getValue();
                 SnapshotSpool spool = new SnapshotSpool(disk, path, checksum, hashSeed, zxid, recordBytesMax);
@@ -55,6 +55,17 @@ public final class SnapshotSpool {
                 throw e;
             }
         };
+    }
+
+    private static void write(Path path, DiskFile file, long position, ByteBuffer bytes) throws IOException {
+        try {
+            file.write(position, bytes);
+        } catch (IOException e) {
+            throw new IOException(
+                    "this server cannot write it to " + path + ": " + e.getMessage()
+                            + ". Make room on that disk, or give it a heap of three times its data",
+                    e);
+        }
     }
 
     private static void removeAll(Disk disk, Path directory) throws IOException {
@@ -81,12 +92,20 @@ public final class SnapshotSpool {
                     .tree();
             in.transferTo(OutputStream.nullOutputStream());
             if (in.checksum.getValue() != checksum) {
-                throw new DamagedSnapshot(path + " does not hold what was written to it");
+                throw new DamagedSnapshot("the file does not hold what was written to it");
             }
             return tree;
+        } catch (IOException e) {
+            throw new IOException(
+                    "the snapshot that the leader has sent cannot be loaded from " + path + ": " + e.getMessage(), e);
         } finally {
-            SnapshotDraft.remove(disk, path);
+            discard();
         }
+    }
+
+    /** Nobody is going to load it. */
+    public void discard() {
+        SnapshotDraft.remove(disk, path);
     }
 
     @FunctionalInterface

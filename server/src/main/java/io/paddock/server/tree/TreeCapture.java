@@ -177,6 +177,11 @@ public final class TreeCapture implements AutoCloseable {
             forgottenBytes += znodes.packed(n).length;
             znodes.forget(n);
         }
+        requireRoom();
+    }
+
+    /** Throws {@link Outgrown} as the walk does. For its reader, while that waits. */
+    public void requireRoom() {
         if (packedBytes > keptBytesMax && keptBytes() > keptBytesMax) {
             throw new Outgrown(keptBytes());
         }

@@ -172,6 +172,38 @@ class QuorumPortSnapshotTest {
         }
     }
 
+    @Test
+    void aSourceMayGiveUpWhileItsLearnerTakesNothing() throws Exception {
+        PeerPort leader = links.leader();
+        try (RawPeer raw = links.rawLearner(1)) {
+            long link = links.leaderTold.await(Told.Linked.class, told -> true).link();
+            leader.sendSnapshot(link, 5, new SnapshotSource() {
+                @Override
+                public void writeTo(OutputStream out) throws IOException {
+                    byte[] piece = new byte[1 << 20];
+                    while (true) {
+                        out.write(piece);
+                    }
+                }
+
+                @Override
+                public void onWaiting() {
+                    throw new IllegalStateException("no room");
+                }
+
+                @Override
+                public void close() {}
+            });
+            leader.flush();
+            assertThat(raw.readPacket().zxid()).isEqualTo(5);
+
+            assertThat(links.leaderTold
+                            .await(Told.Unlinked.class, told -> told.link() == link)
+                            .why())
+                    .isEqualTo("the snapshot cannot be sent: no room");
+        }
+    }
+
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"breaks", "is damaged", "is unlinked"})
     void aSnapshotThatIsNotReceivedToItsEndIsNotTold(String fate) throws Exception {

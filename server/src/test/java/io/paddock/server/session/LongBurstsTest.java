@@ -174,6 +174,20 @@ class LongBurstsTest {
     }
 
     @Test
+    void theEndOfATermThatTakesTooLongLeavesTheBusiestBehind() {
+        submit(writer, 10 * CHANGES_PER_FLUSH);
+        reader.send(Client.create("/last"));
+        reader.endBurst();
+        apply();
+        bench.gate.onEntering = () -> bench.nowMs += SessionShard.FINISH_MS + 1;
+
+        bench.shard.finishStream();
+
+        assertThat(reader.takenFrames()).hasSize(1);
+        assertThat(watchers).allMatch(each -> each.closed && each.takenFrames().size() == 2 * CHANGES_PER_FLUSH);
+    }
+
+    @Test
     void whoeverGetsTheMostIsCutOffWhenTheStreamRunsAway() {
         writer.ok(Client.create("/quiet"));
         Client modest = watching("/quiet");

@@ -98,7 +98,8 @@ final class LinkEvents implements PeerEvents {
         }
         burst.add(() -> {
             if (snapshot != null && !dialledLinks.contains(link)) {
-                return; // The link was ended while it was on its way.
+                snapshot.discard(); // The link was ended while it was on its way.
+                return;
             } else if (snapshot != null) {
                 received.put(link, snapshot);
             }
@@ -134,6 +135,9 @@ final class LinkEvents implements PeerEvents {
     /** The link has ended, here or there: what is still on its way over it is nobody's. */
     void discard(long link) {
         dialledLinks.remove(link);
-        received.remove(link);
+        ReceivedSnapshot untaken = received.remove(link);
+        if (untaken != null) {
+            untaken.discard();
+        }
     }
 }

@@ -305,6 +305,11 @@ final class Membership implements RunMode, PeerWorld {
             }
 
             @Override
+            public void onWaiting() {
+                capture.requireRoom();
+            }
+
+            @Override
             public void close() {
                 capture.close();
             }
