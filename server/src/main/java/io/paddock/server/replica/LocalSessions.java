@@ -25,6 +25,7 @@ final class LocalSessions {
     private final AppliedStream stream;
     private final ReplicaListener listener;
     private final StepTime time;
+    private final Ticks ticks;
 
     LocalSessions(ReplicaOptions options, AppliedStream stream, ReplicaListener listener, StepTime time) {
         this.table = new SessionTable(options.tickMs());
@@ -32,6 +33,7 @@ final class LocalSessions {
         this.stream = stream;
         this.listener = listener;
         this.time = time;
+        this.ticks = new Ticks(options.tickMs(), time.nowMs());
     }
 
     boolean contains(long id) {
@@ -79,6 +81,9 @@ final class LocalSessions {
     }
 
     void onTick() {
+        if (ticks.stoodStill(time.nowMs())) {
+            forgive();
+        }
         for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {
             listener.sessionExpired(id, table.timeoutMs(id));
             end(id);

@@ -25,9 +25,6 @@ import java.util.TreeSet;
  */
 final class Sequencer {
 
-    /** A tick that comes this many ticks late means that the process stood still. */
-    private static final long PAUSE_TICKS = 1;
-
     /**
      * Sessions that are ended in one step, and the bytes of these transactions, about: some milliseconds of work. Tens of thousands may
      * be due at once, and no PING leaves during a step.
@@ -40,7 +37,6 @@ final class Sequencer {
     private final boolean alone;
     private final EnsembleEffects effects;
     private final StepTime time;
-    private final ReplicaOptions options;
     private final ReplicaListener listener;
     private final SessionTable sessions;
     private final ProposedTree proposed;
@@ -51,7 +47,7 @@ final class Sequencer {
     /** Of the last transaction. Never goes back, whatever the clock of the machine does (hazard H34). */
     private long timeMs;
 
-    private long lastTickMs;
+    private final Ticks ticks;
 
     /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for its commit. */
     private long portionEnd;
@@ -76,9 +72,8 @@ final class Sequencer {
         this.alone = alone;
         this.effects = effects;
         this.time = time;
-        this.options = options;
         this.timeMs = timeMs;
-        this.lastTickMs = time.nowMs();
+        this.ticks = new Ticks(options.tickMs(), time.nowMs());
         this.sessions = new SessionTable(options.tickMs());
         this.proposed = new ProposedTree(tree);
         this.prepare = new Prepare(
@@ -165,9 +160,7 @@ final class Sequencer {
 
     void onTick() {
         long nowMs = time.nowMs();
-        boolean stoodStill = nowMs - lastTickMs > PAUSE_TICKS * options.tickMs();
-        lastTickMs = nowMs;
-        if (stoodStill) {
+        if (ticks.stoodStill(nowMs)) {
             sessions.forgive(nowMs); // What was said meanwhile still waits in buffers, here and at the learners.
         }
         if (portionEnd == 0) {
@@ -187,7 +180,7 @@ final class Sequencer {
     private void expirePortion() {
         long bytesEnd = proposedBytes + PORTION_BYTES;
         int ended = 0;
-        for (long id : sessions.expired(lastTickMs, PORTION_SESSIONS)) {
+        for (long id : sessions.expired(ticks.lastMs(), PORTION_SESSIONS)) {
             if (!leading.accepts()) {
                 return;
             }

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,9 @@ import java.util.Map;
  * <p>Owned by the replica thread.
  */
 public final class HeardSessions {
+
+    /** In one answer: a leader ends the link for a packet of more than 2 MB, and each takes 12 bytes. The others go with the next. */
+    static final int TOUCHES_MAX = 170_000;
 
     private final Map<Long, Integer> timeoutsMs = new LinkedHashMap<>();
 
@@ -33,9 +37,13 @@ public final class HeardSessions {
 
     /** The answer to a PING. From here on sessions are collected for the next one. */
     QuorumPacket answer(long zxid) {
-        List<Touch> touches = new ArrayList<>(timeoutsMs.size());
-        timeoutsMs.forEach((id, timeoutMs) -> touches.add(new Touch(id, timeoutMs)));
-        timeoutsMs.clear();
+        List<Touch> touches = new ArrayList<>(Math.min(timeoutsMs.size(), TOUCHES_MAX));
+        Iterator<Map.Entry<Long, Integer>> oldest = timeoutsMs.entrySet().iterator();
+        while (oldest.hasNext() && touches.size() < TOUCHES_MAX) {
+            Map.Entry<Long, Integer> heard = oldest.next();
+            touches.add(new Touch(heard.getKey(), heard.getValue()));
+            oldest.remove();
+        }
         return QuorumPacket.of(PacketType.PING, zxid, Touch.toBytes(touches));
     }
 }

@@ -35,6 +35,16 @@ class LocalSessionsTest {
     }
 
     @Test
+    void aProcessThatHasStoodStillGivesItItsTimeAgain() {
+        long session = bench.open(connection, 5000);
+        bench.stall(60_000);
+        bench.pass(4000);
+        assertThat(bench.sync().closedSessions()).isEmpty();
+        bench.pass(3000);
+        assertThat(bench.sync().closedSessions()).containsExactly(session);
+    }
+
+    @Test
     void itWrites() {
         long session = bench.open(connection, 5000);
         assertThat(create(bench, session, "/a", CreateMode.PERSISTENT)).isZero();
