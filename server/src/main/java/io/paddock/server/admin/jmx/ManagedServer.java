@@ -25,6 +25,9 @@ public final class ManagedServer implements AutoCloseable {
 
     private static final long SEEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
+    /** Among more connections, one that was not seen a moment ago has gone: to look at all for each such would take a scrape minutes. */
+    private static final int LOOKED_AGAIN_MAX = 500;
+
     private final ServerConfig config;
     private final ServerView server;
     private final ServerBeans ofServer;
@@ -126,7 +129,8 @@ public final class ManagedServer implements AutoCloseable {
         Seen known = seen.get();
         boolean fresh = known != null && System.nanoTime() - known.atNanos < SEEN_NANOS_MAX;
         Supplier<Bean> bean = fresh ? known.connections.get(name) : null;
-        return bean == null ? connections().get(name) : bean;
+        boolean trusted = fresh && known.connections.size() > LOOKED_AGAIN_MAX;
+        return bean != null || trusted ? bean : connections().get(name);
     }
 
     /** The connections of clients that have a session, and of learners. They come and go: none is registered. */
