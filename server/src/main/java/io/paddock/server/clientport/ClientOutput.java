@@ -19,6 +19,9 @@ final class ClientOutput {
     /** Waits behind output that the client had not taken when it came. Part of the shared sum. */
     private long untakenBytes;
 
+    /** All that waited behind the last flush, if the socket was full then. Part of the other shared sum. */
+    private long waitedBytes;
+
     private boolean cutOff;
     /** What was written here; the socket gets the same, one for one, unless {@link #socket} counts what it gets. */
     private long writes;
@@ -57,6 +60,24 @@ final class ClientOutput {
         return problem;
     }
 
+    void flush() {
+        context.flush();
+        if (!context.channel().isWritable()) {
+            setWaited(waitingBytes());
+        }
+    }
+
+    private void setWaited(long bytes) {
+        if (bytes != waitedBytes) {
+            shared.addWaiting(bytes - waitedBytes);
+            waitedBytes = bytes;
+        }
+    }
+
+    boolean hasRoomForLongReply() {
+        return shared.hasRoomForLongReply();
+    }
+
     private long waitingBytes() {
         ChannelOutboundBuffer waiting = context.channel().unsafe().outboundBuffer();
         return waiting == null ? 0 : waiting.totalPendingWriteBytes() + (long) WRITE_BYTES * waiting.size();
@@ -70,6 +91,7 @@ final class ClientOutput {
 
     /** The client has taken what waited, or is gone. */
     void nothingWaits() {
+        setWaited(0);
         if (untakenBytes > 0) {
             setUntaken(0);
         }

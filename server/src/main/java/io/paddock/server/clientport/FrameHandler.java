@@ -309,7 +309,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     private void serveOn() {
         if (loop.serves(shard)) {
-            loop.guarded(SessionShard::endOfBurst);
+            if (!shard.isPaused()) { // Else it is called anyway, when the loop has been to its sockets.
+                loop.guarded(SessionShard::endOfBurst);
+            }
             return;
         }
         try {
@@ -372,7 +374,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public void flush() {
-        context.flush();
+        output.flush();
+    }
+
+    @Override
+    public boolean hasRoomForLongReply() {
+        return output.hasRoomForLongReply();
     }
 
     @Override

@@ -12,7 +12,8 @@ final class LoopServices {
     /** The longest frame that is usually allowed. */
     private static final int SCRATCH_BYTES_KEPT = 1 << 20;
 
-    /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. */
+    /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. Not
+     * if the shard has more than a burst can do: each would take its full time, and the last socket of the turn would wait for all. */
     private static final int BURST_FRAMES = 128;
 
     /** Null while this server does not serve. Written by the loop, read by any thread. */
@@ -107,7 +108,7 @@ final class LoopServices {
             burstOpen = true;
             executor.execute(endBurst);
         }
-        if (burstFrames >= BURST_FRAMES) {
+        if (burstFrames >= BURST_FRAMES && (shard == null || !shard.isPaused())) {
             endBurst();
         }
     }

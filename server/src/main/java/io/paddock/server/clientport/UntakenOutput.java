@@ -4,7 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What piles up for clients that do not take what they were sent before, over all event loops. Reads wait for their
- * client; events and the answers to writes cannot, so they are bounded here (hazard H47). Any thread.
+ * client; events and the answers to writes cannot, so they are bounded here (hazard H47). Long replies wait, too, while those of
+ * all clients take much of the memory: thousands may ask for the same megabyte at once. Any thread.
  */
 final class UntakenOutput {
 
@@ -18,6 +19,9 @@ final class UntakenOutput {
     private final long eachBytesMax;
     private final long allBytesMax;
     private final AtomicLong all = new AtomicLong();
+
+    /** All output of the connections whose sockets are full, as of their last flush. */
+    private final AtomicLong waiting = new AtomicLong();
 
     UntakenOutput(long eachBytesMax, long allBytesMax) {
         this.eachBytesMax = eachBytesMax;
@@ -40,6 +44,15 @@ final class UntakenOutput {
                     + " other such connections more than " + allBytesMax;
         }
         return null;
+    }
+
+    void addWaiting(long bytes) {
+        waiting.addAndGet(bytes);
+    }
+
+    /** Above what events and answers alone can reach, so that clients who are not cut off for those keep nobody waiting. */
+    boolean hasRoomForLongReply() {
+        return waiting.get() <= 2 * allBytesMax;
     }
 
     long bytes() {

@@ -14,6 +14,11 @@ public interface ClientLink {
     /** False while what was flushed waits for the client to take it. {@link SessionShard#onWritable} tells the change. */
     boolean isWritable();
 
+    /** False while so much waits for all clients of this server that no long reply should be added. Nobody tells the change. */
+    default boolean hasRoomForLongReply() {
+        return true;
+    }
+
     /**
      * True if the client has taken some of the output that waited for it at the last call: then it lives, though what it
      * sends may not be read meanwhile.

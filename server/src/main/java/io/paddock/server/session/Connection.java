@@ -100,6 +100,11 @@ public final class Connection implements ClientConnection {
         heardMs = nowMs;
     }
 
+    /** The request that has nothing before it; null if there is none, or a write is in flight. */
+    Pending due() {
+        return inFlight.isEmpty() ? waiting.peek() : null;
+    }
+
     int unanswered() {
         return inFlight.size() + waiting.size() + throttled;
     }

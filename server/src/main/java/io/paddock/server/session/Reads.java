@@ -41,6 +41,9 @@ final class Reads {
     /** Of notifications that stand for no single change. */
     private static final long NO_ZXID = -1;
 
+    private static final int LONG_BYTES = 16 << 10;
+    private static final int LONG_CHILDREN = 512;
+
     private final Tree tree;
     private final AclRules acls;
     private final Authenticator authenticator;
@@ -90,6 +93,19 @@ final class Reads {
             return getEphemerals(asker, get.prefix(), out);
         }
         return watchRequest(asker, request, out);
+    }
+
+    /** Whether the reply may be longer than a socket takes at once. */
+    boolean mayBeLong(Pending asker) {
+        ClientRequest request = asker.body;
+        if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
+            return request instanceof MultiRead;
+        }
+        int node = tree.find(request.path());
+        return node != Tree.NONE
+                && (request instanceof GetData
+                        ? tree.dataLength(node) > LONG_BYTES
+                        : tree.childCount(node) > LONG_CHILDREN);
     }
 
     /** Since the last call. */

@@ -13,7 +13,6 @@ import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.watch.WatchTable;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -52,6 +51,8 @@ public final class SessionShard {
     /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
     private static final int LINKS_BEFORE_GATE = 4;
 
+    private static final long ROOM_LOOK_NANOS = 2_000_000;
+
     static final long FINISH_MS = 200;
 
     private final ReadGate gate;
@@ -78,11 +79,9 @@ public final class SessionShard {
 
     private final Set<Connection> connections = new LinkedHashSet<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
-    private final ArrayDeque<Connection> dirty = new ArrayDeque<>();
-    /** Sessions that were heard on connections that have ended since the last report, and when. */
-    private final ArrayList<Long> departedIds = new ArrayList<>();
+    private final DueConnections due = new DueConnections();
+    private final SignsOfLife signsOfLife;
 
-    private final ArrayList<Long> departedHeardMs = new ArrayList<>();
     private ArrayList<Submission> submissions = new ArrayList<>();
     /** Something among them is no write, and does not wait. */
     private boolean urgent;
@@ -90,6 +89,8 @@ public final class SessionShard {
     private Consumer<Applied> onAdvanced = reached -> {};
     /** The last burst has left work undone. */
     private boolean paused;
+
+    private boolean ended;
 
     /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
     private volatile boolean watched;
@@ -114,6 +115,7 @@ public final class SessionShard {
         this.checksAclsEagerly = limits.eagerAclCheck();
         this.gathersWrites = options.gathersWrites();
         this.watches = new WatchTable<>(hashSeed);
+        this.signsOfLife = new SignsOfLife(clock, due);
         this.backlog = new Backlog(options);
         this.throttle = new RequestThrottle(limits.throttle(), limitListener);
         this.handshakes = new Handshakes(tree, options, outbox, clock, meter);
@@ -168,20 +170,19 @@ public final class SessionShard {
             meter.disconnected();
         }
         forgetUnanswered(connection);
-        watches.removeAll(connection);
+        if (!ended) { // Else the table goes as a whole, and the next term would wait for millions of watches.
+            watches.removeAll(connection);
+        }
         if (connection.sessionId != 0) {
             bySession.remove(connection.sessionId, connection);
-            if (connection.touched) {
-                connection.touched = false;
-                departedIds.add(connection.sessionId);
-                departedHeardMs.add(connection.heardMs);
-            }
+            signsOfLife.onGone(connection);
         }
     }
 
     private void forgetUnanswered(Connection connection) {
         connection.gone = true;
         gathering.left(connection);
+        due.onGone(connection);
         connection.dropped |= !connection.waiting.isEmpty();
         backlog.forget(connection);
         // What the replica has stays inside the throttle until its answer comes.
@@ -208,7 +209,7 @@ public final class SessionShard {
             case NEW -> {
                 String problem = handshakes.knock(connection, new WireInput(bytes, from, to));
                 if (connection.phase == Connection.Phase.KNOCKING) {
-                    markDirty(connection);
+                    due.add(connection);
                 }
                 return problem;
             }
@@ -244,26 +245,21 @@ public final class SessionShard {
         } else {
             backlog.stallIfOver(connection);
         }
-        markDirty(connection);
-    }
-
-    private void markDirty(Connection connection) {
-        if (!connection.dirty) {
-            connection.dirty = true;
-            dirty.add(connection);
-        }
+        due.add(connection);
     }
 
     /** All frames that had arrived have been given. */
     public void endOfBurst() {
+        boolean crowded = paused;
         budget.beginBurst();
+        due.admitIfRoom(this::onWritable);
         do {
             if (throttle.isOn()) {
                 admit();
             }
             workBeforeGate();
-            if (!dirty.isEmpty() || !cursor.isAtEnd()) {
-                passGate();
+            if (!due.isEmpty() || !cursor.isAtEnd()) {
+                passGate(crowded);
             }
             if (!submissions.isEmpty() && !writesWait()) {
                 List<Submission> batch = submissions;
@@ -273,7 +269,12 @@ public final class SessionShard {
             }
             flush();
             paused = cursor.isBehind() || budget.isBurstFull();
-        } while (!paused && (!dirty.isEmpty() || throttle.hasRoom()));
+        } while (!paused && (!due.isEmpty() || throttle.hasRoom()));
+    }
+
+    /** Whether the last burst has left work undone. */
+    public boolean isPaused() {
+        return paused;
     }
 
     private boolean writesWait() {
@@ -285,14 +286,17 @@ public final class SessionShard {
         if (paused) {
             return clock.nanos() | 1; // Now, but not 0.
         }
-        return submissions.isEmpty() ? 0 : gathering.askAgainNanos();
+        if (!submissions.isEmpty()) {
+            return gathering.askAgainNanos();
+        }
+        return due.doesAnyWaitForRoom() ? (clock.nanos() + ROOM_LOOK_NANOS) | 1 : 0;
     }
 
     /** The client has taken what was sent: {@link #endOfBurst} serves what waited for that. */
     public void onWritable(Connection connection) {
         if (connection.blocked) {
             backlog.unblock(connection);
-            markDirty(connection);
+            due.add(connection);
         }
     }
 
@@ -306,7 +310,7 @@ public final class SessionShard {
             } else {
                 connection.throttled--;
                 connection.waiting.add(next);
-                markDirty(connection);
+                due.add(connection);
             }
             next = throttle.next(nowNanos, outbox::end);
         }
@@ -355,46 +359,51 @@ public final class SessionShard {
         if (!cursor.isBehind()) { // Else it goes on inside the gate, which slows the stream down.
             cursor.advance(LINKS_BEFORE_GATE);
         }
-        while (!dirty.isEmpty() && !needsTree(dirty.peek()) && gate.isOpen()) {
-            drain(takeDirty());
+        while (due.count() > 0 && !needsTree(due.peek()) && gate.isOpen()) {
+            drain(due.take());
         }
     }
 
     /** Nothing is read behind a write that is in flight, or is about to be. */
     private boolean needsTree(Connection connection) {
-        Pending due = connection.inFlight.isEmpty() ? connection.waiting.peek() : null;
-        return connection.phase == Connection.Phase.KNOCKING || (due != null && (checksAclsEagerly || !due.isWrite()));
+        Pending next = connection.due();
+        return connection.phase == Connection.Phase.KNOCKING
+                || (next != null && (checksAclsEagerly || !next.isWrite()));
     }
 
-    private Connection takeDirty() {
-        Connection taken = dirty.remove();
-        taken.dirty = false;
-        return taken;
-    }
-
-    private void passGate() {
+    /** @param crowded whether the burst before has left work undone */
+    private void passGate(boolean crowded) {
         budget.beginPassage();
         gate.enter();
         try {
             cursor.advance(Integer.MAX_VALUE);
             if (!gate.isOpen()) { // Asked last: the end of the term may have cut the stream short.
-                dirty.forEach(connection -> connection.dirty = false);
-                dirty.clear();
+                due.clear();
                 return;
             }
-            int round = dirty.size();
+            int round = due.count();
             while (round-- > 0 && !budget.isPassageFull()) {
-                Connection connection = takeDirty();
+                Connection connection = due.take();
                 if (connection.phase == Connection.Phase.KNOCKING) {
                     open(connection);
+                } else if (crowded && hasLongReadDue(connection)) {
+                    due.addLongReader(connection);
                 } else {
                     drain(connection);
                 }
+            }
+            while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
+                drain(due.takeLongReader());
             }
         } finally {
             noteWatches();
             gate.leave();
         }
+    }
+
+    private boolean hasLongReadDue(Connection connection) {
+        Pending next = connection.due();
+        return next != null && reads.mayBeLong(next);
     }
 
     private void noteWatches() {
@@ -430,7 +439,7 @@ public final class SessionShard {
                 if (gathersWrites && connection.unanswered() == 0) {
                     gathering.answered(connection, clock.nanos());
                 }
-                markDirty(connection); // What waited behind it is due.
+                due.add(connection); // What waited behind it is due.
             }
         }
 
@@ -465,7 +474,7 @@ public final class SessionShard {
             Connection connection = bySession.get(sessionId);
             if (connection != null) {
                 connection.sessionEnded = true;
-                markDirty(connection);
+                due.add(connection);
             }
         }
 
@@ -511,12 +520,14 @@ public final class SessionShard {
             } else if (!connection.inFlight.isEmpty()) {
                 break;
             } else if (!connection.link.isWritable()) {
-                backlog.block(connection);
-                connection.outsideThrottle = connection.waiting.size();
-                throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
+                block(connection);
                 break;
             } else if (budget.isPassageFull() || (cursor.isBehind() && !tryDecidePing(pending))) {
-                markDirty(connection);
+                due.add(connection);
+                break;
+            } else if (!connection.link.hasRoomForLongReply() && reads.mayBeLong(pending)) {
+                due.waitForRoom(connection);
+                block(connection);
                 break;
             } else {
                 connection.waiting.remove();
@@ -531,6 +542,12 @@ public final class SessionShard {
         } else {
             backlog.resumeIfUnder(connection);
         }
+    }
+
+    private void block(Connection connection) {
+        backlog.block(connection);
+        connection.outsideThrottle = connection.waiting.size();
+        throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
     }
 
     private void submit(Pending write) {
@@ -593,26 +610,9 @@ public final class SessionShard {
 
     /** Reports the sessions that were heard since the last call. To be called several times per session timeout. */
     public void reportTouched() {
-        List<Long> ids = new ArrayList<>(departedIds);
-        List<Long> heardMs = new ArrayList<>(departedHeardMs);
-        departedIds.clear();
-        departedHeardMs.clear();
-        for (Connection connection : connections) {
-            if (connection.link.tookOutput()) {
-                // Its pings may stand behind requests that are not read until it has taken its replies.
-                connection.heard(clock.nowMs());
-            }
-            if (connection.touched && connection.sessionId != 0) {
-                connection.touched = false;
-                ids.add(connection.sessionId);
-                heardMs.add(connection.heardMs);
-            } else if (connection.phase == Connection.Phase.OPENING && connection.knock.sessionId() != 0) {
-                ids.add(connection.knock.sessionId()); // Its client waits for the answer, and can say nothing before.
-                heardMs.add(clock.nowMs());
-            }
-        }
-        if (!ids.isEmpty()) {
-            replica.submit(List.of(new Submission.Touched(ids, heardMs)));
+        Submission.Touched touched = signsOfLife.report(connections);
+        if (touched != null) {
+            replica.submit(List.of(touched));
         }
     }
 
@@ -622,8 +622,9 @@ public final class SessionShard {
         connections.forEach(connection -> connection.link.wantFrames(false));
     }
 
-    /** Ends all connections; their sessions stay. */
+    /** Ends all connections; their sessions stay. It takes no further ones. */
     public void closeAll() {
+        ended = true;
         outbox.endAll(connections);
         flush();
     }

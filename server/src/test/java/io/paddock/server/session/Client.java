@@ -123,6 +123,11 @@ final class Client implements ClientLink {
     }
 
     @Override
+    public boolean hasRoomForLongReply() {
+        return bench.hasRoomForLongReplies;
+    }
+
+    @Override
     public boolean tookOutput() {
         return false;
     }

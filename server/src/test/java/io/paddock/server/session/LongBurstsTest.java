@@ -15,6 +15,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
+import io.paddock.server.replica.Submission;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -256,6 +257,25 @@ class LongBurstsTest {
 
         finish();
         assertThat(owner.takenFrames()).hasSize(2 * ReadBudget.BURST_PASSAGES);
+    }
+
+    @Test
+    void aClientThatIsNotReadBecauseItsWritesWaitCountsAsHeard() {
+        for (int i = 0; i <= 1000; i++) {
+            reader.send(Client.create("/" + i));
+        }
+        reader.endBurst();
+        assertThat(reader.read).isFalse();
+        bench.shard.reportTouched();
+        bench.submitted.clear();
+
+        bench.shard.reportTouched();
+
+        assertThat(bench.submitted)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Submission.Touched.class,
+                        touched -> assertThat(touched.sessionIds()).containsExactly(reader.session));
     }
 
     private Client watching(String path) {

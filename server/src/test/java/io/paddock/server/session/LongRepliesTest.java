@@ -79,6 +79,46 @@ class LongRepliesTest {
         }
     }
 
+    @Test
+    void whileTooManyOfThemAreUntakenFurtherOnesWaitAndShortOnesDoNot() {
+        Client waits = reader("/long", 100_000);
+        Client passes = reader("/short", 100);
+        bench.hasRoomForLongReplies = false;
+
+        waits.send(Client.getData("/long"));
+        waits.send(Client.getData("/short"));
+        passes.ok(Client.getData("/short"));
+        assertThat(waits.takenFrames()).isEmpty();
+        assertThat(bench.shard.callAtNanos()).isNotZero();
+
+        bench.hasRoomForLongReplies = true;
+        bench.shard.endOfBurst();
+        assertThat(waits.takenFrames()).hasSize(2);
+        assertThat(bench.shard.callAtNanos()).isZero();
+    }
+
+    @Test
+    void aShortReadPassesAHerdOfThem() {
+        List<Client> herd = new ArrayList<>();
+        reader("/long", 900_000);
+        for (int i = 0; i < 60; i++) {
+            herd.add(bench.connected());
+        }
+        Client idle = bench.connected();
+        herd.forEach(each -> each.send(Client.getData("/long")));
+        bench.shard.endOfBurst();
+
+        idle.send(Client.getData("/"));
+        bench.shard.endOfBurst();
+
+        assertThat(idle.takenFrames()).hasSize(1);
+        assertThat(herd.get(herd.size() - 1).takenFrames()).isEmpty();
+        while (bench.shard.isPaused()) {
+            bench.shard.endOfBurst();
+        }
+        assertThat(herd).allMatch(each -> each.takenFrames().size() == 1);
+    }
+
     private Client reader(String path, int bytes) {
         Client client = bench.connected();
         client.ok(Client.create(path));

@@ -127,6 +127,7 @@ final class ShardBench {
     private final List<SessionShard> shards = new ArrayList<>();
     private final AuthOptions auth;
     private final ShardOptions options;
+    boolean hasRoomForLongReplies = true;
     long nowMs = 10_000;
     long wallMs = 1_700_000_000_000L;
     private long lastZxid;

@@ -1,5 +1,7 @@
 package io.paddock.benchmarks;
 
+import io.paddock.benchmarks.load.Audience;
+import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Work;
@@ -7,18 +9,21 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Znodes of 100 KB that take more than half of a heap of 1 GB: there is no room for a second copy of them. */
+/** Loads that a heap of 1 GB holds only if nothing is kept twice. Znodes have 100 KB, and take more than half of it. */
 final class HeapScales {
     private static final int ZNODES = 6_000;
     private static final byte[] DATA = new byte[100_000];
     private static final int WRITERS = 8;
+    private static final int READS_EACH = 8;
     private static final int REWRITES = 4;
 
     private HeapScales() {}
 
     static List<Workload> all() {
         return List.of(
-                new Scale("rewrite", ZNODES, HeapScales::rewrite), new Scale("return", ZNODES, HeapScales::comeBack));
+                new Scale("rewrite", ZNODES, HeapScales::rewrite),
+                new Scale("return", ZNODES, HeapScales::comeBack),
+                new Scale("readers", 2_000, HeapScales::readers));
     }
 
     /** All are written again and again, while one snapshot follows the other. */
@@ -39,6 +44,16 @@ final class HeapScales {
             follower.kill();
             write(leader, trial.size(), trial.size(), Frames::setData);
             trial.time("until it serves", leader, follower::start);
+        }
+    }
+
+    /** That many clients ask eight times for one znode of 1 MB, and take nothing before all have asked. */
+    private static void readers(Trial trial) throws IOException {
+        try (BenchedServer server = trial.startServer();
+                FrameSocket writer = FrameSocket.withSession(server.port());
+                Audience readers = Audience.of(server.port(), trial.size())) {
+            writer.ask(Frames.create(Paths.TOP, new byte[1_000_000]));
+            trial.time("read", server, () -> readers.ask(Frames.getData(Paths.TOP), READS_EACH));
         }
     }
 
