@@ -3,6 +3,7 @@ package io.paddock.server.clientport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What one client is sent, and what of it waits because the client does not take it.
@@ -14,6 +15,9 @@ final class ClientOutput {
     /** What a write that waits takes in memory beside its bytes, about. */
     private static final int WRITE_BYTES = 256;
 
+    /** How long a client may take nothing of a long reply while others wait for that room. */
+    static final long HOLD_SECONDS_MAX = 5;
+
     private final ChannelHandlerContext context;
     private final UntakenOutput shared;
     /** Waits behind output that the client had not taken when it came. Part of the shared sum. */
@@ -21,6 +25,9 @@ final class ClientOutput {
 
     /** All that waited behind the last flush, if the socket was full then. Part of the other shared sum. */
     private long waitedBytes;
+
+    /** When that began to wait, or was last seen to move. */
+    private long movedNanos;
 
     private boolean cutOff;
     /** What was written here; the socket gets the same, one for one, unless {@link #socket} counts what it gets. */
@@ -69,6 +76,9 @@ final class ClientOutput {
 
     private void setWaited(long bytes) {
         if (bytes != waitedBytes) {
+            if (waitedBytes == 0) {
+                movedNanos = System.nanoTime();
+            }
             shared.addWaiting(bytes - waitedBytes);
             waitedBytes = bytes;
         }
@@ -76,6 +86,24 @@ final class ClientOutput {
 
     boolean hasRoomForLongReply() {
         return shared.hasRoomForLongReply();
+    }
+
+    /**
+     * Null, or why the connection is to be closed.
+     *
+     * @param tookSome what {@link #tookSome} has just answered
+     */
+    String whyItHoldsUpOthers(boolean tookSome) {
+        if (waitedBytes == 0 || cutOff) {
+            return null;
+        }
+        long nowNanos = System.nanoTime();
+        movedNanos = tookSome ? nowNanos : movedNanos;
+        cutOff = !hasRoomForLongReply() && nowNanos - movedNanos > TimeUnit.SECONDS.toNanos(HOLD_SECONDS_MAX);
+        return cutOff
+                ? "it has taken nothing of " + waitedBytes + " bytes for " + HOLD_SECONDS_MAX
+                        + " s, and long replies to other clients wait for that room"
+                : null;
     }
 
     private long waitingBytes() {

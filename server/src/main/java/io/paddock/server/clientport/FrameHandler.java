@@ -364,11 +364,14 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public void send(byte[] bytes, int from, int length) {
-        String problem = output.send(bytes, from, length);
+        cutOffIf(output.send(bytes, from, length));
+    }
+
+    private void cutOffIf(String problem) {
         if (problem != null) {
             UNTAKEN_WARNINGS.warn(closingFor(problem));
             closing = true;
-            context.executor().execute(() -> context.close()); // Not now: the shard is flushing.
+            context.executor().execute(() -> context.close()); // Not now: the shard is going through its connections.
         }
     }
 
@@ -389,7 +392,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public boolean tookOutput() {
-        return output.tookSome();
+        boolean took = output.tookSome();
+        cutOffIf(output.whyItHoldsUpOthers(took));
+        return took;
     }
 
     @Override

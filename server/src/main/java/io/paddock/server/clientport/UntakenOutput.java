@@ -50,7 +50,7 @@ final class UntakenOutput {
         waiting.addAndGet(bytes);
     }
 
-    /** Above what events and answers alone can reach, so that clients who are not cut off for those keep nobody waiting. */
+    /** Twice the bound of events and answers: those seldom keep a read waiting. */
     boolean hasRoomForLongReply() {
         return waiting.get() <= 2 * allBytesMax;
     }

@@ -20,12 +20,18 @@ final class LocalSessions {
     /** Each takes a line of the log, and no PING leaves meanwhile. */
     private static final int ENDED_PER_TICK = 1_000;
 
+    /** Two clocks that go alike are rounded each by itself. */
+    private static final long CLOCK_JITTER_MS = 2;
+
     private final SessionTable table;
     private final SessionScope newSessions;
     private final AppliedStream stream;
     private final ReplicaListener listener;
     private final StepTime time;
     private final Ticks ticks;
+
+    /** Of the clock of sessions before that of members, at the last tick. */
+    private long aheadMs;
 
     LocalSessions(ReplicaOptions options, AppliedStream stream, ReplicaListener listener, StepTime time) {
         this.table = new SessionTable(options.tickMs());
@@ -81,7 +87,10 @@ final class LocalSessions {
     }
 
     void onTick() {
-        if (ticks.stoodStill(time.nowMs())) {
+        long formerAheadMs = aheadMs;
+        aheadMs = time.nowMs() - time.memberMs();
+        // A test may set the clock of sessions forward, and ticks only at the leader meanwhile: that is no pause.
+        if (ticks.stoodStill(time.nowMs()) && aheadMs - formerAheadMs <= CLOCK_JITTER_MS) {
             forgive();
         }
         for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {

@@ -21,7 +21,7 @@ public interface ClientLink {
 
     /**
      * True if the client has taken some of the output that waited for it at the last call: then it lives, though what it
-     * sends may not be read meanwhile.
+     * sends may not be read meanwhile. A link may end itself if it has long held room that others need.
      */
     boolean tookOutput();
 

@@ -76,7 +76,7 @@ final class Events {
     }
 
     private void notify(Connection watcher, List<Acl> acl) {
-        if (!watcher.gone && acls.allows(acl, Acl.READ, watcher.identities)) {
+        if (acls.allows(acl, Acl.READ, watcher.identities)) {
             outbox.of(watcher).raw(frame.array(), 0, frame.size());
             watcher.stats.sent();
             meter.notified(frame.size());

@@ -97,7 +97,7 @@ final class Reads {
 
     /** Whether the reply may be longer than a socket takes at once. */
     boolean mayBeLong(Pending asker) {
-        ClientRequest request = asker.body;
+        ClientRequest request = asker.verdict == null ? asker.body : null;
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
             return request instanceof MultiRead;
         }

@@ -51,6 +51,9 @@ public final class SessionShard {
     /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
     private static final int LINKS_BEFORE_GATE = 4;
 
+    /** Long reads come first in one of so many passages: short ones may fill all of the others. */
+    private static final int LONG_READ_PASSAGES = 4;
+
     private static final long ROOM_LOOK_NANOS = 2_000_000;
 
     static final long FINISH_MS = 200;
@@ -90,7 +93,7 @@ public final class SessionShard {
     /** The last burst has left work undone. */
     private boolean paused;
 
-    private boolean ended;
+    private int passages;
 
     /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
     private volatile boolean watched;
@@ -152,7 +155,7 @@ public final class SessionShard {
      * the last one often ends its session. To be followed by {@link #disconnected}.
      */
     public void onLeaving(Connection connection) {
-        if (paused && connection.dirty) {
+        if ((paused && connection.dirty) || due.waitsForRoom(connection)) {
             throttle.cameBack(connection.outsideThrottle);
             connection.outsideThrottle = 0;
             connection.waiting.stream().filter(Pending::isWrite).forEach(this::submit);
@@ -170,9 +173,7 @@ public final class SessionShard {
             meter.disconnected();
         }
         forgetUnanswered(connection);
-        if (!ended) { // Else the table goes as a whole, and the next term would wait for millions of watches.
-            watches.removeAll(connection);
-        }
+        watches.removeAll(connection);
         if (connection.sessionId != 0) {
             bySession.remove(connection.sessionId, connection);
             signsOfLife.onGone(connection);
@@ -381,6 +382,9 @@ public final class SessionShard {
                 due.clear();
                 return;
             }
+            if (++passages % LONG_READ_PASSAGES == 0) {
+                serveLongReaders();
+            }
             int round = due.count();
             while (round-- > 0 && !budget.isPassageFull()) {
                 Connection connection = due.take();
@@ -392,12 +396,16 @@ public final class SessionShard {
                     drain(connection);
                 }
             }
-            while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
-                drain(due.takeLongReader());
-            }
+            serveLongReaders();
         } finally {
             noteWatches();
             gate.leave();
+        }
+    }
+
+    private void serveLongReaders() {
+        while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
+            drain(due.takeLongReader());
         }
     }
 
@@ -622,9 +630,9 @@ public final class SessionShard {
         connections.forEach(connection -> connection.link.wantFrames(false));
     }
 
-    /** Ends all connections; their sessions stay. It takes no further ones. */
+    /** Ends all connections; their sessions stay. */
     public void closeAll() {
-        ended = true;
+        watches.clear(); // One by one, millions would keep the next term waiting.
         outbox.endAll(connections);
         flush();
     }

@@ -58,6 +58,7 @@ final class SignsOfLife {
     }
 
     private boolean waitsForThisServer(Connection connection) {
-        return connection.stalled && (!connection.blocked || due.waitsForRoom(connection));
+        return connection.stalled
+                && (!connection.blocked || (due.waitsForRoom(connection) && connection.link.isWritable()));
     }
 }

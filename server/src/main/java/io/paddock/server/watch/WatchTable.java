@@ -29,12 +29,13 @@ import java.util.stream.IntStream;
  */
 public final class WatchTable<W> {
 
-    private final PathNumbers paths;
-    private final Watchers<W> watchers = new Watchers<>();
+    private final long hashSeed;
+    private PathNumbers paths;
+    private Watchers<W> watchers;
     /** The pairs: rows are watchers, links are paths. */
-    private final Links byWatcher = new Links();
+    private Links byWatcher;
     /** The same pairs. */
-    private final WatchersByPath byPath = new WatchersByPath();
+    private WatchersByPath byPath;
 
     private int dataPairs;
     private int childPairs;
@@ -50,7 +51,19 @@ public final class WatchTable<W> {
      * @param hashSeed anything that clients cannot guess
      */
     public WatchTable(long hashSeed) {
+        this.hashSeed = hashSeed;
+        clear();
+    }
+
+    /** Removes all watches of everybody, in constant time. */
+    public void clear() {
         paths = new PathNumbers(hashSeed);
+        watchers = new Watchers<>();
+        byWatcher = new Links();
+        byPath = new WatchersByPath();
+        dataPairs = 0;
+        childPairs = 0;
+        recursivePairs = 0;
     }
 
     /** Adds a watch; nothing changes if the pair holds one of this kind. */

@@ -45,6 +45,14 @@ class LocalSessionsTest {
     }
 
     @Test
+    void aClockThatIsSetForwardEndsIt() {
+        long session = bench.open(connection, 5000);
+        bench.replica.at(bench.nowMs, bench.nowMs + 60_000, bench.wallMs + 60_000);
+        bench.replica.onTick();
+        assertThat(bench.sync().closedSessions()).containsExactly(session);
+    }
+
+    @Test
     void itWrites() {
         long session = bench.open(connection, 5000);
         assertThat(create(bench, session, "/a", CreateMode.PERSISTENT)).isZero();

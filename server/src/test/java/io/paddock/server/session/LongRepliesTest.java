@@ -119,6 +119,22 @@ class LongRepliesTest {
         assertThat(herd).allMatch(each -> each.takenFrames().size() == 1);
     }
 
+    @Test
+    void shortReadsThatFillEveryPassageDoNotStarveALongOne() {
+        Client patient = reader("/long", 100_000);
+        Client greedy = reader("/short", 16_000);
+        for (int i = 0; i < 3_000; i++) {
+            greedy.send(Client.getData("/short"));
+        }
+        bench.shard.endOfBurst();
+
+        patient.send(Client.getData("/long"));
+        bench.shard.endOfBurst();
+
+        assertThat(bench.shard.isPaused()).isTrue();
+        assertThat(patient.takenFrames()).hasSize(1);
+    }
+
     private Client reader(String path, int bytes) {
         Client client = bench.connected();
         client.ok(Client.create(path));

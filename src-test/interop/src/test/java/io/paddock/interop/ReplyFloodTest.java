@@ -2,6 +2,7 @@ package io.paddock.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -10,6 +11,7 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,8 +27,14 @@ class ReplyFloodTest {
 
     private static final int READERS = 100;
 
+    /** A quarter of the heap holds the replies of sixteen. */
+    private static final int FILL_THE_ROOM = 22;
+
     /** More than a socket holds. */
-    private static final int READS_EACH = 6;
+    private static final int READS_EACH = 8;
+
+    @TempDir
+    private Path directory;
 
     private final List<RawClient> readers = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -40,29 +48,54 @@ class ReplyFloodTest {
     }
 
     @Test
-    void allAreAnsweredInTheEnd(@TempDir Path directory) throws Exception {
-        try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory)
-                        .config("maxClientCnxns", "0")
-                        .jvm("-Xmx64m")
-                        .start();
-                RawClient writer = RawClient.session(server.port())) {
-            writer.call(Op.CREATE, Requests.create("/long", new byte[1_000_000], 0));
-            List<Callable<Integer>> takers = new ArrayList<>();
-            for (int i = 0; i < READERS; i++) {
-                RawClient reader = RawClient.session(server.port());
-                readers.add(reader);
-                for (int read = 0; read < READS_EACH; read++) {
-                    reader.send(Op.GET_DATA, Requests.read("/long", false));
-                }
-                takers.add(() -> bytesOfAllReplies(reader));
-            }
-            assertThat(writer.call(Op.EXISTS, Requests.read("/long", false)).err())
-                    .isZero();
+    void allAreAnsweredInTheEnd() throws Exception {
+        try (ServerProcess server = start();
+                RawClient other = RawClient.session(server.port())) {
+            flood(server, other, READERS);
+            List<Callable<Integer>> takers = readers.stream()
+                    .<Callable<Integer>>map(reader -> () -> bytesOfAllReplies(reader))
+                    .toList();
 
             for (Future<Integer> bytes : threads.invokeAll(takers)) {
                 assertThat(bytes.get()).isGreaterThan(READS_EACH * 1_000_000);
             }
         }
+    }
+
+    @Test
+    void clientsThatTakeNothingMakeWayForOthers() throws IOException {
+        try (ServerProcess server = start();
+                RawClient other = RawClient.session(server.port())) {
+            flood(server, other, FILL_THE_ROOM);
+
+            Eventually.eventually(
+                    Duration.ofSeconds(25),
+                    () -> assertThat(server.log()).contains("long replies to other clients wait for that room"));
+            assertThat(other.call(Op.GET_DATA, Requests.read("/long", false)).err())
+                    .isZero();
+        }
+    }
+
+    private ServerProcess start() throws IOException {
+        return ServerSetup.of(Installation.underTest(), directory)
+                .config("maxClientCnxns", "0")
+                .config("minSessionTimeout", "600000")
+                .config("maxSessionTimeout", "600000")
+                .jvm("-Xmx64m")
+                .start();
+    }
+
+    private void flood(ServerProcess server, RawClient other, int count) throws IOException {
+        other.call(Op.CREATE, Requests.create("/long", new byte[1_000_000], 0));
+        for (int i = 0; i < count; i++) {
+            readers.add(RawClient.session(server.port()));
+        }
+        for (RawClient reader : readers) {
+            for (int read = 0; read < READS_EACH; read++) {
+                reader.send(Op.GET_DATA, Requests.read("/long", false));
+            }
+        }
+        assertThat(other.call(Op.EXISTS, Requests.read("/long", false)).err()).isZero();
     }
 
     private static int bytesOfAllReplies(RawClient reader) throws IOException {

@@ -25,7 +25,7 @@ public final class ManagedServer implements AutoCloseable {
 
     private static final long SEEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /** Among more connections, one that was not seen a moment ago has gone: to look at all for each such would take a scrape minutes. */
+    /** Among more connections, one that was not seen a moment ago counts as gone: to look at all for each such would take a scrape minutes. */
     private static final int LOOKED_AGAIN_MAX = 500;
 
     private final ServerConfig config;
