@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The exact image of a {@link Tree} at the moment of {@link Tree#capture()}. Immutable: any thread may read it, without
+ * The exact image of a {@link Tree} at the moment of {@link Tree#capture()}. Any thread may read it, or one alone behind {@link #readOnce}, without
  * the gate, while the tree goes on changing. Whoever took it closes it; until then each change of the tree costs a copy
  * of the chunk it touches, once per chunk, and what it replaces stays in the heap: see {@link #readOnce}.
  */
