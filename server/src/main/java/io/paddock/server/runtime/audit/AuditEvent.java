@@ -19,8 +19,10 @@ record AuditEvent(
         String acl,
         AuditLog.Result result) {
 
+    private static final int USUAL_CHARS = 192;
+
     String line() {
-        StringBuilder line = new StringBuilder();
+        StringBuilder line = new StringBuilder(USUAL_CHARS);
         add(line, "session", session == null ? null : "0x" + Long.toHexString(session));
         add(line, "user", user);
         add(line, "ip", ip);
@@ -35,16 +37,20 @@ record AuditEvent(
     private static void add(StringBuilder line, String key, String value) {
         if (value != null && !value.isEmpty()) {
             line.append(line.isEmpty() ? "" : "\t").append(key).append('=');
-            value.chars().forEach(c -> append(line, (char) c));
+            appendEscaped(line, value);
         }
     }
 
     /** Paths and ids are what a client sent: they must not begin a line or a field of their own. */
-    private static void append(StringBuilder line, char c) {
-        if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
-            line.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-        } else {
-            line.append(c);
+    private static void appendEscaped(StringBuilder line, String value) {
+        int from = 0;
+        for (int at = 0; at < value.length(); at++) {
+            char c = value.charAt(at);
+            if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
+                line.append(value, from, at).append(String.format(Locale.ROOT, "\\u%04x", (int) c));
+                from = at + 1;
+            }
         }
+        line.append(from == 0 ? value : value.substring(from));
     }
 }

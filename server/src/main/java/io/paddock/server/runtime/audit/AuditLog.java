@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.audit;
 
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,8 +23,16 @@ public final class AuditLog {
     private final boolean enabled;
     private final String serverUser = System.getProperty("user.name");
 
+    /** Null unless it is on, and Logback is the log: a server inside an application may have none of its classes. */
+    private final LogbackBatches batches;
+
     public AuditLog(boolean enabled) {
         this.enabled = enabled;
+        this.batches = enabled
+                        && LOG.getClass().getName().equals("ch.qos.logback.classic.Logger")
+                        && LogbackBatches.isPossible()
+                ? new LogbackBatches(LOG, new Throwable().getStackTrace()[0])
+                : null;
     }
 
     boolean isEnabled() {
@@ -41,7 +50,13 @@ public final class AuditLog {
         }
     }
 
-    void write(AuditEvent event) {
+    void writeAll(List<AuditEvent> events) {
+        if (batches == null || !batches.tryWrite(events)) {
+            events.forEach(AuditLog::write);
+        }
+    }
+
+    private static void write(AuditEvent event) {
         if (event.result() == Result.FAILURE) {
             LOG.error("{}", event.line());
         } else {

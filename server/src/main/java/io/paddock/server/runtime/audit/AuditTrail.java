@@ -65,8 +65,10 @@ public final class AuditTrail {
 
     /** Not behind the gate. */
     public void write() {
-        noted.forEach(log::write);
-        noted.clear();
+        if (!noted.isEmpty()) {
+            log.writeAll(noted);
+            noted.clear();
+        }
     }
 
     /** One that failed is one event, one that succeeded is those of its parts. */

@@ -1,0 +1,156 @@
+package io.paddock.server.runtime.audit;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.spi.FilterReply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Gives the events of a step to Logback's appenders together. One by one each would cost a walk over the stack for its caller and a system
+ * call: four times what its write costs the server. Levels, filters, patterns and files are those that the operator has configured, and all
+ * lines are out when it returns.
+ *
+ * <p>Loaded only where Logback is the log. Any thread.
+ */
+final class LogbackBatches {
+
+    /** Events that are in memory as lines at a time. */
+    private static final int EVENTS_MAX = 256;
+
+    /** Servers of one process share their appenders. */
+    private static final Object FLUSH_SETTING = new Object();
+
+    private final Logger logger;
+    private final StackTraceElement[] caller;
+
+    /** The logger and those above it. Logback never forgets one. */
+    private final List<Logger> lineage = new ArrayList<>();
+
+    /** @param caller whom each line names */
+    LogbackBatches(org.slf4j.Logger logger, StackTraceElement caller) {
+        this.logger = (Logger) logger;
+        this.caller = new StackTraceElement[] {caller};
+        String name = logger.getName();
+        for (int end = name.length(); end > 0; end = name.lastIndexOf('.', end - 1)) {
+            lineage.add(this.logger.getLoggerContext().getLogger(name.substring(0, end)));
+        }
+        lineage.add(this.logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME));
+    }
+
+    /** Whether the Logback of this process has what is used here: that of an application may be an old one. */
+    static boolean isPossible() {
+        try {
+            Encoder.class.getMethod("encode", Object.class);
+            OutputStreamAppender.class.getMethod("setImmediateFlush", boolean.class);
+            return true;
+        } catch (NoSuchMethodException old) {
+            return false;
+        }
+    }
+
+    /** False, with nothing written, if filters of the whole log want to see each call. */
+    boolean tryWrite(List<AuditEvent> events) {
+        if (!logger.getLoggerContext().getTurboFilterList().isEmpty()) {
+            return false;
+        }
+        for (int from = 0; from < events.size(); from += EVENTS_MAX) {
+            append(enabled(events.subList(from, Math.min(events.size(), from + EVENTS_MAX))));
+        }
+        return true;
+    }
+
+    private List<ILoggingEvent> enabled(List<AuditEvent> events) {
+        List<ILoggingEvent> enabled = new ArrayList<>(events.size());
+        for (AuditEvent event : events) {
+            Level level = event.result() == AuditLog.Result.FAILURE ? Level.ERROR : Level.INFO;
+            if (logger.isEnabledFor(level)) {
+                LoggingEvent logged =
+                        new LoggingEvent(Logger.FQCN, logger, level, "{}", null, new Object[] {event.line()});
+                logged.setCallerData(caller);
+                enabled.add(logged);
+            }
+        }
+        return enabled;
+    }
+
+    private void append(List<ILoggingEvent> events) {
+        for (Logger next : lineage) {
+            for (Iterator<Appender<ILoggingEvent>> appenders = next.iteratorForAppenders(); appenders.hasNext(); ) {
+                append(events, appenders.next());
+            }
+            if (!next.isAdditive()) {
+                return;
+            }
+        }
+    }
+
+    private static void append(List<ILoggingEvent> events, Appender<ILoggingEvent> appender) {
+        if (appender.getClass() == ConsoleAppender.class && appender.isStarted()) {
+            appendAsOne(events, (ConsoleAppender<ILoggingEvent>) appender);
+        } else if (appender instanceof FileAppender<ILoggingEvent> file && !file.isPrudent()) {
+            appendAndFlushOnce(events, file);
+        } else {
+            events.forEach(appender::doAppend);
+        }
+    }
+
+    /** The console makes a system call of each write, whatever its appender wants. It does not mix those of two threads. */
+    private static void appendAsOne(List<ILoggingEvent> events, ConsoleAppender<ILoggingEvent> console) {
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        for (ILoggingEvent event : events) {
+            try {
+                if (console.getFilterChainDecision(event) != FilterReply.DENY) {
+                    lines.writeBytes(console.getEncoder().encode(event));
+                }
+            } catch (RuntimeException failed) { // As by the appender: the log never ends a server.
+                tellFailed(console, failed);
+            }
+        }
+        writeAndFlush(lines, console);
+    }
+
+    /** Through the appender, which may roll its file over between two lines. */
+    private static void appendAndFlushOnce(List<ILoggingEvent> events, FileAppender<ILoggingEvent> file) {
+        synchronized (FLUSH_SETTING) {
+            if (!file.isImmediateFlush()) {
+                events.forEach(file::doAppend);
+                return;
+            }
+            file.setImmediateFlush(false);
+            try {
+                events.forEach(file::doAppend);
+            } finally {
+                file.setImmediateFlush(true);
+            }
+        }
+        writeAndFlush(new ByteArrayOutputStream(0), file);
+    }
+
+    private static void writeAndFlush(ByteArrayOutputStream lines, OutputStreamAppender<ILoggingEvent> appender) {
+        OutputStream out = appender.getOutputStream();
+        try {
+            if (out != null) { // Else it was closed, and so flushed.
+                lines.writeTo(out);
+                out.flush();
+            }
+        } catch (IOException failed) {
+            tellFailed(appender, failed);
+        }
+    }
+
+    private static void tellFailed(OutputStreamAppender<ILoggingEvent> appender, Exception cause) {
+        appender.addError("Audit lines were not written to [" + appender.getName() + "]", cause);
+    }
+}
