@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -54,10 +56,31 @@ public enum Compression {
 
     /** Closing the stream writes what is left and closes the file. */
     OutputStream packing(OutputStream file) throws IOException {
+        return packing(file, () -> false);
+    }
+
+    /** @param hurries whether what is written now is to be out soon rather than small */
+    OutputStream packing(OutputStream file, BooleanSupplier hurries) throws IOException {
         return switch (this) {
             case NONE -> file;
-            case GZ -> new GZIPOutputStream(file, BUFFER_BYTES);
+            case GZ -> new Gzip(file, hurries);
             case SNAPPY -> new SnappyOutputStream(new BufferedOutputStream(file, BUFFER_BYTES));
         };
+    }
+
+    /** To deflate takes ten times as long as all else that a snapshot needs. Blocks that are only stored are gzip too, to every reader. */
+    private static final class Gzip extends GZIPOutputStream {
+        private final BooleanSupplier hurries;
+
+        Gzip(OutputStream file, BooleanSupplier hurries) throws IOException {
+            super(file, BUFFER_BYTES);
+            this.hurries = hurries;
+        }
+
+        @Override
+        public synchronized void write(byte[] bytes, int from, int length) throws IOException {
+            def.setLevel(hurries.getAsBoolean() ? Deflater.NO_COMPRESSION : Deflater.DEFAULT_COMPRESSION);
+            super.write(bytes, from, length);
+        }
     }
 }

@@ -91,7 +91,7 @@ public final class SnapshotWriter {
         Path unfinished = directory.resolve(UNFINISHED + snapshot.name());
         try {
             try (OutputStream file = newFile.create(unfinished);
-                    OutputStream out = options.compression().packing(file)) {
+                    OutputStream out = options.compression().packing(file, capture::runsShortOfRoom)) {
                 stream(capture, options, out);
             }
             disk.rename(unfinished, snapshot.path());

@@ -24,6 +24,9 @@ public final class TreeCapture implements AutoCloseable {
     /** So much may be kept however full the heap is, as a part of it: else no snapshot would be finished. */
     private static final int HEAP_PARTS_ALWAYS = 16;
 
+    /** Of what may be kept, the part that is no reason to hurry. */
+    private static final int ROOM_PARTS_AT_EASE = 8;
+
     /** The tree has changed so much that the heap cannot hold this image beside it. */
     public static final class Outgrown extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -178,6 +181,11 @@ public final class TreeCapture implements AutoCloseable {
             znodes.forget(n);
         }
         requireRoom();
+    }
+
+    /** Whether it may be {@link Outgrown} unless its reader hurries. For that reader. */
+    public boolean runsShortOfRoom() {
+        return packedBytes > keptBytesMax && keptBytes() > keptBytesMax / ROOM_PARTS_AT_EASE;
     }
 
     /** Throws {@link Outgrown} as the walk does. For its reader, while that waits. */

@@ -68,6 +68,19 @@ class ReadOnceTest {
     }
 
     @Test
+    void itsReaderIsToldToHurryLongBeforeThat() {
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(3 * ALL_BYTES / 2);
+            assertThat(capture.runsShortOfRoom()).isFalse();
+
+            rewrite(ZNODES / 10, 1);
+
+            assertThat(capture.runsShortOfRoom()).isTrue();
+            capture.requireRoom();
+        }
+    }
+
+    @Test
     void inSuchAHeapItIsFinishedIfItKeepsAhead() {
         byte[] before;
         try (TreeCapture capture = tree.capture()) {
