@@ -4,6 +4,7 @@ import io.paddock.server.config.ServerConfig;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,14 +24,20 @@ final class ConnectionText {
     }
 
     /** A learner knows which sessions there are; when they end is known to who decides it. */
-    static String dump(Mode mode, ServerView server, ServerConfig config) {
+    static Iterator<String> dump(Mode mode, ServerView server, ServerConfig config) {
         boolean learner = mode == Mode.FOLLOWER || mode == Mode.OBSERVER;
         String sessions = learner
                 ? globalSessions(server.globalSessions())
                 : sessions(server.sessions(), config.sessions().tickMs());
-        return "SessionTracker dump:\n" + sessions + "ephemeral nodes dump:\n" + ephemerals(server.ephemerals())
-                + "Connections dump:\n"
-                + connections(server.connections(), config.limits().sessionlessMsMax());
+        Map<Long, ? extends Collection<String>> ephemerals = server.ephemerals();
+        return new Listing<Long, String>(
+                "SessionTracker dump:\n" + sessions + "ephemeral nodes dump:\nSessions with Ephemerals ("
+                        + ephemerals.size() + "):\n",
+                ephemerals,
+                session -> Listing.session(session) + ":",
+                path -> path,
+                "Connections dump:\n"
+                        + connections(server.connections(), config.limits().sessionlessMsMax()));
     }
 
     private static String globalSessions(SortedMap<Long, Integer> timeouts) {
@@ -61,15 +68,6 @@ final class ConnectionText {
             connections.add(connection.expiresAtMs(), line);
         }
         return connections.text("Connections Sets");
-    }
-
-    private static String ephemerals(Map<Long, ? extends Collection<String>> bySession) {
-        StringBuilder text = new StringBuilder("Sessions with Ephemerals (" + bySession.size() + "):\n");
-        bySession.forEach((session, paths) -> {
-            text.append("0x").append(Long.toHexString(session)).append(":\n");
-            paths.forEach(path -> text.append('\t').append(path).append('\n'));
-        });
-        return text.toString();
     }
 
     /** Things that end, by the step of time in which they do. */

@@ -4,6 +4,7 @@ import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,20 +36,59 @@ public final class FourLetterWords {
         this.enabled = enabled(config.admin().words(), config.features().readOnlyMode());
     }
 
-    /** The answer to a word; the connection is closed behind it. */
+    /** Whether the answer asks nobody, so that any thread can give it in passing. */
+    public boolean isAnsweredAtOnce(Word word) {
+        return !enabled.contains(word) || word == Word.RUOK || word == Word.ISRO;
+    }
+
+    /**
+     * The answer to a word, in one piece or more; the connection is closed behind it. The server is asked now: to take the pieces asks nobody.
+     *
+     * @param argument what followed the word, for {@link Word#STMK}
+     */
+    public Iterator<String> inPieces(Word word, long argument) {
+        Mode mode = server.mode();
+        String refusal = refusal(word, mode);
+        if (refusal != null) {
+            return whole(refusal);
+        }
+        try {
+            return switch (word) {
+                case DUMP -> ConnectionText.dump(mode, server, config);
+                case WCHC -> WatchText.wchc(server.watches());
+                case WCHP -> WatchText.wchp(server.watchesByPath());
+                default -> whole(text(word, mode, argument));
+            };
+        } catch (ReportTooLong tooLong) {
+            return whole(tooLong.getMessage() + "\n");
+        }
+    }
+
+    private static Iterator<String> whole(String text) {
+        return List.of(text).iterator();
+    }
+
+    /** The same in one piece. */
     public String answer(Word word) {
         return answer(word, traceMask.get());
     }
 
     /** @param argument what followed the word, for {@link Word#STMK} */
     public String answer(Word word, long argument) {
+        StringBuilder text = new StringBuilder();
+        inPieces(word, argument).forEachRemaining(text::append);
+        return text.toString();
+    }
+
+    /** Null if the word is answered. */
+    private String refusal(Word word, Mode mode) {
         if (!enabled.contains(word)) {
             return word.text() + " is not executed because it is not in the whitelist.\n";
         }
-        Mode mode = server.mode();
-        if (mode == Mode.NOT_SERVING && !word.isAlwaysAnswered()) {
-            return refusal(word);
-        }
+        return mode == Mode.NOT_SERVING && !word.isAlwaysAnswered() ? notServing(word) : null;
+    }
+
+    private String text(Word word, Mode mode, long argument) {
         return switch (word) {
             case RUOK -> "imok";
             case ISRO -> readOnly(mode);
@@ -61,7 +101,6 @@ public final class FourLetterWords {
             case SRVR -> StatusText.srvr(mode, server, metrics);
             case STAT -> StatusText.stat(mode, server, metrics);
             case CONS -> ConnectionText.cons(server.connections());
-            case DUMP -> ConnectionText.dump(mode, server, config);
             case CONF -> ConfigurationText.conf(config, server);
             case DIRS -> dirs(server.disk());
             case HASH -> hash(server.digests());
@@ -70,8 +109,7 @@ public final class FourLetterWords {
                         ? MonitorText.prometheus(mode, server, metrics)
                         : MonitorText.mntr(mode, server, metrics);
             case WCHS -> WatchText.wchs(server.watchTotals());
-            case WCHC -> WatchText.wchc(server.watches());
-            case WCHP -> WatchText.wchp(server.watches());
+            case DUMP, WCHC, WCHP -> throw new IllegalArgumentException(word + " is a listing");
             case PEER -> peer(mode);
             case CRST -> {
                 server.resetConnections();
@@ -108,11 +146,11 @@ public final class FourLetterWords {
             return "No ensemble: this server stands alone.\n";
         }
         EnsembleView view = server.ensemble();
-        return view == null ? refusal(Word.PEER) : PeerText.peer(view);
+        return view == null ? notServing(Word.PEER) : PeerText.peer(view);
     }
 
     /** Programs look for the first line; people are told more. */
-    private String refusal(Word word) {
+    private String notServing(Word word) {
         String why = word == Word.SRVR || word == Word.STAT || word == Word.PEER ? server.whyNotServing() : null;
         if (why != null) {
             return NOT_SERVING + "\n" + why + "\n";

@@ -6,11 +6,13 @@ import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
 import io.paddock.server.ensemble.Ensemble;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What the admin room may know about the running server. Implemented by the runtime; asked by any thread, and only for
@@ -71,9 +73,19 @@ public interface ServerView {
 
     /**
      * Watched paths by session, without child watches: the words {@code wch*} never showed them. Sets in the order to be
-     * shown.
+     * shown. May be a {@link LentMap}. Throws {@link ReportTooLong} if they are too many.
      */
     Map<Long, ? extends Collection<String>> watches();
+
+    /** The same by path, in their order. */
+    default Map<String, ? extends Collection<Long>> watchesByPath() {
+        Map<String, List<Long>> byPath = new TreeMap<>();
+        watches()
+                .forEach((session, paths) ->
+                        paths.forEach(path -> byPath.computeIfAbsent(path, absent -> new ArrayList<>())
+                                .add(session)));
+        return byPath;
+    }
 
     /** What {@link #watches} has, counted. A server answers it without that copy: monitors ask often. */
     default WatchTotals watchTotals() {

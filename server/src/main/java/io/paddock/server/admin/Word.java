@@ -57,6 +57,11 @@ public enum Word {
         return this == STMK ? Long.BYTES : 0;
     }
 
+    /** Whether it looks at each watch or each ephemeral, which may take seconds. */
+    public boolean isReport() {
+        return this == DUMP || this == WCHS || this == WCHC || this == WCHP;
+    }
+
     /** True if it has an answer of its own while the server does not serve. */
     boolean isAlwaysAnswered() {
         return alwaysAnswered;

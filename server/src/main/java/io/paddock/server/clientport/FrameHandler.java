@@ -17,6 +17,7 @@ import io.paddock.server.tls.FirstByte;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private static final HandshakeWarnings TLS_WARNINGS = new HandshakeWarnings(LOG);
     private static final OccasionalWarning LIMIT_WARNINGS = new OccasionalWarning(LOG);
 
-    /** What a slow reader may take to fetch the last bytes before the connection is cut. */
+    /** What a slow reader may take to fetch the last bytes, or a piece of a long text, before the connection is cut. */
     private static final long LINGER_MS = 5_000;
 
     /** So much is read of a client while it does not take its replies: pings, above all, which say that it lives. */
@@ -65,6 +66,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private ByteBuf collected = Unpooled.EMPTY_BUFFER;
     private boolean firstBytes = true;
     private boolean answeringWord;
+
+    /** Its answer has begun to leave, and ends the connection itself: cut short, it would look whole. */
+    private boolean sendingWord;
+
     private boolean framesWanted = true;
     private int readBehindOutput;
     private boolean closing;
@@ -245,7 +250,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         }
         byte[] behind = new byte[wanted];
         collected.getBytes(collected.readerIndex() + Integer.BYTES, behind);
-        CompletionStage<String> answer = loop.words().answer(word, behind);
+        CompletionStage<Iterator<String>> answer = loop.words().answer(word, behind);
         if (answer == null) {
             return false;
         }
@@ -259,16 +264,45 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             LOG.debug("Processing {} command from {}", name, text(peer));
         }
         collected.skipBytes(collected.readableBytes());
-        answer.whenCompleteAsync((text, failure) -> sendWord(text), context.executor());
+        answer.whenCompleteAsync((pieces, failure) -> sendWord(pieces), context.executor());
         return true;
     }
 
-    private void sendWord(String text) {
-        byte[] bytes = (text == null ? "" : text).getBytes(StandardCharsets.UTF_8);
-        if (bytes.length > 0) {
+    /** @param pieces null if there is no answer */
+    private void sendWord(Iterator<String> pieces) {
+        if (pieces == null) {
+            closeBehind(Unpooled.EMPTY_BUFFER);
+            return;
+        }
+        if (pieces instanceof AutoCloseable lent) {
+            context.channel().closeFuture().addListener(closed -> lent.close());
+        }
+        sendNext(pieces);
+    }
+
+    /** The one behind it is made when the socket has taken it, and the loop has been to its other sockets. */
+    private void sendNext(Iterator<String> pieces) {
+        if (!context.channel().isActive()) {
+            return;
+        }
+        setDeadline(() -> context.close(), LINGER_MS); // First: also if no piece can be made.
+        ByteBuf piece = Unpooled.wrappedBuffer(pieces.next().getBytes(StandardCharsets.UTF_8));
+        if (!sendingWord && piece.isReadable()) {
             loop.meter().sent();
         }
-        closeBehind(Unpooled.wrappedBuffer(bytes));
+        sendingWord = true;
+        closing = true;
+        if (!pieces.hasNext()) {
+            closeBehind(piece);
+            return;
+        }
+        context.writeAndFlush(piece).addListener(sent -> {
+            if (sent.isSuccess()) {
+                setDeadline(() -> sendNext(pieces), 0);
+            } else {
+                context.close();
+            }
+        });
     }
 
     private void closeBehind(ByteBuf last) {
@@ -417,6 +451,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public void close() {
+        if (sendingWord) {
+            return;
+        }
         closeBehind(Unpooled.EMPTY_BUFFER);
     }
 

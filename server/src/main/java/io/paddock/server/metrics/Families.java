@@ -13,6 +13,7 @@ final class Families {
     private static final double[] DETAILED = {0.5, 0.9, 0.99};
 
     private final Metrics metrics;
+    private final Reading reading = new Reading();
     private final List<Family> families = new ArrayList<>();
 
     Families(Metrics metrics) {
@@ -29,7 +30,7 @@ final class Families {
     private void add(Metric metric, String name) {
         switch (metric.kind()) {
             case GAUGE, FRACTION, ROLE_GAUGE -> {
-                Number value = metrics.gaugeNow(metric);
+                Number value = metrics.gaugeNow(metric, reading);
                 if (value != null) {
                     families.add(Family.gauge(name, value.doubleValue()));
                 }
@@ -49,7 +50,8 @@ final class Families {
             }
             case GAUGE_BY_KEY -> {
                 List<Sample> samples = new ArrayList<>();
-                metrics.gaugeByKeyNow(metric).forEach((key, value) -> samples.add(new Sample("", key(key), value)));
+                metrics.gaugeByKeyNow(metric, reading)
+                        .forEach((key, value) -> samples.add(new Sample("", key(key), value)));
                 families.add(new Family(name, "gauge", samples));
             }
             case COUNTER_BY_KEY -> {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -23,8 +24,8 @@ public final class Metrics {
 
     private final boolean withMedians;
     private final List<Counters> owners = new CopyOnWriteArrayList<>();
-    private final Map<Metric, Supplier<? extends Number>> gauges = new ConcurrentHashMap<>();
-    private final Map<Metric, Supplier<Map<String, Long>>> gaugesByKey = new ConcurrentHashMap<>();
+    private final Map<Metric, Function<Reading, Number>> gauges = new ConcurrentHashMap<>();
+    private final Map<Metric, Function<Reading, Map<String, Long>>> gaugesByKey = new ConcurrentHashMap<>();
     private final Map<Metric, Supplier<? extends Set<String>>> keys = new ConcurrentHashMap<>();
     private final List<Supplier<List<Family>>> others = new CopyOnWriteArrayList<>();
     /** How many resets there were. Written under the lock of this object, behind {@link #lastResets}. */
@@ -69,10 +70,15 @@ public final class Metrics {
 
     /** Registers who knows a gauge; a second one replaces the first. It is asked on any thread and must not block. */
     public void gauge(Metric gauge, Supplier<? extends Number> value) {
+        gauge(gauge, value, number -> number);
+    }
+
+    /** One of several gauges that come from the same source: who reads all of them asks that once. */
+    public <T> void gauge(Metric gauge, Supplier<T> source, Function<T, Number> value) {
         if (!gauge.kind().isGauge() || gauge.kind().isByKey()) {
             throw new IllegalArgumentException(gauge + " is no gauge");
         }
-        gauges.put(gauge, value);
+        gauges.put(gauge, reading -> value.apply(reading.of(source)));
     }
 
     /** A server that leaves a role takes the gauges of that role away. */
@@ -82,10 +88,15 @@ public final class Metrics {
 
     /** Registers who knows the values of a gauge that has keys. */
     public void gaugeByKey(Metric gauge, Supplier<Map<String, Long>> values) {
+        gaugeByKey(gauge, values, byKey -> byKey);
+    }
+
+    /** The same from a source that gauges share. */
+    public <T> void gaugeByKey(Metric gauge, Supplier<T> source, Function<T, Map<String, Long>> values) {
         if (gauge.kind() != Metric.Kind.GAUGE_BY_KEY) {
             throw new IllegalArgumentException(gauge + " is no gauge with keys");
         }
-        gaugesByKey.put(gauge, values);
+        gaugesByKey.put(gauge, reading -> values.apply(reading.of(source)));
     }
 
     /** As {@link #removeGauge}. */
@@ -143,12 +154,13 @@ public final class Metrics {
 
     /** Each name with its value now: a Long, or a Double for what may be fractional. */
     public void forEach(BiConsumer<String, Number> visitor) {
+        Reading reading = new Reading();
         for (Metric metric : Metric.values()) {
             String name = metric.shownAs();
             switch (metric.kind()) {
-                case GAUGE, FRACTION, ROLE_GAUGE -> visitGauge(metric, visitor);
+                case GAUGE, FRACTION, ROLE_GAUGE -> visitGauge(metric, reading, visitor);
                 case GAUGE_BY_KEY ->
-                    gaugeByKeyNow(metric).forEach((key, value) -> visitor.accept(key + "_" + name, value));
+                    gaugeByKeyNow(metric, reading).forEach((key, value) -> visitor.accept(key + "_" + name, value));
                 case COUNTER -> visitor.accept(name, total(metric).sum());
                 case SUMMARY, DETAILED -> total(metric).visitAll(name, visitor);
                 case LATENCY -> total(metric).visitBounds(name, visitor);
@@ -161,8 +173,8 @@ public final class Metrics {
         }
     }
 
-    private void visitGauge(Metric metric, BiConsumer<String, Number> visitor) {
-        Number value = gaugeNow(metric);
+    private void visitGauge(Metric metric, Reading reading, BiConsumer<String, Number> visitor) {
+        Number value = gaugeNow(metric, reading);
         if (value != null) {
             visitor.accept(metric.shownAs(), value);
         }
@@ -170,9 +182,13 @@ public final class Metrics {
 
     /** Null for a gauge of another role. */
     public Number gaugeNow(Metric metric) {
-        Supplier<? extends Number> value = gauges.get(metric);
+        return gaugeNow(metric, new Reading());
+    }
+
+    Number gaugeNow(Metric metric, Reading reading) {
+        Function<Reading, Number> value = gauges.get(metric);
         if (value != null) {
-            return value.get();
+            return value.apply(reading);
         }
         return switch (metric.kind()) {
             case GAUGE -> 0L;
@@ -181,9 +197,9 @@ public final class Metrics {
         };
     }
 
-    Map<String, Long> gaugeByKeyNow(Metric metric) {
-        Supplier<Map<String, Long>> values = gaugesByKey.get(metric);
-        return values == null ? Map.of() : values.get();
+    Map<String, Long> gaugeByKeyNow(Metric metric, Reading reading) {
+        Function<Reading, Map<String, Long>> values = gaugesByKey.get(metric);
+        return values == null ? Map.of() : values.apply(reading);
     }
 
     Total total(Metric metric) {

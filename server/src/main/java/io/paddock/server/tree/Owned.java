@@ -46,6 +46,11 @@ final class Owned {
         return nodes == null ? NOTHING : nodes.toArray();
     }
 
+    int ephemeralCountOf(long session) {
+        NodeSet nodes = bySession.get(session);
+        return nodes == null ? 0 : nodes.size();
+    }
+
     Set<Long> sessions() {
         return new LinkedHashSet<>(bySession.keySet());
     }

@@ -411,6 +411,16 @@ public final class Tree {
         return paths(owned.ephemeralsOf(sessionId));
     }
 
+    /** The first of these, so many at most. */
+    public Collection<Path> ephemeralsOf(long sessionId, int max) {
+        int[] all = max == 0 ? new int[0] : owned.ephemeralsOf(sessionId);
+        return paths(Arrays.copyOf(all, Math.min(max, all.length)));
+    }
+
+    public int ephemeralCountOf(long sessionId) {
+        return owned.ephemeralCountOf(sessionId);
+    }
+
     /** Those of all sessions, for another thread to spell out. To be closed. */
     public EphemeralsCapture captureEphemerals() {
         Map<Long, int[]> bySession = new LinkedHashMap<>();

@@ -122,6 +122,22 @@ final class Links {
         }
     }
 
+    /** The numbers of the first links of a row that have one of these kinds, so many at most. */
+    int[] numbers(int row, int kinds, int max) {
+        int[] numbers = new int[Math.min(size(row), max)];
+        if (numbers.length == 0) {
+            return numbers;
+        }
+        int[] table = isLink(heads[row]) ? new int[] {heads[row]} : tableOf(row);
+        int count = 0;
+        for (int at = isMany(table) ? FIRST : 0; at < table.length && count < numbers.length; at++) {
+            if ((table[at] & kinds) != 0) {
+                numbers[count++] = numberOf(table[at]);
+            }
+        }
+        return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
+    }
+
     /** Whether one of these kinds occurs in a row. */
     boolean has(int row, int kinds) {
         if (isEmpty(row)) {

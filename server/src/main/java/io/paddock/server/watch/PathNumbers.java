@@ -2,6 +2,8 @@ package io.paddock.server.watch;
 
 import io.paddock.common.Path;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * Gives each watched path a small number, which is used again once the path is released. Owned by its {@link WatchTable}.
@@ -101,6 +103,15 @@ final class PathNumbers {
     /** A copy. */
     byte[] utf8(int number) {
         return text.copy(places[number]);
+    }
+
+    /** Those of the numbers in use that are wanted. */
+    WatchedPaths capture(IntPredicate wanted) {
+        BitSet numbers = new BitSet(limit);
+        for (int number = 0; number < limit; number++) {
+            numbers.set(number, wanted.test(number));
+        }
+        return new WatchedPaths(numbers, Arrays.copyOf(places, limit), text.frozen());
     }
 
     private void moved(byte[] utf8, int from, int to) {

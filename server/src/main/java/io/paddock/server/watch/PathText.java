@@ -64,6 +64,15 @@ final class PathText {
         this.mover = mover;
     }
 
+    /** One from which paths are only copied, by any thread. */
+    PathText frozen() {
+        PathText frozen = new PathText(positionBits, null);
+        frozen.used = used.clone();
+        frozen.pages = new byte[pageLimit][];
+        Arrays.setAll(frozen.pages, page -> pages[page] == null ? null : pages[page].clone());
+        return frozen;
+    }
+
     /** Keeps a copy and returns its place. May move other paths. */
     int append(byte[] utf8) {
         int length = utf8.length;

@@ -4,12 +4,12 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.protocol.WatchType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -143,14 +143,20 @@ public final class WatchTable<W> {
         return dataPairs + childPairs;
     }
 
-    /** The paths that this watcher watches, in any way: a copy. */
-    public List<Path> pathsOf(W watcher) {
-        List<Path> result = new ArrayList<>();
+    /** How many paths this watcher watches, in any way. */
+    public int pathCountOf(W watcher) {
         int w = watchers.find(watcher);
-        if (w >= 0) {
-            byWatcher.forEach(w, (p, kinds) -> result.add(paths.path(p)));
-        }
-        return result;
+        return w < 0 ? 0 : byWatcher.size(w);
+    }
+
+    /** Some of these, so many at most: a copy. */
+    public List<Path> pathsOf(W watcher, int max) {
+        int w = watchers.find(watcher);
+        return w < 0
+                ? List.of()
+                : Arrays.stream(byWatcher.numbers(w, WatchKind.ALL_BITS, max))
+                        .mapToObj(paths::path)
+                        .toList();
     }
 
     /** The data registry in numbers. Looks at each watcher until it finds such a watch. */
@@ -161,58 +167,21 @@ public final class WatchTable<W> {
         return new WatchSummary((int) connections, byPath.dataPaths(), dataPairs);
     }
 
-    /** The watched paths of the data registry. A copy. */
-    public List<Path> dataPaths() {
-        return dataPathNumbers().mapToObj(paths::path).collect(Collectors.toCollection(ArrayList::new));
+    /** The watched paths of the data registry, for another thread. */
+    public WatchedPaths captureDataPaths() {
+        return paths.capture(p -> byPath.has(p, WatchKind.DATA_REGISTRY));
     }
 
-    /**
-     * The same as hashes of 64 bits, to count the paths of several tables together.
-     *
-     * @param seed the same for each table, and unknown to clients
-     */
-    public long[] dataPathHashes(long seed) {
-        PathHash hash = new PathHash(seed);
-        return dataPathNumbers()
-                .mapToObj(paths::utf8)
-                .mapToLong(utf8 -> hash.wide(utf8, 0, utf8.length))
-                .toArray();
-    }
-
-    private IntStream dataPathNumbers() {
-        return IntStream.range(0, paths.limit()).filter(p -> byPath.has(p, WatchKind.DATA_REGISTRY));
-    }
-
-    /** The data registry with the paths of each watcher. A copy. */
-    public Map<W, List<Path>> dataPathsByWatcher() {
-        Map<W, List<Path>> result = new LinkedHashMap<>();
-        forEachDataPair((path, watcher) ->
-                result.computeIfAbsent(watcher, key -> new ArrayList<>()).add(path));
-        return result;
-    }
-
-    /** The data registry with the watchers of each path. A copy. */
-    public Map<Path, List<W>> dataWatchersByPath() {
-        Map<Path, List<W>> result = new LinkedHashMap<>();
-        forEachDataPair((path, watcher) ->
-                result.computeIfAbsent(path, key -> new ArrayList<>(1)).add(watcher));
-        return result;
-    }
-
-    private void forEachDataPair(BiConsumer<Path, W> visitor) {
-        dataPathNumbers().forEach(p -> {
-            Path path = paths.path(p);
-            watchers.beginEvent();
-            for (WatchKind kind : WatchKind.ALL) {
-                if (kind.isAmong(WatchKind.DATA_REGISTRY)) {
-                    byPath.forEach(p, kind, (w, bit) -> {
-                        if (watchers.isFirstTime(w)) {
-                            visitor.accept(path, watchers.watcher(w));
-                        }
-                    });
-                }
+    /** The same with who watches them. */
+    public DataWatches captureData(ToLongFunction<W> sessionOf) {
+        Map<Long, int[]> bySession = new LinkedHashMap<>();
+        for (int w = 0; w < watchers.limit(); w++) {
+            int[] watched = byWatcher.numbers(w, WatchKind.DATA_REGISTRY, Integer.MAX_VALUE);
+            if (watched.length > 0) {
+                bySession.put(sessionOf.applyAsLong(watchers.watcher(w)), watched);
             }
-        });
+        }
+        return new DataWatches(captureDataPaths(), bySession);
     }
 
     private void collect(Path path, int matching) {

@@ -35,6 +35,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -85,14 +86,15 @@ final class ClientPortBench implements AfterEachCallback {
 
     /** Answers the word {@code ruok} at once, {@code srvr} when it is told to, and {@code stmk} with what is behind it. */
     static final class Words implements WordPort {
-        final CompletableFuture<String> later = new CompletableFuture<>();
+        final CompletableFuture<Iterator<String>> later = new CompletableFuture<>();
 
         @Override
-        public CompletionStage<String> answer(int word, byte[] behind) {
+        public CompletionStage<Iterator<String>> answer(int word, byte[] behind) {
             if (word == word("ruok")) {
-                return CompletableFuture.completedFuture("imok");
+                return CompletableFuture.completedFuture(List.of("imok").iterator());
             } else if (word == word("stmk")) {
-                return CompletableFuture.completedFuture("" + new WireInput(behind).int64());
+                return CompletableFuture.completedFuture(
+                        List.of("" + new WireInput(behind).int64()).iterator());
             }
             return word == word("srvr") ? later : null;
         }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,7 +56,7 @@ class WordsOnTheClientPortTest {
         channel.advanceTimeBy(ClientPortBench.SESSIONLESS_MS + 1, TimeUnit.MILLISECONDS);
         channel.runScheduledPendingTasks();
         assertThat(channel.isOpen()).isTrue();
-        port.words.later.complete("the answer");
+        port.words.later.complete(List.of("the answer").iterator());
         channel.runPendingTasks();
         assertThat(ClientPortBench.text(channel)).isEqualTo("the answer");
         assertThat(channel.isOpen()).isFalse();
@@ -88,5 +90,63 @@ class WordsOnTheClientPortTest {
         channel.writeInbound(ClientPortBench.ascii("GET / HTTP/1.1"));
         assertThat(channel.isOpen()).isFalse();
         assertThat(ClientPortBench.text(channel)).isEmpty();
+    }
+
+    @Test
+    void aLongAnswerIsMadeAsItIsTakenAndMayTakeAsLongAsItGetsOn() {
+        Iterator<String> pieces = List.of("one", "two", "six", "ten").iterator();
+        ClientPortBench.ClientChannel channel = askedWithoutRoom(pieces);
+
+        for (int taken = 0; taken < 3; taken++) {
+            assertThat(pieces.hasNext()).isTrue();
+            pass(channel, 4_000);
+            channel.take(3);
+            pass(channel, 1);
+        }
+
+        assertThat(pieces.hasNext()).isFalse();
+        assertThat(channel.isOpen()).isTrue();
+        channel.take(Long.MAX_VALUE);
+        assertThat(ClientPortBench.text(channel)).isEqualTo("ten");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    @Test
+    void whoTakesNoMoreOfALongAnswerIsClosedAndTheRestIsNotMade() {
+        Iterator<String> pieces = List.of("one", "two").iterator();
+        ClientPortBench.ClientChannel channel = askedWithoutRoom(pieces);
+
+        pass(channel, 5_001);
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(pieces.hasNext()).isTrue();
+    }
+
+    @Test
+    void aLongAnswerGoesOnWhenTheServerEndsItsConnections() {
+        ClientPortBench.ClientChannel channel =
+                askedWithoutRoom(List.of("one", "two").iterator());
+
+        channel.pipeline().get(FrameHandler.class).close();
+        channel.take(Long.MAX_VALUE);
+        pass(channel, 1);
+
+        assertThat(ClientPortBench.text(channel)).isEqualTo("onetwo");
+        assertThat(channel.isOpen()).isFalse();
+    }
+
+    private ClientPortBench.ClientChannel askedWithoutRoom(Iterator<String> pieces) {
+        ClientPortBench.ClientChannel channel = port.channel();
+        channel.freezeTime();
+        channel.room = 0;
+        port.words.later.complete(pieces);
+        channel.writeInbound(ClientPortBench.ascii("srvr"));
+        channel.runPendingTasks();
+        return channel;
+    }
+
+    private static void pass(EmbeddedChannel channel, long ms) {
+        channel.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
     }
 }

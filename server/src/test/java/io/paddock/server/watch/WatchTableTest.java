@@ -149,7 +149,7 @@ class WatchTableTest {
         assertThat(table.remove(Path.of("/a"), "c1", WatchType.ANY)).isTrue();
 
         assertThat(table.remove(Path.of("/a"), "c1", WatchType.ANY)).isFalse();
-        assertThat(table.dataPaths()).containsExactly(Path.of("/a/b"));
+        assertThat(listed().byPath()).containsOnlyKeys("/a/b");
     }
 
     @ParameterizedTest
@@ -195,11 +195,14 @@ class WatchTableTest {
         add("/c", "c3", CHILD);
 
         assertThat(table.dataSummary()).isEqualTo(new WatchSummary(2, 2, 3));
-        assertThat(table.dataPaths()).containsExactly(Path.of("/a"), Path.of("/b"));
-        assertThat(table.dataPathsByWatcher())
-                .isEqualTo(Map.of("c1", List.of(Path.of("/a"), Path.of("/b")), "c2", List.of(Path.of("/a"))));
-        assertThat(table.dataWatchersByPath())
-                .isEqualTo(Map.of(Path.of("/a"), List.of("c1", "c2"), Path.of("/b"), List.of("c1")));
+        assertThat(listed().bySession()).isEqualTo(Map.of(1L, List.of("/a", "/b"), 2L, List.of("/a")));
+        assertThat(listed().byPath()).isEqualTo(Map.of("/a", List.of(1L, 2L), "/b", List.of(1L)));
+    }
+
+    /** Watcher cN has session N. */
+    private WatchList listed() {
+        return WatchList.tryMake(
+                List.of(table.captureData(watcher -> Long.parseLong(watcher.substring(1)))), Long.MAX_VALUE);
     }
 
     @Test

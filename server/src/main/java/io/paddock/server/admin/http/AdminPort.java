@@ -26,6 +26,9 @@ import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +43,9 @@ public final class AdminPort {
 
     private static final int CLOSE_MS_MAX = 2_000;
 
+    /** Reports that may wait; beyond, the server says that it is too busy. */
+    private static final int REPORTS_MAX = 100;
+
     private final AdminConfig config;
     private final WebPages pages;
     private final Https https;
@@ -47,6 +53,13 @@ public final class AdminPort {
     private final int dataBytesMax;
     private final Routes routes;
     private final RestoreCommand restore;
+    private final ExecutorService reports = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(REPORTS_MAX),
+            new DefaultThreadFactory("paddock-admin-http-reports", true));
     private final OpenConnections connections = new OpenConnections();
     private final Class<? extends ServerChannel> serverChannel;
     private final MultiThreadIoEventLoopGroup group;
@@ -73,7 +86,8 @@ public final class AdminPort {
                 commands,
                 new SnapshotCommand(server, authorization, data, counters),
                 pages,
-                https == null ? null : () -> counters.increment(Metric.INSECURE_ADMIN_COUNT));
+                https == null ? null : () -> counters.increment(Metric.INSECURE_ADMIN_COUNT),
+                reports);
         restore = new RestoreCommand(server, authorization, data, counters);
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
@@ -173,6 +187,7 @@ public final class AdminPort {
     }
 
     public void close() throws InterruptedException {
+        reports.shutdownNow();
         group.shutdownGracefully(0, CLOSE_MS_MAX, TimeUnit.MILLISECONDS).await(CLOSE_MS_MAX);
     }
 }

@@ -71,6 +71,11 @@ enum Command {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Whether it looks at each watch or each ephemeral, which may take seconds. */
+    boolean isReport() {
+        return this == DUMP || this == WATCH_SUMMARY || this == WATCHES || this == WATCHES_BY_PATH;
+    }
+
     /** True if only a server that serves its clients has an answer. */
     boolean needsServing() {
         return needs == Needs.SERVING;

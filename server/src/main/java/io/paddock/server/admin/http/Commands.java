@@ -100,8 +100,7 @@ public final class Commands {
             case VOTING_VIEW -> fields.put("current_config", EnsembleFields.votingView(config, server));
             case WATCH_SUMMARY -> fields.putAll(watchSummary());
             case WATCHES -> fields.put("session_id_to_watched_paths", server.watches());
-            case WATCHES_BY_PATH ->
-                fields.put("path_to_session_ids", ConnectionFields.sessionsByPath(server.watches()));
+            case WATCHES_BY_PATH -> fields.put("path_to_session_ids", server.watchesByPath());
             case ZABSTATE -> fields.putAll(zabState());
             case RESTORE, SNAPSHOT -> throw new IllegalArgumentException(command + " does more than to tell");
         }

@@ -3,13 +3,12 @@ package io.paddock.server.admin.http;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.ServerView.SessionView;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Connections, sessions and watches, as the commands about them show them. */
+/** Connections and sessions, as the commands about them show them. */
 final class ConnectionFields {
 
     private ConnectionFields() {}
@@ -64,12 +63,5 @@ final class ConnectionFields {
             byExpiry.computeIfAbsent(tickEndMs, absent -> new ArrayList<>()).add(session.id());
         }
         return byExpiry;
-    }
-
-    static Map<String, List<Long>> sessionsByPath(Map<Long, ? extends Collection<String>> watches) {
-        Map<String, List<Long>> byPath = new TreeMap<>();
-        watches.forEach((session, paths) -> paths.forEach(path ->
-                byPath.computeIfAbsent(path, absent -> new ArrayList<>()).add(session)));
-        return byPath;
     }
 }

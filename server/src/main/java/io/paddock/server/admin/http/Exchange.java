@@ -1,7 +1,9 @@
 package io.paddock.server.admin.http;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
@@ -41,10 +43,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             return;
         }
         context.pipeline().get(RequestDeadline.class).settle();
-        if (request.decoderResult().isFailure()) {
-            ended = true;
-            malformed(request.decoderResult().cause()).sendLast(context);
-        } else if (!answering) {
+        if (!answering) {
             answer(context, request);
         } else if (waiting.size() < WAITING_MAX) {
             waiting.add(request.retain());
@@ -56,10 +55,19 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are looked at here.
     private void answer(ChannelHandlerContext context, FullHttpRequest request) {
+        if (request.decoderResult().isFailure()) {
+            ended = true;
+            malformed(request.decoderResult().cause()).sendLast(context);
+            return;
+        }
         answering = true;
+        if (routes.isReport(request)) {
+            // Scripts close their half behind the request, sooner than a report is made.
+            context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        }
         boolean bodiless = request.method().equals(HttpMethod.HEAD);
         CompletableFuture<Answer> answer = routes.answer(request, context.channel(), context.executor());
-        boolean keepAlive = HttpUtil.isKeepAlive(request) && (answer.isDone() || routes.isConsole(request));
+        boolean keepAlive = HttpUtil.isKeepAlive(request) && (answer.isDone() || routes.mayTakeItsTime(request));
         ended = !keepAlive;
         answer.whenComplete((ready, failure) -> {
             if (failure == null) {
@@ -94,7 +102,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             }
             FullHttpRequest next = waiting.poll();
             if (next == null) {
-                ((RequestDeadline) first.handler()).await(first);
+                awaitNext(first);
                 return;
             }
             try {
@@ -103,6 +111,16 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 next.release();
             }
         });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
+    private static void awaitNext(ChannelHandlerContext deadline) {
+        deadline.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        if (deadline.channel() instanceof DuplexChannel duplex && duplex.isInputShutdown()) {
+            duplex.close();
+        } else {
+            ((RequestDeadline) deadline.handler()).await(deadline);
+        }
     }
 
     private static TextAnswer malformed(Throwable cause) {

@@ -7,58 +7,113 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.NoSuchElementException;
 
-/** Answers as JSON, laid out as ZooKeeper lays them out: people read them too. */
-public final class JsonText {
+/** Answers as JSON, laid out as ZooKeeper lays them out: people read them too. A long one is taken in pieces, by one thread at a time. */
+public final class JsonText implements Iterator<String> {
 
     private static final JsonFactory FACTORY = new JsonFactory();
 
-    private JsonText() {}
+    private final StringWriter out = new StringWriter();
+    private final JsonGenerator json;
+    private final int pieceChars;
 
-    /** @param fields texts, numbers, booleans, null, collections and maps of such */
-    static String of(Map<String, ?> fields) {
-        StringWriter out = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(out)) {
-            DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
-            printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
-            json.setPrettyPrinter(printer);
-            write(json, fields);
+    /** What is left of the objects and arrays that have begun, the innermost first. */
+    private final ArrayDeque<Iterator<?>> open = new ArrayDeque<>();
+
+    private JsonText(Map<String, ?> fields, boolean laidOut, int pieceChars) {
+        this.pieceChars = pieceChars;
+        try {
+            json = FACTORY.createGenerator(out);
+            if (laidOut) {
+                DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
+                printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));
+                json.setPrettyPrinter(printer);
+            }
+            begin(fields);
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot be written", e);
         }
-        return out.toString();
+    }
+
+    /** @param fields texts, numbers, booleans, null, collections and maps of such */
+    static String of(Map<String, ?> fields) {
+        return new JsonText(fields, true, Integer.MAX_VALUE).next();
     }
 
     /** The same on one line. */
     public static String compact(Map<String, ?> fields) {
-        StringWriter out = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(out)) {
-            write(json, fields);
+        return new JsonText(fields, false, Integer.MAX_VALUE).next();
+    }
+
+    /** As {@link #of}; each piece but the last has so many characters, or some more. */
+    static JsonText inPieces(Map<String, ?> fields, int pieceChars) {
+        return new JsonText(fields, true, pieceChars);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return !open.isEmpty();
+    }
+
+    @Override
+    public String next() {
+        if (!hasNext()) {
+            throw new NoSuchElementException();
+        }
+        try {
+            while (hasNext() && out.getBuffer().length() < pieceChars) {
+                step();
+            }
+            if (hasNext()) {
+                json.flush();
+            } else {
+                json.close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("memory cannot be written", e);
         }
-        return out.toString();
+        String piece = out.toString();
+        out.getBuffer().setLength(0);
+        return piece;
     }
 
-    private static void write(JsonGenerator json, Object value) throws IOException {
+    private void step() throws IOException {
+        Iterator<?> rest = open.element();
+        boolean inObject = json.getOutputContext().inObject();
+        if (!rest.hasNext()) {
+            open.pop();
+            end(inObject);
+        } else if (inObject) {
+            Map.Entry<?, ?> field = (Map.Entry<?, ?>) rest.next();
+            json.writeFieldName(String.valueOf(field.getKey()));
+            begin(field.getValue());
+        } else {
+            begin(rest.next());
+        }
+    }
+
+    private void begin(Object value) throws IOException {
         if (value instanceof Map<?, ?> fields) {
             json.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet()) {
-                json.writeFieldName(String.valueOf(field.getKey()));
-                write(json, field.getValue());
-            }
-            json.writeEndObject();
+            open.push(fields.entrySet().iterator());
         } else if (value instanceof Collection<?> elements) {
             json.writeStartArray();
-            for (Object element : elements) {
-                write(json, element);
-            }
-            json.writeEndArray();
+            open.push(elements.iterator());
         } else {
-            json.writePOJO(
-                    value); // Without a codec: texts, numbers, booleans and null, and an error for anything else.
+            json.writePOJO(value); // Without a codec: texts, numbers, booleans and null, and an error for all else.
+        }
+    }
+
+    private void end(boolean ofObject) throws IOException {
+        if (ofObject) {
+            json.writeEndObject();
+        } else {
+            json.writeEndArray();
         }
     }
 }

@@ -6,11 +6,14 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.paddock.server.admin.ReportTooLong;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +29,21 @@ final class Routes {
     private final SnapshotCommand snapshots;
     private final WebPages pages;
     private final Runnable plainRequests;
+    private final Executor reports;
 
     /**
      * @param pages what browsers are shown
      * @param plainRequests told of each one that came without TLS; null if all do
+     * @param reports makes them, so that a health check does not wait for the list of all watches
      */
-    Routes(String commandUrl, Commands commands, SnapshotCommand snapshots, WebPages pages, Runnable plainRequests) {
+    Routes(
+            String commandUrl,
+            Commands commands,
+            SnapshotCommand snapshots,
+            WebPages pages,
+            Runnable plainRequests,
+            Executor reports) {
+        this.reports = reports;
         this.plainRequests = plainRequests;
         this.pages = pages;
         this.commandUrl = commandUrl;
@@ -40,7 +52,7 @@ final class Routes {
     }
 
     /**
-     * Answers at once, unless it has to wait for the disk.
+     * Answers at once, unless it has to wait for the disk or for a report.
      *
      * @param port its thread, which completes what is answered later
      */
@@ -73,15 +85,37 @@ final class Routes {
             return now(refusal);
         }
         Command command = Command.named(name);
+        HttpVersion version = request.protocolVersion();
         try {
-            return command == Command.SNAPSHOT
-                    ? snapshots.run(name, request.headers(), Sender.of(channel), parameters, port)
-                    : now(TextAnswer.success(command, commands.run(command, parameters)));
-        } catch (IllegalStateException unanswered) {
-            LOG.warn("The command {} was not answered: {}", command.text(), unanswered.getMessage());
-            return now(TextAnswer.failure(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer"));
+            if (command == Command.SNAPSHOT) {
+                return snapshots.run(name, request.headers(), Sender.of(channel), parameters, port);
+            } else if (command.isReport()) {
+                return CompletableFuture.supplyAsync(() -> report(command, name, version), reports)
+                        .whenCompleteAsync((answer, failure) -> {}, port);
+            }
+            return now(TextAnswer.success(command, commands.run(command, parameters)));
+        } catch (IllegalStateException | RejectedExecutionException unanswered) {
+            return now(tooBusy(command, name, unanswered));
         }
+    }
+
+    /** On the thread of the reports. */
+    private Answer report(Command command, String name, HttpVersion version) {
+        if (!commands.canAnswer(command)) { // It may have waited.
+            return TextAnswer.failure(HttpResponseStatus.OK, name, Commands.NOT_SERVING);
+        }
+        try {
+            return LongAnswer.of(TextAnswer.fields(command, commands.run(command, Map.of())), version);
+        } catch (ReportTooLong tooLong) {
+            return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, tooLong.getMessage());
+        } catch (IllegalStateException unanswered) {
+            return tooBusy(command, name, unanswered);
+        }
+    }
+
+    private static TextAnswer tooBusy(Command command, String name, RuntimeException why) {
+        LOG.warn("The command {} was not answered: {}", command.text(), why.getMessage());
+        return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
     }
 
     /** Whether it brings a snapshot to be restored. */
@@ -90,8 +124,13 @@ final class Routes {
     }
 
     /** Whether it may take its time, and others may follow on the same connection. */
-    boolean isConsole(HttpRequest request) {
-        return pages.serves(request.uri().split("[?]", -1)[0]);
+    boolean mayTakeItsTime(HttpRequest request) {
+        return isReport(request) || pages.serves(request.uri().split("[?]", -1)[0]);
+    }
+
+    boolean isReport(HttpRequest request) {
+        Command command = Command.named(nameOf(request));
+        return command != null && command.isReport();
     }
 
     /** Programs that ask for the root are told that there is nothing, as by ZooKeeper. */

@@ -16,18 +16,25 @@ import java.util.Map;
 record TextAnswer(HttpResponseStatus status, String contentType, String body, Map<String, String> headers)
         implements Answer {
 
+    static final String JSON = "application/json";
+
     private static final String ALLOWED = "GET, HEAD, POST, OPTIONS";
 
     private static TextAnswer json(HttpResponseStatus status, Map<String, ?> fields) {
-        return new TextAnswer(status, "application/json", JsonText.of(fields), Map.of());
+        return new TextAnswer(status, JSON, JsonText.of(fields), Map.of());
     }
 
     /** @param told by the command; an {@code error} among it is one that the asker made */
     static TextAnswer success(Command command, Map<String, ?> told) {
+        return json(HttpResponseStatus.OK, fields(command, told));
+    }
+
+    /** Of {@link #success}. */
+    static Map<String, Object> fields(Command command, Map<String, ?> told) {
         Map<String, Object> fields = new LinkedHashMap<>(told);
         fields.put("command", command.text());
         fields.putIfAbsent("error", null);
-        return json(HttpResponseStatus.OK, fields);
+        return fields;
     }
 
     /** @param name by which the command was asked */

@@ -6,13 +6,26 @@ import io.paddock.server.metrics.ProcessGauges;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.tree.Quota;
-import io.paddock.server.tree.Tree;
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** The gauges of a running server. */
 final class Gauges {
+
+    /** Asked as one: each question waits for a step of the replica, which may be a long one. */
+    private record OfReplica(long znodes, long ephemerals, long dataBytes, long globalSessions, long localSessions) {
+        OfReplica(Replica replica) {
+            this(
+                    ServerState.reportedNodes(replica.tree()),
+                    replica.tree().ephemeralCount(),
+                    replica.tree().dataSize(),
+                    replica.tree().sessions().size(),
+                    replica.localSessions());
+        }
+    }
 
     private Gauges() {}
 
@@ -21,22 +34,25 @@ final class Gauges {
         ProcessGauges.register(metrics);
         metrics.gauge(
                 Metric.NUM_ALIVE_CONNECTIONS, () -> server.clients().port().connections());
-        metrics.gauge(Metric.OUTSTANDING_REQUESTS, () -> state.status().outstanding());
+        metrics.gauge(Metric.OUTSTANDING_REQUESTS, state::outstanding);
         metrics.gauge(Metric.WATCH_COUNT, state::watchCount);
-        ofTree(metrics, Metric.ZNODE_COUNT, state, ServerState::reportedNodes);
-        ofTree(metrics, Metric.EPHEMERALS_COUNT, state, Tree::ephemeralCount);
-        ofTree(metrics, Metric.APPROXIMATE_DATA_SIZE, state, Tree::dataSize);
-        ofTree(metrics, Metric.GLOBAL_SESSIONS, state, tree -> tree.sessions().size());
-        metrics.gauge(Metric.LOCAL_SESSIONS, () -> state.replica(Replica::localSessions));
+        Supplier<OfReplica> replica = () -> state.replica(OfReplica::new);
+        metrics.gauge(Metric.ZNODE_COUNT, replica, OfReplica::znodes);
+        metrics.gauge(Metric.EPHEMERALS_COUNT, replica, OfReplica::ephemerals);
+        metrics.gauge(Metric.APPROXIMATE_DATA_SIZE, replica, OfReplica::dataBytes);
+        metrics.gauge(Metric.GLOBAL_SESSIONS, replica, OfReplica::globalSessions);
+        metrics.gauge(Metric.LOCAL_SESSIONS, replica, OfReplica::localSessions);
         BusyShare replicaShare = new BusyShare(() -> server.replicaThread().busyNanos());
         BusyShare log = new BusyShare(() -> server.database().logThread().busyNanos());
         metrics.gauge(Metric.REPLICA_BUSY_SHARE, replicaShare::now);
         metrics.gauge(Metric.LOG_BUSY_SHARE, log::now);
         metrics.gauge(Metric.CLIENT_IO_BUSY_SHARE, new LoopShares(state)::busiest);
-        ofQuotas(metrics, Metric.QUOTA_COUNT_LIMIT_PER_NAMESPACE, state, Gauges::countLimit);
-        ofQuotas(metrics, Metric.QUOTA_BYTES_LIMIT_PER_NAMESPACE, state, Gauges::byteLimit);
-        ofQuotas(metrics, Metric.QUOTA_COUNT_USAGE_PER_NAMESPACE, state, Quota::count);
-        ofQuotas(metrics, Metric.QUOTA_BYTES_USAGE_PER_NAMESPACE, state, Quota::bytes);
+        Supplier<Collection<Quota>> quotas =
+                () -> state.replica(current -> current.tree().quotas());
+        ofQuotas(metrics, Metric.QUOTA_COUNT_LIMIT_PER_NAMESPACE, quotas, Gauges::countLimit);
+        ofQuotas(metrics, Metric.QUOTA_BYTES_LIMIT_PER_NAMESPACE, quotas, Gauges::byteLimit);
+        ofQuotas(metrics, Metric.QUOTA_COUNT_USAGE_PER_NAMESPACE, quotas, Quota::count);
+        ofQuotas(metrics, Metric.QUOTA_BYTES_USAGE_PER_NAMESPACE, quotas, Quota::bytes);
     }
 
     private static long countLimit(Quota quota) {
@@ -48,10 +64,11 @@ final class Gauges {
     }
 
     /** Summed over the quotas below one znode of the root; what is not limited is left out. */
-    private static void ofQuotas(Metrics metrics, Metric gauge, ServerState state, ToLongFunction<Quota> value) {
-        metrics.gaugeByKey(gauge, () -> {
+    private static void ofQuotas(
+            Metrics metrics, Metric gauge, Supplier<Collection<Quota>> quotas, ToLongFunction<Quota> value) {
+        metrics.gaugeByKey(gauge, quotas, all -> {
             Map<String, Long> byNamespace = new TreeMap<>();
-            for (Quota quota : state.replica((Replica replica) -> replica.tree().quotas())) {
+            for (Quota quota : all) {
                 long amount = value.applyAsLong(quota);
                 if (amount >= 0) {
                     byNamespace.merge(ReplicaReports.namespace(quota.path()), amount, Long::sum);
@@ -59,9 +76,5 @@ final class Gauges {
             }
             return byNamespace;
         });
-    }
-
-    private static void ofTree(Metrics metrics, Metric gauge, ServerState state, ToLongFunction<Tree> value) {
-        metrics.gauge(gauge, () -> state.replica((Replica replica) -> value.applyAsLong(replica.tree())));
     }
 }

@@ -23,7 +23,10 @@ import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.NewestSnapshot;
 import io.paddock.server.tree.EphemeralsCapture;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.watch.WatchList;
 import io.paddock.server.watch.WatchSummary;
+import io.paddock.server.watch.WatchTable;
+import io.paddock.server.watch.WatchedPaths;
 import io.paddock.server.zab.Leading;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,7 +35,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -57,6 +59,9 @@ final class ServerState implements ServerView {
 
     private final ServerParts server;
     private final RunMode runMode;
+    private final WatchLists watchLists = new WatchLists(
+            Runtime.getRuntime().maxMemory(),
+            () -> shards(shard -> shard.watches().captureData(Connection::sessionId)));
 
     ServerState(ServerParts server, RunMode runMode) {
         this.server = server;
@@ -116,9 +121,7 @@ final class ServerState implements ServerView {
         // Replica and loops are asked at once: health checks ask this all the time.
         CompletableFuture<long[]> asked =
                 server.replicaThread().ask(replica -> new long[] {shownZxid(replica), reportedNodes(replica.tree())});
-        long outstanding = shards(SessionShard::outstanding).stream()
-                .mapToLong(Integer::longValue)
-                .sum();
+        long outstanding = outstanding();
         long[] ofTree = join(asked);
         return new StatusView(
                 ofTree[0],
@@ -286,20 +289,12 @@ final class ServerState implements ServerView {
 
     @Override
     public Map<Long, ? extends Collection<String>> watches() {
-        Map<Long, List<String>> bySession = new LinkedHashMap<>();
-        for (Map<Long, List<Path>> ofShard : shards(ServerState::watchesOf)) {
-            ofShard.forEach((session, paths) -> bySession.put(
-                    session, paths.stream().map(Path::toString).sorted().toList()));
-        }
-        return bySession;
+        return watchLists.lend(WatchList::bySession);
     }
 
-    private static Map<Long, List<Path>> watchesOf(SessionShard shard) {
-        Map<Long, List<Path>> bySession = new LinkedHashMap<>();
-        shard.watches()
-                .dataPathsByWatcher()
-                .forEach((connection, paths) -> bySession.put(connection.sessionId(), paths));
-        return bySession;
+    @Override
+    public Map<String, ? extends Collection<Long>> watchesByPath() {
+        return watchLists.lend(WatchList::byPath);
     }
 
     @Override
@@ -318,7 +313,7 @@ final class ServerState implements ServerView {
     /** Clients of several loops may watch the same path. */
     private int pathsOfAllShards() {
         long seed = ThreadLocalRandom.current().nextLong();
-        return WatchSummary.distinct(shards(shard -> shard.watches().dataPathHashes(seed)));
+        return WatchedPaths.distinct(shards(shard -> shard.watches().captureDataPaths()), seed);
     }
 
     @Override
@@ -367,36 +362,41 @@ final class ServerState implements ServerView {
 
     @Override
     public Map<Long, Holdings> holdings(List<Long> sessions, int pathsMax) {
-        Map<Long, List<Path>> ephemerals = replica(replica -> {
-            Map<Long, List<Path>> owned = new HashMap<>();
-            sessions.forEach(id -> owned.put(id, List.copyOf(replica.tree().ephemeralsOf(id))));
-            return owned;
-        });
-        Map<Long, List<Path>> watches = new HashMap<>();
-        shards(shard -> watchesOf(shard, sessions)).forEach(watches::putAll);
+        Map<Long, Held> ephemerals = replica(replica -> ephemeralsOf(replica.tree(), sessions, pathsMax));
+        Map<Long, Held> watches = new HashMap<>();
+        shards(shard -> watchesOf(shard, sessions, pathsMax)).forEach(watches::putAll);
         Map<Long, Holdings> holdings = new HashMap<>();
         for (long id : sessions) {
-            List<Path> owned = ephemerals.get(id);
-            List<Path> watched = watches.getOrDefault(id, List.of());
-            holdings.put(
-                    id, new Holdings(owned.size(), first(owned, pathsMax), watched.size(), first(watched, pathsMax)));
+            Held owned = ephemerals.get(id);
+            Held watched = watches.getOrDefault(id, new Held(0, List.of()));
+            holdings.put(id, new Holdings(owned.count, owned.texts(), watched.count, watched.texts()));
         }
         return holdings;
     }
 
-    private static Map<Long, List<Path>> watchesOf(SessionShard shard, List<Long> sessions) {
-        Map<Long, List<Path>> watches = new HashMap<>();
+    /** Paths of one session: how many they are, and some of them. */
+    private record Held(int count, Collection<Path> some) {
+        List<String> texts() {
+            return some.stream().map(Path::toString).toList();
+        }
+    }
+
+    private static Map<Long, Held> ephemeralsOf(Tree tree, List<Long> sessions, int pathsMax) {
+        Map<Long, Held> owned = new HashMap<>();
+        sessions.forEach(id -> owned.put(id, new Held(tree.ephemeralCountOf(id), tree.ephemeralsOf(id, pathsMax))));
+        return owned;
+    }
+
+    private static Map<Long, Held> watchesOf(SessionShard shard, List<Long> sessions, int pathsMax) {
+        WatchTable<Connection> table = shard.watches();
+        Map<Long, Held> watches = new HashMap<>();
         for (long id : sessions) {
             Connection connection = shard.connectionOf(id);
             if (connection != null) {
-                watches.put(id, shard.watches().pathsOf(connection));
+                watches.put(id, new Held(table.pathCountOf(connection), table.pathsOf(connection, pathsMax)));
             }
         }
         return watches;
-    }
-
-    private static List<String> first(List<Path> paths, int max) {
-        return paths.stream().limit(max).map(Path::toString).toList();
     }
 
     @Override
@@ -410,6 +410,12 @@ final class ServerState implements ServerView {
             shard.connections().forEach(connection -> connection.stats().reset());
             return true;
         });
+    }
+
+    long outstanding() {
+        return shards(SessionShard::outstanding).stream()
+                .mapToLong(Integer::longValue)
+                .sum();
     }
 
     long watchCount() {

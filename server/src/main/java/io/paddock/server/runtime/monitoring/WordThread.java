@@ -4,8 +4,11 @@ import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Word;
 import io.paddock.server.clientport.WordPort;
 import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -14,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers four-letter words on a thread of its own, which may wait for the owners of what is asked. */
+/**
+ * Answers four-letter words on a thread of its own, which may wait for the owners of what is asked. Reports have another one, and what asks
+ * nobody needs none: a health check does not wait for the list of all watches.
+ */
 final class WordThread implements WordPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(WordThread.class);
@@ -23,16 +29,20 @@ final class WordThread implements WordPort {
     private static final int QUESTIONS_MAX = 1_000;
 
     private final FourLetterWords words;
-    private final ExecutorService executor;
+    private final ExecutorService questions = thread("paddock-admin");
+    private final ExecutorService reports = thread("paddock-admin-reports");
 
     WordThread(FourLetterWords words) {
         this.words = words;
-        this.executor =
-                new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUESTIONS_MAX), task -> {
-                    Thread thread = new Thread(task, "paddock-admin");
-                    thread.setDaemon(true);
-                    return thread;
-                });
+    }
+
+    /** It begins with its first task. */
+    private static ExecutorService thread(String name) {
+        return new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUESTIONS_MAX), task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     @Override
@@ -42,22 +52,34 @@ final class WordThread implements WordPort {
     }
 
     @Override
-    public CompletionStage<String> answer(int code, byte[] behind) {
+    public CompletionStage<Iterator<String>> answer(int code, byte[] behind) {
         if (code == Word.TELNET_INTERRUPT) {
-            return CompletableFuture.completedFuture("");
+            return nothing();
         }
         Word word = Word.of(code);
         if (word == null) {
             return null;
         }
-        long argument = behind.length == Long.BYTES ? ByteBuffer.wrap(behind).getLong() : 0;
+        long argument = behind.length == Long.BYTES
+                ? ByteBuffer.wrap(behind).getLong()
+                : words.traceMask().get();
         try {
-            return CompletableFuture.supplyAsync(
-                            () -> behind.length == 0 ? words.answer(word) : words.answer(word, argument), executor)
+            return CompletableFuture.supplyAsync(() -> words.inPieces(word, argument), executorOf(word))
                     .whenComplete((text, failure) -> report(word, failure));
         } catch (RejectedExecutionException full) {
-            return CompletableFuture.completedFuture("");
+            return nothing();
         }
+    }
+
+    private Executor executorOf(Word word) {
+        if (words.isAnsweredAtOnce(word)) {
+            return Runnable::run;
+        }
+        return word.isReport() ? reports : questions;
+    }
+
+    private static CompletionStage<Iterator<String>> nothing() {
+        return CompletableFuture.completedFuture(List.of("").iterator());
     }
 
     private static void report(Word word, Throwable failure) {
@@ -67,6 +89,7 @@ final class WordThread implements WordPort {
     }
 
     void stop() {
-        executor.shutdown();
+        questions.shutdown();
+        reports.shutdown();
     }
 }

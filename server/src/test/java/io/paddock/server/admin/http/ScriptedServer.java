@@ -29,6 +29,9 @@ final class ScriptedServer implements ServerView, DataAccess {
     /** What came last. */
     volatile byte[] restored;
 
+    /** Null if it is too busy for them, too. */
+    volatile CompletableFuture<Map<Long, List<String>>> watches;
+
     /** What comes of any other question. */
     volatile RuntimeException failure = new IllegalStateException("busy");
 
@@ -59,7 +62,10 @@ final class ScriptedServer implements ServerView, DataAccess {
 
     @Override
     public Map<Long, List<String>> watches() {
-        throw busy();
+        if (watches == null) {
+            throw busy();
+        }
+        return watches.join();
     }
 
     @Override

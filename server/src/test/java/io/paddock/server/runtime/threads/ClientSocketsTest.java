@@ -28,6 +28,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +45,7 @@ class ClientSocketsTest {
 
     private static final class NoWords implements WordPort {
         @Override
-        public CompletionStage<String> answer(int word, byte[] behind) {
+        public CompletionStage<Iterator<String>> answer(int word, byte[] behind) {
             return null;
         }
 

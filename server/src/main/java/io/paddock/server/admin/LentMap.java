@@ -1,0 +1,31 @@
+package io.paddock.server.admin;
+
+import java.util.AbstractMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** An answer of a {@link ServerView} that counts against a share of the heap until who has sent it gives it back. Any thread. */
+public final class LentMap<K, V> extends AbstractMap<K, V> {
+
+    private final Map<K, V> content;
+    private final Runnable onGivenBack;
+    private final AtomicBoolean givenBack = new AtomicBoolean();
+
+    public LentMap(Map<K, V> content, Runnable onGivenBack) {
+        this.content = content;
+        this.onGivenBack = onGivenBack;
+    }
+
+    /** Does nothing for an answer that is not lent, and nothing the second time. */
+    public static void giveBack(Object answer) {
+        if (answer instanceof LentMap<?, ?> lent && !lent.givenBack.getAndSet(true)) {
+            lent.onGivenBack.run();
+        }
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+        return content.entrySet();
+    }
+}

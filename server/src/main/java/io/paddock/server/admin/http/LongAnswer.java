@@ -1,0 +1,101 @@
+package io.paddock.server.admin.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.paddock.server.admin.LentMap;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** JSON that is made while it is sent: a list of millions is never whole in memory. Owned by the thread of the port once it is sent. */
+final class LongAnswer implements Answer {
+
+    /** An answer that is no longer goes as one, with its length. */
+    static final int PIECE_CHARS = 256 << 10;
+
+    private final String first;
+    private final Iterator<String> rest;
+    private final boolean chunked;
+    private final Runnable onEnd;
+
+    private LongAnswer(String first, Iterator<String> rest, boolean chunked, Runnable onEnd) {
+        this.onEnd = onEnd;
+        this.first = first;
+        this.rest = rest;
+        this.chunked = chunked;
+    }
+
+    /** @param version of the request: who knows no chunks takes the end of the connection for that of a long answer */
+    static Answer of(Map<String, ?> fields, HttpVersion version) {
+        Runnable giveBack = () -> fields.values().forEach(LentMap::giveBack);
+        boolean goesOn = false;
+        try {
+            JsonText text = JsonText.inPieces(fields, PIECE_CHARS);
+            String first = text.next();
+            goesOn = text.hasNext();
+            return goesOn
+                    ? new LongAnswer(first, text, version.compareTo(HttpVersion.HTTP_1_1) >= 0, giveBack)
+                    : new TextAnswer(HttpResponseStatus.OK, TextAnswer.JSON, first, Map.of());
+        } finally {
+            if (!goesOn) {
+                giveBack.run();
+            }
+        }
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // If the head cannot be written, nor can what is looked at.
+    public ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless) {
+        boolean goesOn = keepAlive && chunked;
+        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        head.headers().set(HttpHeaderNames.CONTENT_TYPE, TextAnswer.JSON).set("x-content-type-options", "nosniff");
+        HttpUtil.setTransferEncodingChunked(head, chunked);
+        HttpUtil.setKeepAlive(head, goesOn);
+        ChannelPromise sent = context.newPromise().addListener(ended -> onEnd.run());
+        context.write(head);
+        if (bodiless) {
+            context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT, sent);
+        } else {
+            sendPiece(context, () -> first, sent);
+        }
+        if (!goesOn) {
+            LastWord.endAfter(sent);
+        }
+        return sent;
+    }
+
+    /** The next one is made when the socket has taken this one, and the thread has been to its other sockets. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Whatever becomes of them ends in the promise.
+    private void sendPiece(ChannelHandlerContext context, Supplier<String> piece, ChannelPromise sent) {
+        byte[] bytes;
+        try {
+            bytes = piece.get().getBytes(StandardCharsets.UTF_8);
+        } catch (RuntimeException | Error broken) { // Or nothing would ever end this connection.
+            sent.tryFailure(broken);
+            context.close();
+            throw broken;
+        }
+        context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes)))
+                .addListener(written -> {
+                    if (!written.isSuccess()) {
+                        sent.tryFailure(written.cause());
+                    } else if (rest.hasNext()) {
+                        context.executor().schedule(() -> sendPiece(context, rest::next, sent), 0, TimeUnit.SECONDS);
+                    } else {
+                        context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT, sent);
+                    }
+                });
+    }
+}

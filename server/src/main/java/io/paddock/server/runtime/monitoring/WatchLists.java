@@ -1,0 +1,44 @@
+package io.paddock.server.runtime.monitoring;
+
+import io.paddock.server.admin.LentMap;
+import io.paddock.server.admin.ReportTooLong;
+import io.paddock.server.watch.DataWatches;
+import io.paddock.server.watch.WatchList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The lists of all watches that are on their way to operators. Together they take a third of the heap at most. Any thread. */
+final class WatchLists {
+
+    private static final int HEAP_PARTS = 3;
+
+    private final long bytesMax;
+    private final Supplier<List<DataWatches>> captures;
+    private final AtomicLong lentBytes = new AtomicLong();
+
+    WatchLists(long heapBytes, Supplier<List<DataWatches>> captures) {
+        this.bytesMax = heapBytes / HEAP_PARTS;
+        this.captures = captures;
+    }
+
+    /** A view of a new one, made one at a time. Throws {@link ReportTooLong} if there is no room for it. */
+    synchronized <K, V> LentMap<K, V> lend(Function<WatchList, Map<K, V>> view) {
+        List<DataWatches> tables = captures.get();
+        long othersBytes = lentBytes.get();
+        WatchList list = WatchList.tryMake(tables, bytesMax - othersBytes);
+        if (list == null) {
+            throw new ReportTooLong("The list of all watches would take more than " + (bytesMax >> 20)
+                    + " MB, a third of the heap"
+                    + (othersBytes > 0
+                            ? ", with those that are still being sent. Ask again later"
+                            : ". Ask for their numbers (wchs), or give the server more heap"));
+        }
+        Map<K, V> shown = view.apply(list);
+        long bytes = list.heapBytes();
+        lentBytes.addAndGet(bytes);
+        return new LentMap<>(shown, () -> lentBytes.addAndGet(-bytes));
+    }
+}
