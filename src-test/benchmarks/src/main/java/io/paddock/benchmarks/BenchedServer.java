@@ -227,6 +227,21 @@ final class BenchedServer implements AutoCloseable {
         }
     }
 
+    /** How many lines that answer has, which may be too long to be kept. */
+    long linesOfWord(String word) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            byte[] some = new byte[64 << 10];
+            long lines = 0;
+            for (int length = 0; length >= 0; length = socket.getInputStream().read(some)) {
+                for (int at = 0; at < length; at++) {
+                    lines += some[at] == '\n' ? 1 : 0;
+                }
+            }
+            return lines;
+        }
+    }
+
     /** Memory of the process that is in the machine, in bytes; NaN where the system does not tell. */
     double residentBytes() throws IOException {
         Path status = Path.of("/proc", Long.toString(pid()), "status");

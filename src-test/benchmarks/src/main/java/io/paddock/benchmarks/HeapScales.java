@@ -6,8 +6,12 @@ import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Loads that a heap of 1 GB holds only if nothing is kept twice. Znodes have 100 KB, and take more than half of it. */
 final class HeapScales {
@@ -16,12 +20,14 @@ final class HeapScales {
     private static final int WRITERS = 8;
     private static final int READS_EACH = 8;
     private static final int REWRITES = 4;
+    private static final int PACKED_REWRITES_MAX = 20;
 
     private HeapScales() {}
 
     static List<Workload> all() {
         return List.of(
                 new Scale("rewrite", ZNODES, HeapScales::rewrite),
+                new Scale("packed", ZNODES, HeapScales::packed),
                 new Scale("return", ZNODES, HeapScales::comeBack),
                 new Scale("readers", 2_000, HeapScales::readers));
     }
@@ -32,6 +38,34 @@ final class HeapScales {
             server.config("snapCount", Integer.toString(trial.size())).start();
             write(server, trial.size(), trial.size(), Frames::create);
             trial.time("write", server, () -> write(server, trial.size(), REWRITES * trial.size(), Frames::setData));
+        }
+    }
+
+    /** The same with snapshots in gzip and data that does not get shorter, until one has all of the znodes. */
+    private static void packed(Trial trial) throws IOException {
+        byte[] noise = new byte[DATA.length];
+        new Random(1).nextBytes(noise);
+        try (BenchedServer server = new BenchedServer(trial.contender(), trial.options())) {
+            server.config("snapCount", Integer.toString(trial.size()))
+                    .config("snapshot.compression.method", "gz")
+                    .start();
+            write(server, trial.size(), trial.size(), (path, zeros) -> Frames.create(path, noise));
+            trial.time("write", server, () -> {
+                for (int round = 0; !hasWholeSnapshot(server, trial.size()); round++) {
+                    if (round == PACKED_REWRITES_MAX) {
+                        throw new IOException("no snapshot was finished");
+                    }
+                    write(server, trial.size(), trial.size(), (path, zeros) -> Frames.setData(path, noise));
+                }
+            });
+        }
+    }
+
+    /** Apache's server gives a file its name when it begins it, so only the length tells: the data does not get shorter. */
+    private static boolean hasWholeSnapshot(BenchedServer server, int znodes) throws IOException {
+        try (Stream<Path> files = Files.list(server.dataDirectory())) {
+            return files.filter(file -> file.getFileName().toString().startsWith("snapshot."))
+                    .anyMatch(file -> file.toFile().length() >= (long) znodes * DATA.length);
         }
     }
 

@@ -90,6 +90,7 @@ final class Scales {
                                 MULTIS_OUTSTANDING));
                 trial.noteHeap(server);
                 trial.time("wchs", server, () -> requireSummary(server, trial.size()));
+                trial.time("wchc", server, () -> WatchScales.requireLines(server, "wchc", trial.size()));
                 trial.time("fire", server, () -> {
                     inMultis(server, paths, Frames::deleteAll);
                     // An answer comes behind all events of its connection.

@@ -26,7 +26,7 @@ public final class ServerBenchmark {
             return;
         }
         if (options == null) {
-            Workloads.all(new TrafficServers(null, false), null, new TrafficEnsembles(null))
+            Workloads.all(new TrafficServers(null, false), null, null, new TrafficEnsembles(null))
                     .forEach(workload -> System.out.println(workload.name()));
             return;
         }
@@ -42,8 +42,10 @@ public final class ServerBenchmark {
         }
         try (TrafficServers servers = new TrafficServers(options, false);
                 TrafficServers encrypted = new TrafficServers(options, true);
+                TrafficServers audited = TrafficServers.audited(options);
                 TrafficEnsembles ensembles = new TrafficEnsembles(options)) {
-            FigureTable table = measure(chosen(options, Workloads.all(servers, encrypted, ensembles)), options);
+            FigureTable table =
+                    measure(chosen(options, Workloads.all(servers, encrypted, audited, ensembles)), options);
             System.out.println(Surroundings.of(options).sentence());
             System.out.println();
             System.out.println(options.markdown() ? table.markdown() : table.aligned());

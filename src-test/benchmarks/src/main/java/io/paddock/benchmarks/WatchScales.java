@@ -15,6 +15,7 @@ final class WatchScales {
     private static final int HERD_ROUNDS = 5;
     private static final int WRITES_BESIDE_HERD = 50_000;
     private static final int RECURSIVE_WATCHERS = 1_000;
+    private static final int LISTED_PATHS = 10_000;
     private static final byte[] NO_DATA = {};
 
     private WatchScales() {}
@@ -24,7 +25,8 @@ final class WatchScales {
         return List.of(
                 new Scale("cache", 200_000, WatchScales::cache),
                 new Scale("herd", connectionsMax, WatchScales::herd),
-                new Scale("events", 10_000, WatchScales::events));
+                new Scale("events", 10_000, WatchScales::events),
+                new Scale("lists", 3_000_000, WatchScales::lists));
     }
 
     /** One client watches a whole tree, ends, and its successor does the same. */
@@ -80,6 +82,33 @@ final class WatchScales {
                 ended.join();
             });
             trial.note("resident process, MB", server.residentBytes() / 1e6);
+        }
+    }
+
+    /** Clients watch the same ten thousand znodes, and an operator wants to see all of that many watches. */
+    private static void lists(Trial trial) throws IOException {
+        Paths paths = LargeData.paths(LISTED_PATHS);
+        int clients = trial.size() / LISTED_PATHS;
+        int[] asked = new int[clients];
+        try (BenchedServer server = trial.startServer()) {
+            Scales.create(server, paths, NO_DATA);
+            try (Loader watchers = Loader.connect(server.port(), clients)) {
+                watchers.finish(
+                        client ->
+                                asked[client] < LISTED_PATHS ? Frames.exists(paths.leaf(asked[client]++), true) : null,
+                        OUTSTANDING);
+                for (String word : List.of("wchc", "wchp")) {
+                    trial.time(word, server, () -> requireLines(server, word, trial.size()));
+                }
+                trial.note("resident process, MB", server.residentBytes() / 1e6);
+            }
+        }
+    }
+
+    static void requireLines(BenchedServer server, String word, int watches) throws IOException {
+        long lines = server.linesOfWord(word);
+        if (lines < watches) {
+            throw new IOException(word + " answers " + lines + " lines for " + watches + " watches");
         }
     }
 }

@@ -12,8 +12,9 @@ final class Workloads {
     private Workloads() {}
 
     /** @param encrypted servers that the load reaches over TLS */
-    static List<Workload> all(TrafficServers servers, TrafficServers encrypted, TrafficEnsembles ensembles) {
-        return Stream.of(ofOneServer(servers, encrypted), ofThreeServers(ensembles), Scales.all())
+    static List<Workload> all(
+            TrafficServers servers, TrafficServers encrypted, TrafficServers audited, TrafficEnsembles ensembles) {
+        return Stream.of(ofOneServer(servers, encrypted, audited), ofThreeServers(ensembles), Scales.all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -39,10 +40,12 @@ final class Workloads {
                 new Traffic(leader.withoutFloors(), "three-leader-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(all.withoutFloors(), "three-all-sync", Requests::sync, 50, 1, NONE),
+                new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new FollowerReturn());
     }
 
-    private static List<Workload> ofOneServer(TrafficServers servers, TrafficServers encrypted) {
+    private static List<Workload> ofOneServer(
+            TrafficServers servers, TrafficServers encrypted, TrafficServers audited) {
         return List.of(
                 new Floors(),
                 new Traffic(servers, "getData", Requests::getData, 1, 1, new Aims(null, null, Aim.ratioAtMost(0.5))),
@@ -108,6 +111,8 @@ final class Workloads {
                 new Traffic(
                         encrypted, "tls-getData", Requests::getData, 50, 16, new Aims(Aim.ratioAtLeast(3), null, null)),
                 new Traffic(encrypted, "tls-setData", Requests::setData, 50, 16, NONE),
+                new Traffic(audited, "audit-setData", Requests::setData, 50, 1, NONE),
+                new Traffic(audited, "audit-setData", Requests::setData, 50, 16, NONE),
                 new TlsStorm(),
                 new StartTime(),
                 new WatchMemory(false),
