@@ -166,6 +166,11 @@ final class PathText {
         return used[number] == ALONE ? pages[number].clone() : copyAt(pages[number], place & pageBytes - 1);
     }
 
+    int length(int place) {
+        int number = place >>> positionBits;
+        return used[number] == ALONE ? pages[number].length : lengthAt(pages[number], place & pageBytes - 1);
+    }
+
     /** Bytes of all pages. */
     long capacityBytes() {
         long sum = 0;

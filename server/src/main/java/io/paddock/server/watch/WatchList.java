@@ -3,31 +3,27 @@ package io.paddock.server.watch;
 import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * The data watches of all loops, for an operator who wants to see each. A path is one text however many watch it, and a watch is an int: the
+ * The data watches of all loops, for an operator who wants to see each. A path is some bytes of one array, and a watch is an int: the
  * lists and maps that it answers are views of these. Immutable.
  */
 public final class WatchList {
 
-    /** The objects of a path while it is sorted, without its characters. */
-    private static final int PATH_BYTES = 88;
+    /** The ints for a path while it is sorted, without its bytes. */
+    private static final int PATH_BYTES = 6 * Integer.BYTES;
 
     /** A watch in its table's capture, here, and in {@link #byPath}. */
     private static final int WATCH_BYTES = 3 * Integer.BYTES;
 
-    /** A path as one table has it. */
-    private record Numbered(String path, int table, int number) {}
+    private static final int ARRAY_BYTES_MAX = Integer.MAX_VALUE - 8;
 
     /** In order, each once. */
     private final List<String> paths;
@@ -45,29 +41,50 @@ public final class WatchList {
 
     /** Null if it would take more than so many bytes of the heap. */
     public static WatchList tryMake(List<DataWatches> tables, long bytesMax) {
-        List<Numbered> all = trySpellOut(tables, bytesMax - WATCH_BYTES * watches(tables));
-        if (all == null) {
+        List<WatchedPaths> watched = tables.stream().map(DataWatches::paths).toList();
+        long count = watched.stream().mapToLong(WatchedPaths::size).sum();
+        long textBytes = watched.stream().mapToLong(WatchedPaths::bytes).sum();
+        long bytes = textBytes + PATH_BYTES * count + WATCH_BYTES * watches(tables);
+        if (bytes > bytesMax || textBytes > ARRAY_BYTES_MAX) {
             return null;
         }
-        all.sort(Comparator.comparing(Numbered::path));
-        int[][] indexes = new int[tables.size()][];
-        Arrays.setAll(indexes, table -> new int[tables.get(table).paths().limit()]);
-        List<String> paths = new ArrayList<>();
-        for (Numbered next : all) {
-            if (paths.isEmpty() || !paths.get(paths.size() - 1).equals(next.path)) {
-                paths.add(next.path);
+        PackedPaths all = new PackedPaths((int) count, (int) textBytes);
+        for (WatchedPaths paths : watched) {
+            for (int p = paths.next(0); p >= 0; p = paths.next(p + 1)) {
+                all.add(paths.utf8(p));
             }
-            indexes[next.table][next.number] = paths.size() - 1;
         }
+        int[] ranks = new int[(int) count];
+        int[] distinct = rank(all, ranks);
+        return new WatchList(view(distinct.length, rank -> all.text(distinct[rank])), bySession(tables, ranks), bytes);
+    }
+
+    /** Answers the paths in order, each once, and notes for each of all where it stands among these. */
+    private static int[] rank(PackedPaths all, int[] ranks) {
+        int[] order = all.inOrder();
+        int distinct = 0;
+        for (int index : order) {
+            if (distinct == 0 || all.compare(order[distinct - 1], index) != 0) {
+                order[distinct++] = index;
+            }
+            ranks[index] = distinct - 1;
+        }
+        return Arrays.copyOf(order, distinct);
+    }
+
+    /** @param ranks of the paths of one table after the other */
+    private static Map<Long, int[]> bySession(List<DataWatches> tables, int[] ranks) {
         Map<Long, int[]> bySession = new LinkedHashMap<>();
-        for (int table = 0; table < tables.size(); table++) {
-            int[] ofTable = indexes[table];
-            tables.get(table)
-                    .pathsBySession()
-                    .forEach((session, numbers) -> bySession.put(session, inOrder(numbers, ofTable)));
+        int index = 0;
+        for (DataWatches table : tables) {
+            WatchedPaths paths = table.paths();
+            int[] byNumber = new int[paths.limit()];
+            for (int p = paths.next(0); p >= 0; p = paths.next(p + 1)) {
+                byNumber[p] = ranks[index++];
+            }
+            table.pathsBySession().forEach((session, numbers) -> bySession.put(session, inOrder(numbers, byNumber)));
         }
-        long bytes = paths.stream().mapToLong(WatchList::bytesOf).sum() + WATCH_BYTES * watches(tables);
-        return new WatchList(paths, bySession, bytes);
+        return bySession;
     }
 
     /** What it takes, generously. */
@@ -75,33 +92,11 @@ public final class WatchList {
         return heapBytes;
     }
 
-    private static long bytesOf(String path) {
-        return (long) PATH_BYTES + path.length();
-    }
-
     private static long watches(List<DataWatches> tables) {
         return tables.stream()
                 .flatMap(table -> table.pathsBySession().values().stream())
                 .mapToLong(numbers -> numbers.length)
                 .sum();
-    }
-
-    private static List<Numbered> trySpellOut(List<DataWatches> tables, long bytesMax) {
-        List<Numbered> all = new ArrayList<>();
-        long bytes = 0;
-        for (int table = 0; table < tables.size(); table++) {
-            WatchedPaths paths = tables.get(table).paths();
-            for (PrimitiveIterator.OfInt numbers = paths.numbers().iterator(); numbers.hasNext(); ) {
-                int number = numbers.nextInt();
-                String path = paths.path(number);
-                bytes += bytesOf(path);
-                if (bytes > bytesMax) {
-                    return null;
-                }
-                all.add(new Numbered(path, table, number));
-            }
-        }
-        return all;
     }
 
     private static int[] inOrder(int[] numbers, int[] indexes) {

@@ -1,6 +1,5 @@
 package io.paddock.server.watch;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -33,8 +32,8 @@ public final class WatchedPaths {
         long[] all = new long[ofTables.stream().mapToInt(WatchedPaths::size).sum()];
         int count = 0;
         for (WatchedPaths paths : ofTables) {
-            for (int p = paths.numbers.nextSetBit(0); p >= 0; p = paths.numbers.nextSetBit(p + 1)) {
-                byte[] utf8 = paths.text.copy(paths.places[p]);
+            for (int p = paths.next(0); p >= 0; p = paths.next(p + 1)) {
+                byte[] utf8 = paths.utf8(p);
                 all[count++] = hash.wide(utf8, 0, utf8.length);
             }
         }
@@ -53,11 +52,21 @@ public final class WatchedPaths {
         return places.length;
     }
 
-    IntStream numbers() {
-        return numbers.stream();
+    /** The next number in use from this one on; -1 if there is none. */
+    int next(int number) {
+        return numbers.nextSetBit(number);
     }
 
-    String path(int number) {
-        return new String(text.copy(places[number]), StandardCharsets.UTF_8);
+    /** Of all paths together. */
+    long bytes() {
+        long bytes = 0;
+        for (int p = next(0); p >= 0; p = next(p + 1)) {
+            bytes += text.length(places[p]);
+        }
+        return bytes;
+    }
+
+    byte[] utf8(int number) {
+        return text.copy(places[number]);
     }
 }

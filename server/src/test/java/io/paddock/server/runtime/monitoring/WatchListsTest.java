@@ -20,7 +20,7 @@ class WatchListsTest {
 
     @Test
     void listsShareTheirRoomUntilTheyAreGivenBack() {
-        watch(12_000);
+        watch(30_000);
         Map<Long, List<String>> first = lists.lend(WatchList::bySession);
 
         assertThatThrownBy(() -> lists.lend(WatchList::byPath))
@@ -29,13 +29,13 @@ class WatchListsTest {
         LentMap.giveBack(first);
         LentMap.giveBack(first);
 
-        assertThat(lists.lend(WatchList::byPath)).hasSize(12_000);
+        assertThat(lists.lend(WatchList::byPath)).hasSize(30_000);
         assertThatThrownBy(() -> lists.lend(WatchList::byPath)).isInstanceOf(ReportTooLong.class);
     }
 
     @Test
     void whoAsksForOneThatCanNeverFitIsToldWhatToDo() {
-        watch(30_000);
+        watch(60_000);
 
         assertThatThrownBy(() -> lists.lend(WatchList::bySession)).hasMessageContainingAll("2 MB", "wchs", "more heap");
     }

@@ -1,0 +1,65 @@
+package io.paddock.server.watch;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * Paths one behind the other in one array, each known by its index. As objects, a million would take three times the heap, and the
+ * collections that copy them would stop clients. Filled by one thread, and then only read.
+ */
+final class PackedPaths {
+
+    private final byte[] bytes;
+
+    /** Where each begins, and behind them where the last one ends. */
+    private final int[] starts;
+
+    private int size;
+
+    PackedPaths(int count, int allBytes) {
+        bytes = new byte[allBytes];
+        starts = new int[count + 1];
+    }
+
+    void add(byte[] utf8) {
+        System.arraycopy(utf8, 0, bytes, starts[size], utf8.length);
+        starts[size + 1] = starts[size] + utf8.length;
+        size++;
+    }
+
+    String text(int index) {
+        return new String(bytes, starts[index], starts[index + 1] - starts[index], StandardCharsets.UTF_8);
+    }
+
+    int compare(int one, int other) {
+        return Arrays.compareUnsigned(bytes, starts[one], starts[one + 1], bytes, starts[other], starts[other + 1]);
+    }
+
+    /** All indexes in the order of their paths. The JDK sorts ints by nothing but their values. */
+    int[] inOrder() {
+        int[] order = new int[size];
+        Arrays.setAll(order, index -> index);
+        mergeSort(order.clone(), order, 0, size);
+        return order;
+    }
+
+    /** Both hold the same in that range, which is then sorted in the second. */
+    private void mergeSort(int[] spare, int[] sorted, int from, int to) {
+        if (to - from < 2) {
+            return;
+        }
+        int middle = (from + to) >>> 1;
+        mergeSort(sorted, spare, from, middle);
+        mergeSort(sorted, spare, middle, to);
+        if (compare(spare[middle - 1], spare[middle]) <= 0) {
+            System.arraycopy(spare, from, sorted, from, to - from);
+            return;
+        }
+        int left = from;
+        int right = middle;
+        for (int at = from; at < to; at++) {
+            boolean takesLeft = right == to || (left < middle && compare(spare[left], spare[right]) <= 0);
+            sorted[at] = takesLeft ? spare[left++] : spare[right++];
+        }
+    }
+}
