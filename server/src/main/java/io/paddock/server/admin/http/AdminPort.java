@@ -43,8 +43,8 @@ public final class AdminPort {
 
     private static final int CLOSE_MS_MAX = 2_000;
 
-    /** Reports that may wait; beyond, the server says that it is too busy. */
-    private static final int REPORTS_MAX = 100;
+    /** Reports that may wait; beyond, the server says that it is too busy. They must leave connections for health checks. */
+    private static final int REPORTS_MAX = OpenConnections.MAX / 2;
 
     private final AdminConfig config;
     private final WebPages pages;

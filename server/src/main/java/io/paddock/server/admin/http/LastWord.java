@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
@@ -30,6 +31,10 @@ final class LastWord extends ChannelInboundHandlerAdapter {
                 ((SocketChannel) channel).shutdownOutput();
             } else {
                 tls.closeOutbound(); // Says that nothing is missing.
+            }
+            channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false); // A report allows it.
+            if (((SocketChannel) channel).isInputShutdown()) {
+                channel.close();
             }
             channel.eventLoop().schedule(() -> channel.close(), LISTENS_MS, TimeUnit.MILLISECONDS);
         });

@@ -126,6 +126,15 @@ class ReportsTest {
     }
 
     @Test
+    void aScriptMayAskForOneAfterTheOtherMoreOftenThanThereMayBeConnections() throws IOException {
+        server.watches = CompletableFuture.completedFuture(Map.of(7L, List.of("/a")));
+        for (int i = 0; i < 3 * OpenConnections.MAX; i++) {
+            assertThat(answerOf(asking("GET /commands/watches HTTP/1.0\r\n\r\n")))
+                    .startsWith("HTTP/1.1 200 ");
+        }
+    }
+
+    @Test
     void nonsenseBehindItIsRefusedBehindIt() throws IOException {
         assertThat(answerOf(asking("GET /commands/watches HTTP/1.1\r\n\r\none two three four\r\n\r\n")))
                 .startsWith("HTTP/1.1 200 ")
