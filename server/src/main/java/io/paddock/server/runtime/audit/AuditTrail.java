@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /**
  * What clients did, as events of the audit log (server semantics, section 15). They are noted behind the gate, where no
- * log is written, and written before the clients get their answers.
+ * log is written, and written before the client loops are woken for the answers.
  *
  * <p>Owned by the replica thread.
  */

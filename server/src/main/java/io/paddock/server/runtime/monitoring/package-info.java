@@ -3,7 +3,7 @@
  *
  * <p>{@link Monitoring} opens and closes it all. {@link ServerState} asks each question where its answer is owned,
  * {@link WordThread} answers four-letter words with it, {@link Gauges} shows it as metrics, {@link WholeData} lets the
- * AdminServer take all data. {@link ReplicaReports} tells logs and metrics what the replica does, {@link PauseMonitor}
+ * AdminServer take all data, {@link WatchLists} keeps lists of watches within their share of the heap. {@link ReplicaReports} tells logs and metrics what the replica does, {@link PauseMonitor}
  * that the process stood still. What is measured of one thing alone is in the room of that thing.
  *
  * <p><b>Uses:</b> every part of the runtime room but the assembly and {@code rehearsal}.
