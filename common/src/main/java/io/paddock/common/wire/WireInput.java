@@ -88,6 +88,13 @@ public final class WireInput {
         return copy;
     }
 
+    /** Passes over a length-prefixed buffer, and answers its length; -1 if it is null. */
+    public int skipBuffer() {
+        int length = length("buffer");
+        position += Math.max(0, length);
+        return length;
+    }
+
     /**
      * A string; null for length -1. A character beyond U+FFFF may also have the form of two surrogates of three bytes each
      * (specification, storage 1); what else is malformed becomes U+FFFD.

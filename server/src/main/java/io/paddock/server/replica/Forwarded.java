@@ -22,7 +22,8 @@ final class Forwarded {
     /** An observer behind this follower waits for the answer. */
     record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
 
-    private static final int SCRATCH_BYTES_KEPT = 1 << 16;
+    /** Enough for a usual request of the greatest length. What is written there again and again stays in the processor's cache. */
+    private static final int SCRATCH_BYTES_KEPT = 2 << 20;
 
     private final long link;
     private final WireOutput scratch = new WireOutput();
@@ -59,7 +60,7 @@ final class Forwarded {
             request.body().write(scratch);
         }
         byte[] data = scratch.toByteArray();
-        if (data.length > SCRATCH_BYTES_KEPT) {
+        if (scratch.array().length > SCRATCH_BYTES_KEPT) {
             scratch.release();
         }
         return new QuorumPacket(PacketType.REQUEST.code(), -1, data, request.identities());

@@ -230,7 +230,7 @@ final class ServingAsLeader implements Serving {
         if (type == OpCode.SYNC) {
             return () -> leading.onSync(link, null, effects);
         } else if (type == OpCode.CREATE_SESSION) {
-            int timeoutMs = new WireInput(request.body()).int32();
+            int timeoutMs = request.readBody().int32();
             return () -> sequencer.openSession(request.sessionId(), timeoutMs, new SessionOwner.AtLearner(link));
         } else if (type != null && (type.kind() == OpCode.Kind.WRITE || type == OpCode.CHECK)) {
             WriteRequest write = new WriteRequest(
@@ -238,16 +238,16 @@ final class ServingAsLeader implements Serving {
                     request.sessionId(),
                     request.cxid(),
                     type,
-                    body(type, request.body()),
+                    body(type, request.readBody()),
                     packet.identities() == null ? List.of() : packet.identities());
             return () -> sequencer.write(write, new SessionOwner.AtLearner(link));
         }
         return null;
     }
 
-    private static ClientRequest body(OpCode type, byte[] bytes) {
+    private static ClientRequest body(OpCode type, WireInput in) {
         try {
-            return ClientRequest.read(type, new WireInput(bytes));
+            return ClientRequest.read(type, in);
         } catch (MalformedRecord e) {
             return null; // Becomes an error transaction, which the learner is waiting for.
         }

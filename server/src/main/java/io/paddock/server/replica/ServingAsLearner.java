@@ -3,7 +3,6 @@ package io.paddock.server.replica;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Sync;
-import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.ForwardedRequest;
@@ -154,7 +153,7 @@ final class ServingAsLearner implements Serving {
             forwarded.relayedSync(new Forwarded.OfObserver(link, request.sessionId()));
         } else if (type == OpCode.CREATE_SESSION) {
             // Read here: one that is malformed must cost the observer its link, not this follower.
-            new WireInput(request.body()).int32();
+            request.readBody().int32();
         } else if (type != OpCode.CLOSE_SESSION
                 && !mayWrite(request.sessionId(), new SessionOwner.AtLearner(link))
                 && observers.tryGiveBack(link, packet, effects)) {

@@ -1,5 +1,8 @@
 package io.paddock.server.tree;
 
+import io.paddock.common.wire.WireOutput;
+import java.util.Arrays;
+
 /**
  * The data of a znode, where it lies in an array that is only borrowed.
  *
@@ -10,5 +13,19 @@ public record Slice(byte[] in, int from, int length) {
     /** All of that array, which may be null. */
     public static Slice of(byte[] data) {
         return new Slice(data, 0, data == null ? 0 : data.length);
+    }
+
+    /** The array itself if this is all of it, else a copy; null if the data is null. */
+    public byte[] toArray() {
+        return in == null || length == in.length ? in : Arrays.copyOfRange(in, from, from + length);
+    }
+
+    /** As a buffer, with its length. */
+    public void write(WireOutput out) {
+        if (in == null) {
+            out.buffer(null);
+        } else {
+            out.buffer(in, from, length);
+        }
     }
 }

@@ -314,9 +314,14 @@ public final class Tree {
 
     /** The same, where the {@link NodeDigest} that the znode is going to have is at hand. */
     public void setDigestedData(int n, Path path, byte[] data, long digest, int version, long zxid, long timeMs) {
-        assert (int) digest == writer.digestOfSet(n, path, Slice.of(data), version, zxid, timeMs)
+        setDigestedDataFrom(n, path, Slice.of(data), digest, version, zxid, timeMs);
+    }
+
+    /** The same, with data that is part of an array. */
+    public void setDigestedDataFrom(int n, Path path, Slice data, long digest, int version, long zxid, long timeMs) {
+        assert (int) digest == writer.digestOfSet(n, path, data, version, zxid, timeMs)
                 : "a digest is foreseen wrongly";
-        writer.setData(n, path, Slice.of(data), (int) digest, version, zxid, timeMs);
+        writer.setData(n, path, data, (int) digest, version, zxid, timeMs);
     }
 
     /** The list as in {@link #create}. */

@@ -67,10 +67,10 @@ public final class Apply {
             ProposedZnode foreseen = proposed.advanceTo(logged.zxid());
             if (foreseen != null && tree.isStill(foreseen.node, foreseen.czxid)) {
                 TxnHeader header = logged.header();
-                tree.setDigestedData(
+                tree.setDigestedDataFrom(
                         foreseen.node,
                         set.path(),
-                        set.data(),
+                        set.value(),
                         foreseen.digest(),
                         set.version(),
                         header.zxid(),
@@ -110,9 +110,9 @@ public final class Apply {
         List<Acl> acl = create.acl() == null ? Acl.OPEN : create.acl();
         int node = hasBadTtl(create)
                 ? Tree.NONE
-                : tree.tryCreate(
+                : tree.tryCreateFrom(
                         create.path(),
-                        create.data(),
+                        create.value(),
                         acl,
                         owner(header, create),
                         create.parentCVersion(),
@@ -240,7 +240,7 @@ public final class Apply {
         if (isLaterZnode(node, header)) {
             return Outcome.done(set.type());
         }
-        tree.setData(node, set.path(), set.data(), set.version(), header.zxid(), header.timeMs());
+        tree.setDataFrom(node, set.path(), set.value(), set.version(), header.zxid(), header.timeMs());
         return dataChanged(header, set, node);
     }
 

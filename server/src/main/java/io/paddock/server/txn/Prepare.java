@@ -481,10 +481,9 @@ public final class Prepare {
     /** At least the encoded size of a part: what counts is data, path and access control list. */
     private static long sizeBound(Txn txn) {
         if (txn instanceof Txn.Create create) {
-            int data = create.data() == null ? 0 : create.data().length;
-            return 32L + create.path().length() + data + sizeBound(create.acl());
+            return 32L + create.path().length() + create.value().length() + sizeBound(create.acl());
         } else if (txn instanceof Txn.SetData set) {
-            return 16L + set.path().length() + (set.data() == null ? 0 : set.data().length);
+            return 16L + set.path().length() + set.value().length();
         } else if (txn instanceof Txn.SetAcl set) {
             return 16L + set.path().length() + sizeBound(set.acl());
         } else if (txn instanceof Txn.Delete delete) {

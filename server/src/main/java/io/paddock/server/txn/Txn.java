@@ -5,6 +5,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.Slice;
 import java.util.List;
 
 /**
@@ -22,6 +23,19 @@ public sealed interface Txn {
 
     /** The body as the log has it, without header and digest. */
     void write(WireOutput out);
+
+    /** Of the body. Exact for what usually carries data, which is then copied once; else a guess. */
+    default int expectedBytes() {
+        return 128;
+    }
+
+    private static int bytesOf(Path path) {
+        return Integer.BYTES + path.length();
+    }
+
+    private static int bytesOf(Path path, Slice value) {
+        return bytesOf(path) + Integer.BYTES + value.length();
+    }
 
     /** timeoutMs int32, already negotiated. */
     record CreateSession(int timeoutMs) implements Txn {
@@ -64,6 +78,11 @@ public sealed interface Txn {
         }
 
         @Override
+        public int expectedBytes() {
+            return Integer.BYTES;
+        }
+
+        @Override
         public void write(WireOutput out) {
             out.int32(err);
         }
@@ -73,11 +92,30 @@ public sealed interface Txn {
      * path, data, acl (null in some old logs: open), ephemeral bool (create and create2 only), parentCVersion int32 (-1: one
      * more than before), ttlMs int64 (createTTL only).
      */
-    record Create(OpCode type, Path path, byte[] data, List<Acl> acl, boolean ephemeral, int parentCVersion, long ttlMs)
+    record Create(OpCode type, Path path, List<Acl> acl, boolean ephemeral, int parentCVersion, long ttlMs, Slice value)
             implements Txn {
+
+        /** Behind the data of a plain create: the open list, the flag, the version of the parent. */
+        private static final int OPEN_BYTES = 27 + 1 + 4;
+
+        public Create(
+                OpCode type, Path path, byte[] data, List<Acl> acl, boolean ephemeral, int parentCVersion, long ttlMs) {
+            this(type, path, acl, ephemeral, parentCVersion, ttlMs, Slice.of(data));
+        }
+
+        /** May be a copy. */
+        public byte[] data() {
+            return value.toArray();
+        }
+
+        @Override
+        public int expectedBytes() {
+            return bytesOf(path, value) + OPEN_BYTES;
+        }
+
         @Override
         public void write(WireOutput out) {
-            out.path(path).buffer(data);
+            value.write(out.path(path));
             Acl.writeList(out, acl);
             if (type == OpCode.CREATE || type == OpCode.CREATE2) {
                 out.bool(ephemeral);
@@ -92,16 +130,37 @@ public sealed interface Txn {
     /** A delete or deleteContainer. */
     record Delete(OpCode type, Path path) implements Txn {
         @Override
+        public int expectedBytes() {
+            return bytesOf(path);
+        }
+
+        @Override
         public void write(WireOutput out) {
             out.path(path);
         }
     }
 
     /** A setData or reconfig; version is the new one. */
-    record SetData(OpCode type, Path path, byte[] data, int version) implements Txn {
+    record SetData(OpCode type, Path path, int version, Slice value) implements Txn {
+
+        public SetData(OpCode type, Path path, byte[] data, int version) {
+            this(type, path, version, Slice.of(data));
+        }
+
+        /** May be a copy. */
+        public byte[] data() {
+            return value.toArray();
+        }
+
+        @Override
+        public int expectedBytes() {
+            return bytesOf(path, value) + Integer.BYTES;
+        }
+
         @Override
         public void write(WireOutput out) {
-            out.path(path).buffer(data).int32(version);
+            value.write(out.path(path));
+            out.int32(version);
         }
     }
 
@@ -128,6 +187,11 @@ public sealed interface Txn {
         }
 
         @Override
+        public int expectedBytes() {
+            return bytesOf(path) + Integer.BYTES;
+        }
+
+        @Override
         public void write(WireOutput out) {
             out.path(path).int32(version);
         }
@@ -150,13 +214,21 @@ public sealed interface Txn {
         }
 
         @Override
+        public int expectedBytes() {
+            int bytes = Integer.BYTES;
+            for (Txn part : parts) {
+                bytes += 2 * Integer.BYTES + part.expectedBytes();
+            }
+            return bytes;
+        }
+
+        @Override
         public void write(WireOutput out) {
             out.int32(parts.size());
-            WireOutput body = new WireOutput();
             for (Txn part : parts) {
-                body.clear();
-                part.write(body);
-                out.int32(part.type().code()).buffer(body.array(), 0, body.size());
+                int body = out.int32(part.type().code()).int32(0).size();
+                part.write(out);
+                out.setInt32(body - Integer.BYTES, out.size() - body);
             }
         }
     }

@@ -5,6 +5,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.tree.Slice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,15 +17,16 @@ final class TxnReader {
 
     private TxnReader() {}
 
-    static Txn read(OpCode type, WireInput in) {
+    /** @param bytes that the input reads; the transaction refers to its data there */
+    static Txn read(OpCode type, byte[] bytes, WireInput in) {
         return switch (type) {
-            case CREATE -> create(type, in, true);
-            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> create(type, in, false);
+            case CREATE -> create(type, bytes, in, true);
+            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> create(type, bytes, in, false);
             case DELETE, DELETE_CONTAINER -> new Txn.Delete(type, path(in));
-            case SET_DATA, RECONFIG -> new Txn.SetData(type, path(in), in.buffer(), in.int32());
+            case SET_DATA, RECONFIG -> setData(type, bytes, in);
             case SET_ACL -> new Txn.SetAcl(path(in), Acl.readList(in), in.int32());
             case CHECK -> new Txn.Check(path(in), in.int32());
-            case MULTI -> multi(in);
+            case MULTI -> multi(bytes, in);
             case ERROR -> new Txn.Failure(in.int32());
             case CREATE_SESSION -> new Txn.CreateSession(in.int32());
             case CLOSE_SESSION -> closeSession(in);
@@ -33,32 +35,38 @@ final class TxnReader {
         };
     }
 
-    private static Txn create(OpCode type, WireInput in, boolean mayBeV0) {
+    private static Txn create(OpCode type, byte[] bytes, WireInput in, boolean mayBeV0) {
         Path path = path(in);
-        byte[] data = in.buffer();
+        Slice data = slice(bytes, in);
         List<Acl> acl = Acl.readList(in);
         boolean hasFlag = type == OpCode.CREATE || type == OpCode.CREATE2;
         boolean ephemeral = hasFlag && in.bool();
         // Releases up to 3.3 end here.
         int parentCVersion = mayBeV0 && in.remaining() == 0 ? -1 : in.int32();
         long ttlMs = type == OpCode.CREATE_TTL ? in.int64() : 0;
-        return new Txn.Create(type, path, data, acl, ephemeral, parentCVersion, ttlMs);
+        return new Txn.Create(type, path, acl, ephemeral, parentCVersion, ttlMs, data);
     }
 
-    private static Txn multi(WireInput in) {
+    private static Txn setData(OpCode type, byte[] bytes, WireInput in) {
+        Path path = path(in);
+        Slice data = slice(bytes, in);
+        return new Txn.SetData(type, path, in.int32(), data);
+    }
+
+    private static Txn multi(byte[] bytes, WireInput in) {
         int count = in.int32();
         List<Txn> parts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int code = in.int32();
-            byte[] body = in.buffer();
+            Slice body = slice(bytes, in);
             OpCode type = OpCode.of(code);
-            if (type == null || body == null || type == OpCode.MULTI) {
+            if (type == null || body.in() == null || type == OpCode.MULTI) {
                 throw new MalformedRecord("part " + i + " of a multi has the type " + code + " and "
-                        + (body == null ? "no body" : "a body"));
+                        + (body.in() == null ? "no body" : "a body"));
             }
             // A failed part may keep its former body behind the error code; that is ignored.
-            WireInput part = new WireInput(body);
-            parts.add(type == OpCode.CREATE ? create(type, part, false) : read(type, part));
+            WireInput part = new WireInput(bytes, body.from(), body.from() + body.length());
+            parts.add(type == OpCode.CREATE ? create(type, bytes, part, false) : read(type, bytes, part));
         }
         return new Txn.Multi(List.copyOf(parts));
     }
@@ -90,6 +98,11 @@ final class TxnReader {
         } catch (MalformedRecord e) {
             return null; // Not a vector: the caller tries the other form.
         }
+    }
+
+    private static Slice slice(byte[] bytes, WireInput in) {
+        int length = in.skipBuffer();
+        return length < 0 ? Slice.of(null) : new Slice(bytes, in.position() - length, length);
     }
 
     private static Path path(WireInput in) {

@@ -9,11 +9,15 @@ import java.util.Arrays;
 /**
  * The data of a REQUEST: sessionId int64, cxid int32, opcode int32, and the request record as the client sent it.
  *
- * @param body to the end of the data
+ * @param bytes end with the request record; not to be changed
  */
-public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body) {
+public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] bytes, int bodyFrom) {
 
     private static final int HEADER_BYTES = 16;
+
+    public ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body) {
+        this(sessionId, cxid, opCode, body, 0);
+    }
 
     /** Throws {@link io.paddock.common.wire.MalformedRecord}. */
     public static ForwardedRequest read(byte[] data) {
@@ -21,14 +25,22 @@ public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body
         long sessionId = in.int64();
         int cxid = in.int32();
         int opCode = in.int32();
-        byte[] body = new byte[in.remaining()];
-        System.arraycopy(data, in.position(), body, 0, body.length);
-        return new ForwardedRequest(sessionId, cxid, opCode, body);
+        return new ForwardedRequest(sessionId, cxid, opCode, data, HEADER_BYTES);
+    }
+
+    /** A copy of the request record. */
+    public byte[] body() {
+        return Arrays.copyOfRange(bytes, bodyFrom, bytes.length);
+    }
+
+    public WireInput readBody() {
+        return new WireInput(bytes, bodyFrom, bytes.length);
     }
 
     public byte[] toBytes() {
-        return writeHeader(new WireOutput(HEADER_BYTES + body.length), sessionId, cxid, opCode)
-                .raw(body)
+        int bodyLength = bytes.length - bodyFrom;
+        return writeHeader(new WireOutput(HEADER_BYTES + bodyLength), sessionId, cxid, opCode)
+                .raw(bytes, bodyFrom, bodyLength)
                 .array();
     }
 

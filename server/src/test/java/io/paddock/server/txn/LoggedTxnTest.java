@@ -11,6 +11,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.Slice;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -107,8 +108,26 @@ class LoggedTxnTest {
             assertThat(LoggedTxn.decode(txn.encode()))
                     .usingRecursiveComparison()
                     .withStrictTypeChecking()
+                    .withEqualsForType((one, other) -> Arrays.equals(one.toArray(), other.toArray()), Slice.class)
                     .isEqualTo(txn);
         }
+    }
+
+    @Test
+    void dataIsCopiedOnceIntoItsPayloadAndNeverOutOfIt() {
+        Txn.SetData set = new Txn.SetData(OpCode.SET_DATA, Path.of("/a"), new byte[] {1, 2, 3}, 4);
+        Txn.Create create = new Txn.Create(OpCode.CREATE, Path.of("/b"), new byte[] {5}, Acl.OPEN, false, 1, 0);
+        Txn multi = new Txn.Multi(
+                List.of(set, create, new Txn.Check(Path.of("/c"), 1), new Txn.Delete(OpCode.DELETE, Path.of("/d"))));
+        LoggedTxn txn = new LoggedTxn(header(OpCode.MULTI), multi, new TxnDigest(2, 7));
+        byte[] payload = txn.encode();
+        assertThat(payload).hasSize(txn.expectedBytes());
+
+        List<Txn> parts = ((Txn.Multi) LoggedTxn.decode(payload).txn()).parts();
+        assertThat(((Txn.SetData) parts.get(0)).value().in()).isSameAs(payload);
+        assertThat(((Txn.SetData) parts.get(0)).data()).containsExactly(1, 2, 3);
+        assertThat(((Txn.Create) parts.get(1)).value().in()).isSameAs(payload);
+        assertThat(((Txn.Create) parts.get(1)).data()).containsExactly(5);
     }
 
     @ParameterizedTest

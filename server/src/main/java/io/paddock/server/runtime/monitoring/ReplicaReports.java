@@ -65,21 +65,21 @@ public final class ReplicaReports implements ReplicaListener {
     @Override
     public void applied(Txn txn) {
         if (txn instanceof Txn.Create create) {
-            written(create.path(), create.data());
+            written(create.path(), create.value().length());
         } else if (txn instanceof Txn.SetData set) {
-            written(set.path(), set.data());
+            written(set.path(), set.value().length());
         } else if (txn instanceof Txn.Delete delete) {
-            written(delete.path(), null);
+            written(delete.path(), 0);
         } else if (txn instanceof Txn.Multi multi && !multi.failed()) {
             multi.parts().forEach(this::applied);
         }
     }
 
     /** Path and data, as the original counts: not what the request took. */
-    private void written(Path path, byte[] data) {
+    private void written(Path path, int dataBytes) {
         String namespace = namespaces.of(path);
         if (namespace != null) {
-            int bytes = path.utf8().length + (data == null ? 0 : data.length);
+            int bytes = path.utf8().length + dataBytes;
             counters.record(Metric.WRITE_PER_NAMESPACE, namespace, bytes);
         }
     }
@@ -91,7 +91,7 @@ public final class ReplicaReports implements ReplicaListener {
 
     @Override
     public void ephemeralDeleted(long sessionId, Path path) {
-        written(path, null);
+        written(path, 0);
         audit.ephemeralDeleted(sessionId, path);
     }
 
