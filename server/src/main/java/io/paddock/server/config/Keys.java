@@ -96,6 +96,7 @@ final class Keys {
     static final Key SNAP_COUNT = property(Form.INT, "snapCount", "100000");
     static final Key SNAP_SIZE_LIMIT = property(Form.LONG, "snapSizeLimitInKb", "4194304");
     static final Key COMMIT_LOG_COUNT = property(Form.INT, "commitLogCount", "500");
+    static final Key SNAPSHOT_SIZE_FACTOR = ensembleProperty(Form.REAL, "snapshotSizeFactor", "0.33");
     static final Key PREALLOC_SIZE = property(Form.LONG, "preAllocSize", "65536");
     static final Key TXN_LOG_SIZE_LIMIT = property(Form.LONG, "txnLogSizeLimitInKb", "-1");
     static final Key UNCACHED_LOG = add("paddock.uncachedLog", Scope.BARE, Form.FLAG, "true", true);

@@ -24,6 +24,7 @@ import java.util.Locale;
  * @param commitLogTxns committed transactions kept in memory for peers, at least 500
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
  * @param uncachedLog a busy log, and the snapshots beside it, may be written past the cache of the system
+ * @param snapshotSizeFactor a learner is sent transactions from the log if they take no more than this part of a snapshot; at most 1, and 0 for any
  */
 public record StorageConfig(
         Path dataDir,
@@ -44,7 +45,54 @@ public record StorageConfig(
         int batchTxnsMax,
         int commitLogTxns,
         long commitLogBytes,
-        boolean uncachedLog) {
+        boolean uncachedLog,
+        double snapshotSizeFactor) {
+
+    private static final double SNAPSHOT_SIZE_FACTOR = 0.33;
+
+    /** With the usual {@code snapshotSizeFactor}. */
+    public StorageConfig(
+            Path dataDir,
+            Path dataLogDir,
+            int snapshotTxns,
+            long snapshotLogKb,
+            Compression compression,
+            long preallocateKb,
+            long rollLogKb,
+            boolean forceSync,
+            long fsyncWarnMs,
+            boolean trustEmpty,
+            boolean createDirectories,
+            boolean createDatabase,
+            boolean digests,
+            boolean lastZxidInSnapshot,
+            boolean closeSessionListsPaths,
+            int batchTxnsMax,
+            int commitLogTxns,
+            long commitLogBytes,
+            boolean uncachedLog) {
+        this(
+                dataDir,
+                dataLogDir,
+                snapshotTxns,
+                snapshotLogKb,
+                compression,
+                preallocateKb,
+                rollLogKb,
+                forceSync,
+                fsyncWarnMs,
+                trustEmpty,
+                createDirectories,
+                createDatabase,
+                digests,
+                lastZxidInSnapshot,
+                closeSessionListsPaths,
+                batchTxnsMax,
+                commitLogTxns,
+                commitLogBytes,
+                uncachedLog,
+                SNAPSHOT_SIZE_FACTOR);
+    }
 
     /** With a log that may be uncached. */
     public StorageConfig(
@@ -124,7 +172,8 @@ public record StorageConfig(
                 Math.max(1, settings.int32(Keys.MAX_BATCH_SIZE)),
                 commitLogTxns(settings),
                 commitLogBytes(settings),
-                settings.flag(Keys.UNCACHED_LOG));
+                settings.flag(Keys.UNCACHED_LOG),
+                snapshotSizeFactor(settings));
     }
 
     /** The directory of this key, null if there is none. */
@@ -171,6 +220,24 @@ public record StorageConfig(
     private static long commitLogBytes(Settings settings) {
         boolean counted = settings.isSet(Keys.COMMIT_LOG_COUNT) && !settings.isSet(Keys.COMMIT_LOG_BYTES);
         return counted ? 0 : settings.int64(Keys.COMMIT_LOG_BYTES);
+    }
+
+    /** What makes no sense ends no start, as in release 3.9. */
+    private static double snapshotSizeFactor(Settings settings) {
+        double factor;
+        try {
+            factor = Double.parseDouble(settings.text(Keys.SNAPSHOT_SIZE_FACTOR));
+        } catch (NumberFormatException notANumber) {
+            factor = Double.NaN;
+        }
+        if (factor <= 1) {
+            return factor;
+        }
+        settings.warn(
+                settings.find(Keys.SNAPSHOT_SIZE_FACTOR),
+                "snapshotSizeFactor is reset to " + SNAPSHOT_SIZE_FACTOR,
+                "a number up to 1; a negative one sends nothing from the log");
+        return SNAPSHOT_SIZE_FACTOR;
     }
 
     private static Compression compression(String method) {

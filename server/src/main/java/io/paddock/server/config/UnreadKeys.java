@@ -40,7 +40,6 @@ final class UnreadKeys {
         member(Scope.FILE, Form.INT, "multiAddress.reachabilityCheckTimeoutMs", "1000", probe);
         member(Scope.BARE, Form.FLAG, "zookeeper.multiAddress.reachabilityCheckEnabled", "true", probe);
         member(Scope.BARE, Form.INT, "zookeeper.multiAddress.reachabilityCheckTimeoutMs", "1000", probe);
-        member("snapshotSizeFactor", "0.33", "how much of the log on disk is sent to a learner rather than a snapshot");
         member(
                 "leader.maxConcurrentSnapSyncs",
                 "10",

@@ -266,11 +266,9 @@ final class Link {
     }
 
     private void begin(Snapshot snapshot) {
-        QuorumPacket header = QuorumPacket.of(PacketType.SNAP, snapshot.label);
-        untakenBytes.addAndGet(PacketCodec.bytes(header));
-        write(header);
         writeBatch();
-        sending = new SnapshotSending(port.sockets(), channel, snapshot.source, () -> port.tellMoved(this));
+        sending = new SnapshotSending(
+                port.sockets(), channel, snapshot.label, snapshot.source, () -> port.tellMoved(this));
         sending.start(port.helpers(), problem -> {
             sending = null;
             if (problem != null) {

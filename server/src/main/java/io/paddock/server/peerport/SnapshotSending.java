@@ -2,6 +2,9 @@ package io.paddock.server.peerport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.zab.PacketType;
+import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ExecutorService;
@@ -11,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The stream behind a SNAP packet on its way out. A helper writes it and waits while the learner does not take more; the event
+ * A SNAP packet and the stream behind it, or what their source sends instead, on their way out. A helper writes it and waits while the learner does not take more; the event
  * loop only passes on what has been written.
  */
 final class SnapshotSending {
@@ -24,6 +27,7 @@ final class SnapshotSending {
 
     private final Sockets sockets;
     private final Channel channel;
+    private final long label;
     private final SnapshotSource source;
     /** Called on the loop when the socket has taken some. */
     private final Runnable moved;
@@ -32,7 +36,8 @@ final class SnapshotSending {
     /** Set by the loop, read by the helper. */
     private volatile boolean aborted;
 
-    SnapshotSending(Sockets sockets, Channel channel, SnapshotSource source, Runnable moved) {
+    SnapshotSending(Sockets sockets, Channel channel, long label, SnapshotSource source, Runnable moved) {
+        this.label = label;
         this.sockets = sockets;
         this.channel = channel;
         this.source = source;
@@ -56,15 +61,24 @@ final class SnapshotSending {
 
     private void run(Consumer<String> done) {
         String problem = null;
+        String what = "the log";
+        Chunks out = new Chunks();
         try {
             if (!aborted) {
-                Chunks out = new Chunks();
-                source.writeTo(out);
+                if (!source.tryWriteInstead(out)) {
+                    what = "the snapshot";
+                    WireOutput snap = new WireOutput();
+                    QuorumPacket.of(PacketType.SNAP, label).write(snap);
+                    out.write(snap.array(), 0, snap.size());
+                    out.flush();
+                    source.writeTo(out);
+                }
                 out.flush();
             }
         } catch (IOException | RuntimeException e) {
-            problem = "the snapshot cannot be sent: " + e.getMessage();
+            problem = what + " cannot be sent: " + e.getMessage();
         } finally {
+            out.discard();
             source.close();
         }
         String outcome = problem;
@@ -131,6 +145,14 @@ final class SnapshotSending {
                 throw new IOException("this server stops");
             }
             needLink();
+        }
+
+        /** What was written and not flushed. */
+        void discard() {
+            if (chunk != null) {
+                chunk.release();
+                chunk = null;
+            }
         }
 
         private void send(ByteBuf full) {

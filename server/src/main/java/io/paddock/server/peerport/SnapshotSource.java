@@ -7,6 +7,13 @@ import java.io.OutputStream;
 public interface SnapshotSource {
 
     /**
+     * Writes packets that take the place of SNAP and its tree, or nothing: then it answers false. Called first, as {@link #writeTo} is.
+     */
+    default boolean tryWriteInstead(OutputStream out) throws IOException {
+        return false;
+    }
+
+    /**
      * Writes all that follows a SNAP packet, the signature at its end included, as {@link
      * io.paddock.server.storage.SnapshotWriter#streamToLearner} does; nothing is added to it. Called once at most, on a
      * helper thread, with a stream that waits while the learner does not take more.

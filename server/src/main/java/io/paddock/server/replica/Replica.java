@@ -482,7 +482,7 @@ public final class Replica {
             }
             apply(history.takeUnapplied());
         }
-        history.snapshotBytes(tree.dataSize() + tree.size() * ZNODE_BYTES);
+        history.snapshotBytes(snapshotBytes());
         Applied step = stream.end(tree);
         serving.onApplied(tree.lastZxid());
         return step;
@@ -492,6 +492,11 @@ public final class Replica {
     public TreeCapture captureCommitted() {
         world.alone(this::applyCommitted);
         return tree.capture();
+    }
+
+    /** What a snapshot of the tree would take, about. */
+    public long snapshotBytes() {
+        return tree.dataSize() + tree.size() * ZNODE_BYTES;
     }
 
     private void apply(Proposal proposal) {

@@ -23,6 +23,9 @@ final class TreeCheck {
     /** Whether the tree is exactly that of its zxid, as far as is known. */
     private boolean comparable = true;
 
+    /** The difference that was told last is one from a leader of another make, which has ended nothing. */
+    private boolean borne;
+
     TreeCheck(PeerWorld world) {
         this.world = world;
     }
@@ -33,6 +36,7 @@ final class TreeCheck {
 
     /** The tree is one that a leader has sent. */
     void onReceived() {
+        borne = false;
         comparable = false;
     }
 
@@ -44,9 +48,14 @@ final class TreeCheck {
         }
         if (foretold.treeDigest() == treeDigest) {
             comparable = true;
-        } else if (comparable) {
-            comparable = false; // Told once, if that is not the end.
-            world.diverged(txn.zxid(), foretold.treeDigest(), treeDigest, epochsOfOurs.made(txn.zxid()));
+            borne = false;
+            return;
+        }
+        boolean ofOurs = epochsOfOurs.made(txn.zxid());
+        if (comparable || borne && ofOurs) {
+            comparable = false; // Told once, if that is not the end; and again when a leader of ours says so too.
+            borne = !ofOurs;
+            world.diverged(txn.zxid(), foretold.treeDigest(), treeDigest, ofOurs);
         }
     }
 

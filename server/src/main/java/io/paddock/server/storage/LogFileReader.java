@@ -58,6 +58,11 @@ final class LogFileReader implements Closeable {
         buffer = new byte[(int) Math.max(64, Math.min(BUFFER_BYTES, size))];
     }
 
+    /** Before the first {@link #next}: begins with the record at that {@link #offset}. */
+    void skipTo(long recordOffset) {
+        nextOffset = recordOffset;
+    }
+
     /** Goes to the next record; false at the {@link #end}. */
     boolean next() throws IOException {
         if (end == null && nextOffset == LogFormat.HEADER_BYTES) {
@@ -113,6 +118,10 @@ final class LogFileReader implements Closeable {
 
     int type() {
         return BigEndian.int32(buffer, payloadStart() + LogFormat.TYPE_OFFSET);
+    }
+
+    int payloadBytes() {
+        return payloadBytes;
     }
 
     byte[] payload() {

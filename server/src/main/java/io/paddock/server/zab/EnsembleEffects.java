@@ -42,6 +42,14 @@ public interface EnsembleEffects {
      */
     void sendSnapshot(long link, long label);
 
+    /**
+     * The same; or DIFF, and a PROPOSAL and a COMMIT for each transaction that is lacking, if the log still has them and they are worth
+     * it. The learner has the same history behind either, so nobody is told which it was.
+     */
+    default void sendLackOrSnapshot(long link, Lack lack, long label) {
+        sendSnapshot(link, label);
+    }
+
     /** End a link. Nothing of it is delivered any more; not answered. */
     void unlink(long link, String why);
 

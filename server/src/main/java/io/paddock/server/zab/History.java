@@ -165,6 +165,7 @@ public final class History {
     /** What a snapshot of the tree would take, about: what would take a learner longer is not kept. */
     public void snapshotBytes(long bytes) {
         recent.worth(Math.max(bytes / TXN_WEIGHT, Math.min(bytes, SHORT_DIFF_BYTES)));
+        recent.uselessBeyond(Math.max(bytes, SHORT_DIFF_BYTES));
     }
 
     RecentTxns recent() {

@@ -10,7 +10,8 @@ import java.util.List;
  *
  * <p>So many are kept at least, and more as long as they take no more bytes than they may, nor than what a learner would be
  * sent instead of them. Only what is sent of them is kept, not what made them and not what they were decoded to. However few
- * they are, all together take no more than a link may hold: a learner that lacked them could not be sent them.
+ * they are, all together take no more than a link may hold: a learner that lacked them could not be sent them. Of older
+ * ones only the {@link EpochEnds numbers} are known, by which they can be looked for in the log.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,6 +27,9 @@ public final class RecentTxns {
     private final long bytesMost;
     private long bytesWorth = Long.MAX_VALUE;
 
+    private long bytesUseless = Long.MAX_VALUE;
+
+    private final EpochEnds epochEnds = new EpochEnds();
     private PayloadRing ring = new PayloadRing();
 
     /** The history up to here precedes the first transaction. Known to be a state that this history went through. */
@@ -55,12 +59,18 @@ public final class RecentTxns {
         bytesWorth = snapshotBytes;
     }
 
+    /** However few they are, no more is kept than is sent in that many bytes; unless they are bounded by their number alone. */
+    void uselessBeyond(long snapshotBytes) {
+        bytesUseless = bytesMax == 0 ? Long.MAX_VALUE : snapshotBytes;
+    }
+
     void add(Proposal proposal) {
         if (least == 0 && bytesMax == 0) {
             base = proposal.zxid(); // Nobody will ever need it.
             return;
         }
         assert ring.size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
+        epochEnds.onNext(end(), proposal.zxid());
         ring.add(proposal.zxid(), proposal.payload());
         while (isTooMuch()) {
             base = ring.zxid(0);
@@ -71,7 +81,7 @@ public final class RecentTxns {
     private boolean isTooMuch() {
         long bytes = ring.bytes() + (long) ring.size() * ENTRY_BYTES;
         return ring.size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
-                || ring.size() > 1 && bytes > bytesMost;
+                || ring.size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
     }
 
     private long bytesToSend() {
@@ -81,6 +91,7 @@ public final class RecentTxns {
     /** Starts anew behind that zxid. */
     void reset(long newBase) {
         ring = new PayloadRing();
+        epochEnds.clear();
         base = newBase;
     }
 
@@ -88,6 +99,7 @@ public final class RecentTxns {
         while (ring.size() > 0 && ring.zxid(ring.size() - 1) > zxid) {
             ring.removeLast();
         }
+        epochEnds.truncate(zxid);
         if (zxid < base) {
             reset(zxid);
         }
@@ -142,6 +154,19 @@ public final class RecentTxns {
         Proposal[] following = new Proposal[ring.size() - from];
         Arrays.setAll(following, i -> Proposal.toBeSent(ring.payload(from + i)));
         return Arrays.asList(following);
+    }
+
+    /**
+     * What follows a claim before the base; null unless that is a prefix, and all that is not here has been on disk. Epoch 0 is
+     * that of servers that were alone, whose numbers say nothing to each other.
+     */
+    Lack lackOf(long claim, long durable) {
+        if (claim < Zxid.of(1, 0) || claim >= base || durable < base) {
+            return null;
+        }
+        long logEnd = Math.min(durable, end());
+        List<Lack.Span> logged = epochEnds.between(claim, logEnd);
+        return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
     }
 
     /** The index of the first transaction with that zxid or a higher one; the size if there is none. */

@@ -146,6 +146,12 @@ public final class Synchronizing implements EnsembleRole {
         return this;
     }
 
+    /** A long DIFF is written as slowly as a snapshot. */
+    @Override
+    public EnsembleRole onLogSynced(long nowMs, EnsembleEffects effects) {
+        return onDiskMoved(nowMs);
+    }
+
     private void begin(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {
             case DIFF -> committedUpTo = history.end();

@@ -147,6 +147,18 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void aSnapshotSizeFactorThatMakesNoSenseIsTheUsualOne() throws IOException {
+        assertThat(accepted(SMALLEST).storage().snapshotSizeFactor()).isEqualTo(0.33);
+        assertThat(accepted(SMALLEST + "snapshotSizeFactor=-1\n").storage().snapshotSizeFactor())
+                .isEqualTo(-1);
+        for (String nonsense : List.of("1.5", "a third", "NaN", "")) {
+            String text = SMALLEST + "snapshotSizeFactor=" + nonsense + "\n";
+            assertThat(accepted(text).storage().snapshotSizeFactor()).isEqualTo(0.33);
+            assertThat(problems(read(text), Severity.WARN).toString()).contains("snapshotSizeFactor is reset to 0.33");
+        }
+    }
+
+    @Test
     void allProblemsAreReportedAtOnceInTheOrderOfTheFile() throws IOException {
         ConfigResult result = read("tickTime=0\nclientPort=x\nfoo=bar\nlocalSessionsEnabled=perhaps\n");
         assertThat(result.problems()).extracting(Problem::line).containsExactly(0, 1, 2, 3, 4);

@@ -122,6 +122,46 @@ class QuorumPortSnapshotTest {
         assertThat(stream(snap.snapshot().tree())).hasSameSizeAs(stream.bytes());
     }
 
+    @ParameterizedTest(name = "fails: {0}")
+    @ValueSource(booleans = {false, true})
+    void whatIsSentInsteadTakesThePlaceOfSnapAndNothingFollowsItsFailure(boolean fails) throws Exception {
+        LinkBench.Pair pair = links.pair();
+        CountDownLatch closed = new CountDownLatch(1);
+        pair.leader().sendSnapshot(pair.atLeader(), 77, new SnapshotSource() {
+            @Override
+            public boolean tryWriteInstead(OutputStream out) throws IOException {
+                WireOutput diff = new WireOutput();
+                QuorumPacket.of(PacketType.DIFF, 76).write(diff);
+                out.write(diff.toByteArray());
+                if (fails) {
+                    throw new IOException("it was purged");
+                }
+                return true;
+            }
+
+            @Override
+            public void writeTo(OutputStream out) {
+                throw new IllegalStateException("no tree is wanted");
+            }
+
+            @Override
+            public void close() {
+                closed.countDown();
+            }
+        });
+        pair.leader().send(pair.atLeader(), QuorumPacket.of(PacketType.NEW_LEADER, 78));
+        pair.leader().flush();
+        if (fails) {
+            links.learnerTold.await(Told.Unlinked.class, told -> true);
+        } else {
+            links.learnerTold.await(Told.Packet.class, told -> told.packet().type() == PacketType.NEW_LEADER);
+        }
+        assertThat(links.learnerTold.all(Told.Packet.class))
+                .extracting(told -> told.packet().type())
+                .isEqualTo(fails ? List.of() : List.of(PacketType.DIFF, PacketType.NEW_LEADER));
+        assertThat(closed.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
     @ParameterizedTest(name = "{0} znodes")
     @CsvSource({"0", "1", "30000"})
     void aTreeTravelsWithPacketsBeforeAndBehindIt(int nodes) throws Exception {

@@ -462,6 +462,24 @@ class LeaderRolesTest {
         assertThat(role).isInstanceOf(Looking.class);
     }
 
+    @Test
+    void aLearnerThatDoesNotGetThroughTheLogIsSentASnapshotTheNextTime() {
+        lead();
+        for (int i = 1; i <= 500; i++) {
+            propose("2." + i);
+        }
+        synced("2.500");
+        ack(21, "2.500");
+        world.take();
+        late(31, 3, "1.1");
+        assertThat(world.take()).contains("31 LOG from 1.2 or SNAP 2.500");
+        late(32, 3, "1.2");
+        assertThat(world.take()).contains("32 SNAP 2.500");
+        ack(32, "2.0");
+        late(33, 3, "1.2");
+        assertThat(world.take()).contains("32 UP_TO_DATE -1", "33 LOG from 1.3 or SNAP 2.500");
+    }
+
     private void establish() {
         role = new Establishing(Zab.self(1, 3, history), nowMs);
         role = ((Establishing) role).begin(nowMs, world);

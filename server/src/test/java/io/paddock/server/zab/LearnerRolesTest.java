@@ -342,6 +342,22 @@ class LearnerRolesTest {
     }
 
     @Test
+    void whileItWritesALongDiffItSaysThatItsDiskGetsOn() {
+        discover();
+        receive(QuorumPacket.of(PacketType.LEADER_INFO, z("2.0"), LeaderInfo.ofOurs()));
+        persisted(2, 1);
+        receive(PacketType.DIFF, "1.5");
+        receive(Zab.proposal(z("1.4")));
+        receive(Zab.proposal(z("1.5")));
+        receive(PacketType.NEW_LEADER, "2.0");
+        world.take();
+        history.onLogSynced(z("1.4"));
+        role = role.onLogSynced(0, world);
+        receive(PacketType.PING, "1.5");
+        assertThat(world.take()).containsExactly("5 PING 1.5");
+    }
+
+    @Test
     void whileItSavesItAnswersNoPingOfOtherLeaders() {
         synchronize();
         receive(PacketType.SNAP, "2.2");

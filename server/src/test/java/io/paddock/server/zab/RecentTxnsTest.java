@@ -7,6 +7,7 @@ import io.paddock.common.Zxid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,80 @@ class RecentTxnsTest {
                     .extracting(Proposal::zxid)
                     .isEqualTo(list.stream().filter(zxid -> zxid > asked).toList());
         }
+    }
+
+    @Test
+    void howeverFewTheyAreTheyTakeNoMoreThanASnapshotUnlessOnlyTheirNumberIsSet() {
+        RecentTxns recent = of(500, 1, 10);
+        RecentTxns counted = of(500, 0, 10);
+        for (RecentTxns each : List.of(recent, counted)) {
+            each.uselessBeyond(3 * SENT_BYTES);
+            each.add(Zab.txn(z("1.11")));
+        }
+        assertThat(recent.size()).isEqualTo(3);
+        assertThat(counted.size()).isEqualTo(11);
+    }
+
+    /** Against a list of all the history, which goes on, is cut and is replaced. */
+    @Test
+    void whatIsLackingIsAllThatFollowsAPrefix() {
+        Random random = new Random(11);
+        RecentTxns recent = new RecentTxns(3, z("1.0"), List.of());
+        List<Long> history = new ArrayList<>(List.of(z("1.0")));
+        int found = 0;
+        for (int step = 0; step < 20_000; step++) {
+            change(recent, history, random);
+            long claim = history.get(random.nextInt(history.size())) + random.nextInt(3) - 1;
+            long durable = history.get(Math.max(0, history.size() - 1 - random.nextInt(6)));
+            boolean prefix = history.contains(claim) || (Zxid.counter(claim) == 0 && history.contains(claim + 1));
+            Lack lack = recent.lackOf(claim, durable);
+            if (lack != null) {
+                found++;
+                assertThat(prefix || claim < history.get(0) && Zxid.epoch(claim) == Zxid.epoch(history.get(0)))
+                        .isTrue();
+                assertThat(zxidsOf(lack).filter(zxid -> zxid > history.get(0)))
+                        .containsExactlyElementsOf(history.stream()
+                                .skip(1)
+                                .filter(zxid -> zxid > claim)
+                                .toList());
+                assertThat(lack.logged().get(lack.logged().size() - 1).last()).isLessThanOrEqualTo(durable);
+                assertThat(lack.end()).isEqualTo(recent.end());
+                assertThat(lack.count()).isEqualTo(zxidsOf(lack).count());
+            } else {
+                assertThat(prefix && claim < recent.base() && durable >= recent.base())
+                        .isFalse();
+            }
+        }
+        assertThat(found).isGreaterThan(5_000);
+    }
+
+    private static void change(RecentTxns recent, List<Long> history, Random random) {
+        long last = history.get(history.size() - 1);
+        if (history.size() > 60) {
+            long label = Zxid.of(Zxid.epoch(last) + 1, random.nextInt(3));
+            history.clear();
+            history.add(label);
+            recent.reset(label);
+        } else if (random.nextInt(30) == 0 && recent.size() > 1) {
+            history.remove(history.size() - 1);
+            recent.truncate(history.get(history.size() - 1));
+        } else {
+            history.add(random.nextInt(8) == 0 ? Zxid.of(Zxid.epoch(last) + 1 + random.nextInt(2), 1) : last + 1);
+            recent.add(Zab.txn(history.get(history.size() - 1)));
+        }
+    }
+
+    private static LongStream zxidsOf(Lack lack) {
+        return LongStream.concat(
+                lack.logged().stream().flatMapToLong(span -> LongStream.rangeClosed(span.first(), span.last())),
+                lack.newer().stream().mapToLong(Proposal::zxid));
+    }
+
+    @Test
+    void whatAServerHasNumberedAloneIsNoPrefixOfAnothersLog() {
+        RecentTxns recent = new RecentTxns(1, 0, Zab.txns(1, 2, 3, z("1.1"), z("1.2")));
+        assertThat(recent.lackOf(2, z("1.2"))).isNull();
+        assertThat(recent.lackOf(-1, z("1.2"))).isNull();
     }
 
     private static RecentTxns of(int least, long bytesMax, int transactions) {

@@ -70,6 +70,11 @@ final class Recorder implements EnsembleEffects, ClientSide {
     }
 
     @Override
+    public void sendLackOrSnapshot(long link, Lack lack, long label) {
+        add(link + " LOG from " + hex(lack.logged().get(0).first()) + " or SNAP " + hex(label));
+    }
+
+    @Override
     public void unlink(long link, String why) {
         add("unlink " + link);
     }

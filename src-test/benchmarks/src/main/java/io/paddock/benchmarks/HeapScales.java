@@ -29,6 +29,7 @@ final class HeapScales {
                 new Scale("rewrite", ZNODES, HeapScales::rewrite),
                 new Scale("packed", ZNODES, HeapScales::packed),
                 new Scale("return", ZNODES, HeapScales::comeBack),
+                new Scale("lag", ZNODES, HeapScales::lag),
                 new Scale("readers", 2_000, HeapScales::readers));
     }
 
@@ -77,6 +78,18 @@ final class HeapScales {
             write(leader, trial.size(), trial.size(), Frames::create);
             follower.kill();
             write(leader, trial.size(), trial.size(), Frames::setData);
+            trial.time("until it serves", leader, follower::start);
+        }
+    }
+
+    /** It has missed a write of every sixth: more than a leader keeps in memory, and what its log is good for. */
+    private static void lag(Trial trial) throws IOException {
+        try (BenchedEnsemble ensemble = trial.startEnsemble()) {
+            BenchedServer leader = ensemble.leader();
+            BenchedServer follower = ensemble.follower();
+            write(leader, trial.size(), trial.size(), Frames::create);
+            follower.kill();
+            write(leader, trial.size(), trial.size() / 6, Frames::setData);
             trial.time("until it serves", leader, follower::start);
         }
     }

@@ -309,6 +309,28 @@ class DiskScenarioTest {
         assertThat(heir.tree().sessions()).containsKey(7L);
     }
 
+    /** H48: a server that has just started cannot know who led the epoch of what it has missed. The present leader it knows. */
+    @Test
+    void aDifferenceThatWasBorneEndsAServerWhenALeaderOfOursFindsItToo() {
+        Stage stage = new Stage(3);
+        stage.boot(1, 2, 3);
+        Probe probe = stage.session(stage.leaderOf(1, 2, 3));
+        SimPeer other = stage.peer(1);
+        stage.done(probe.create("/a"));
+        stage.pass(100);
+        other.kill("test");
+        stage.done(probe.create("/b"));
+        stage.peer(3).kill("test");
+        stage.boot(3);
+        SimPeer leader = stage.leaderOf(2, 3);
+        other.letMeetStrangers();
+        stage.boot(1);
+        other.deliver(() -> other.process().rotMemory("/a"));
+        stage.await("it has what it missed", () -> stage.has(other, "/b"));
+        stage.session(leader);
+        stage.await("it ends", () -> !other.isUp());
+    }
+
     /** H41: a force fails. The server stops, and what it acknowledged before is on its disk. */
     @Test
     void aFailedForceIsNotAcknowledged() {

@@ -46,6 +46,7 @@ final class SimPeer implements Party {
     /** Counts processes: what was put down for an older one is not for this one. */
     private int life;
 
+    private boolean countedOnLostDisk;
     private boolean wiped;
     private boolean meetsStrangers;
     private long pausedUntilMs;
@@ -287,6 +288,16 @@ final class SimPeer implements Party {
     /** Whether all that it ever acknowledged is committed. */
     boolean owesNothing() {
         return ghosts.acked().isPrefixOf(world.witness().committed());
+    }
+
+    /** It proposes members that need a follower of which it has not learnt yet that it has lost its data. */
+    void countsOnLostDisk() {
+        trace(() -> "counts on a disk that is lost");
+        countedOnLostDisk = true;
+    }
+
+    boolean countedOnLostDisk() {
+        return countedOnLostDisk;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.SessionOpened;
 import io.paddock.server.storage.EpochFiles;
+import io.paddock.server.storage.LogDiff;
 import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.Tree;
@@ -31,6 +32,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.PacketType;
@@ -83,6 +85,9 @@ final class SimProcess implements PeerWorld {
     private long offeredEpoch;
 
     private boolean memoryRots;
+
+    /** Transactions in the DIFFs that began in its log. */
+    private long sentFromLog;
 
     SimProcess(
             SimPeer peer,
@@ -298,6 +303,28 @@ final class SimProcess implements PeerWorld {
         world.network().send(sid, link, packet, snapshot);
     }
 
+    /** One in four is taken to be too long. No luck is drawn, which would shift all that a seed means. */
+    @Override
+    public void sendLackOrSnapshot(long link, Lack lack, long ofLabel) {
+        LogDiff diff = lack.count() % 4 == 0 ? null : storage.diff(lack);
+        if (diff == null) {
+            sendSnapshot(link, ofLabel);
+            return;
+        }
+        replica.captureCommitted().close();
+        sentFromLog += lack.count();
+        trace(() -> "sends " + lack.logged() + " from its log");
+        try {
+            diff.sendTo(packet -> send(link, packet));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    long sentFromLog() {
+        return sentFromLog;
+    }
+
     @Override
     public void unlink(long link, String why) {
         if (IMPOSSIBLE.matcher(why).matches() && !(world.network().otherEnd(sid, link) instanceof Stranger)) {
@@ -340,6 +367,18 @@ final class SimProcess implements PeerWorld {
     @Override
     public void configured(Configuration configuration) {
         peer.configured(configuration.current(), configuration.lastSeen());
+        if (configuration.changes() && replica.role() instanceof Leading leading) {
+            var peers = world.workload().peers();
+            boolean deceived = leading.followership().learners().stream()
+                    .anyMatch(learner ->
+                            learner.follower() && peers.get(learner.sid()).isBlank());
+            if (deceived
+                    && !configuration
+                            .lastSeen()
+                            .isQuorum(voter -> !peers.get(voter).isBlank())) {
+                peer.countsOnLostDisk();
+            }
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.HistoryFiles;
+import io.paddock.server.storage.LogDiff;
 import io.paddock.server.storage.MemberRecovery;
 import io.paddock.server.storage.Quarantine;
 import io.paddock.server.storage.RecoveredState;
@@ -20,6 +21,7 @@ import io.paddock.server.storage.TxnLogListener;
 import io.paddock.server.storage.TxnLogOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.Proposal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,6 +43,9 @@ final class SimStorage {
     };
 
     private static final long HANG_STEP_MS = 20;
+
+    /** Here all of its packets are on the way at once, and L8 counts them. */
+    private static final long DIFF_BYTES_MAX = 60_000;
 
     /** Something to do. */
     private interface Task {
@@ -236,6 +241,16 @@ final class SimStorage {
 
     private Quarantine quarantine() {
         return new Quarantine(disk, DIRECTORY, DIRECTORY);
+    }
+
+    /** Null if it is too long, or the log does not have all of it. */
+    LogDiff diff(Lack lack) {
+        LogDiff.Limits limits = new LogDiff.Limits(DIFF_BYTES_MAX, Long.MAX_VALUE, Long.MAX_VALUE);
+        try {
+            return LogDiff.tryFind(disk, DIRECTORY, lack, limits, () -> true);
+        } catch (IOException purgedOrRotten) {
+            return null;
+        }
     }
 
     /** The names of the files and folders on its disk. */

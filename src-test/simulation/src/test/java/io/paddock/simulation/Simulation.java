@@ -363,6 +363,12 @@ final class Simulation {
         }
         trace.line(0, () -> "all faults end");
         long start = agenda.nowMs();
+        if (peers.values().stream().anyMatch(SimPeer::countedOnLostDisk)) {
+            run(ms); // Such members may never elect anybody, and must not: what is left to be shown is that nothing
+            // is wrong.
+            judgeHistory();
+            return;
+        }
         expect("L1", ms, () -> peers.values().stream().anyMatch(SimPeer::leads), "nobody leads");
         expect("L2", ms, () -> peers.values().stream().allMatch(SimPeer::serves), "not everybody serves");
         if (!world.workload().clients().isEmpty()) {

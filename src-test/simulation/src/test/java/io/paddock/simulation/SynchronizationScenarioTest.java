@@ -310,6 +310,51 @@ class SynchronizationScenarioTest {
         assertThat(stage.has(stage.peer(1), "/n0")).isTrue();
     }
 
+    /** H11: what is no longer in memory comes from the log, also where an epoch has ended in between. */
+    @Test
+    void whoLacksMoreThanIsInMemoryIsSentItFromTheLog() {
+        Stage stage = new Stage(3, 0, new ZabOptions(200, 2_000, 1_000, 2, ZabOptions.COUNTER_MAX, false));
+        stage.boot(1, 2, 3);
+        Probe first = stage.session(stage.leaderOf(1, 2, 3));
+        stage.done(first.create("/seen"));
+        stage.pass(100);
+        stage.peer(1).kill("test");
+        createSome(stage, first, "/first", 5);
+        stage.peer(3).kill("test");
+        stage.boot(3);
+        SimPeer leader = stage.leaderOf(2, 3);
+        createSome(stage, stage.session(leader), "/second", 5);
+        stage.boot(1);
+        stage.leaderOf(1, 2, 3);
+        assertThat(stage.has(stage.peer(1), "/first0")).isTrue();
+        assertThat(stage.has(stage.peer(1), "/second4")).isTrue();
+        assertThat(leader.process().sentFromLog()).isEqualTo(11);
+    }
+
+    /** H11: the log goes on with a new epoch behind any zxid of the old one, also behind one that it never had. */
+    @Test
+    void theLogIsNotSentToWhoHasWhatNobodyElseSaw() {
+        Stage stage = new Stage(3, 0, new ZabOptions(200, 2_000, 1_000, 2, ZabOptions.COUNTER_MAX, false));
+        stage.boot(1, 2, 3);
+        SimPeer old = stage.leaderOf(1, 2, 3);
+        Probe probe = stage.session(old);
+        stage.isolate(old.sid());
+        probe.create("/orphan");
+        stage.await("the old leader resigns", () -> !old.serves());
+        SimPeer next = stage.leaderOf(1, 2);
+        createSome(stage, stage.session(next), "/kept", 5);
+        stage.mend();
+        stage.leaderOf(1, 2, 3);
+        assertThat(stage.has(old, "/orphan")).isFalse();
+        assertThat(next.process().sentFromLog()).isZero();
+    }
+
+    private static void createSome(Stage stage, Probe probe, String prefix, int count) {
+        for (int i = 0; i < count; i++) {
+            stage.done(probe.create(prefix + i));
+        }
+    }
+
     /** H10: the power fails while the history of a new epoch is on disk and the epoch is not. */
     @Test
     void aHistoryThatIsAheadOfItsEpochIsNoDamage() {

@@ -6,6 +6,7 @@ import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.HistoryFiles;
+import io.paddock.server.storage.LogDiff;
 import io.paddock.server.storage.Quarantine;
 import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.Recovery;
@@ -15,9 +16,11 @@ import io.paddock.server.storage.StorageFailure;
 import io.paddock.server.storage.TxnLog;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.Lack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -91,6 +94,11 @@ public final class HistoryKeeper {
     /** The same for a member whose heap does not hold a second tree. */
     public SnapshotIntake spoolingIntake() throws IOException {
         return SnapshotSpool.intake(disk, directories.snapshots());
+    }
+
+    /** See {@link LogDiff#tryFind}. Any thread; it waits for the disk. */
+    public LogDiff tryFindDiff(Lack lack, LogDiff.Limits limits, BooleanSupplier inTime) throws IOException {
+        return LogDiff.tryFind(disk, directories.logs(), lack, limits, inTime);
     }
 
     /** Before the log thread starts. */

@@ -12,7 +12,6 @@ import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.PeerPort;
-import io.paddock.server.peerport.SnapshotSource;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
@@ -28,7 +27,6 @@ import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.storage.SnapshotSpool;
-import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
@@ -38,6 +36,7 @@ import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
+import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Observing;
@@ -45,11 +44,11 @@ import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Self;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +71,7 @@ final class Membership implements RunMode, PeerWorld {
     private final RoleQuestions questions;
     private final ReplicaThread replicaThread;
     private final HistoryKeeper history;
+    private final CatchUpSources catchUps;
     private final HistoryChanges changes;
     private final SnapshotSchedule snapshots;
     private final ClientService clients;
@@ -116,6 +116,7 @@ final class Membership implements RunMode, PeerWorld {
         this.sid = configuration.serverId();
         this.replicaThread = parts.replicaThread();
         this.history = parts.database().keeper();
+        this.catchUps = new CatchUpSources(configuration, history);
         this.changes = parts.database().changes();
         this.snapshots = parts.database().snapshotSchedule();
         this.clients = parts.clients();
@@ -296,24 +297,17 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public void sendSnapshot(long link, long label) {
         times.sentSnapshot();
+        port.sendSnapshot(link, label, CatchUpSources.tree(replica.captureCommitted()));
+    }
+
+    @Override
+    public void sendLackOrSnapshot(long link, Lack lack, long label) {
         TreeCapture capture = replica.captureCommitted();
-        port.sendSnapshot(link, label, new SnapshotSource() {
-            @Override
-            public void writeTo(OutputStream out) throws IOException {
-                capture.readOnce(Runtime.getRuntime().maxMemory());
-                SnapshotWriter.streamToLearner(capture, out);
-            }
-
-            @Override
-            public void onWaiting() {
-                capture.requireRoom();
-            }
-
-            @Override
-            public void close() {
-                capture.close();
-            }
-        });
+        Consumer<Boolean> counted = fromLog -> replicaThread.post(fromLog ? times::sentDiff : times::sentSnapshot);
+        port.sendSnapshot(
+                link,
+                label,
+                catchUps.logOrTree(lack, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted));
     }
 
     @Override

@@ -63,8 +63,12 @@ final class RoleTimes {
 
     void sent(QuorumPacket packet) {
         if (packet.code() == PacketType.DIFF.code()) {
-            counters.increment(Metric.DIFF_COUNT);
+            sentDiff();
         }
+    }
+
+    void sentDiff() {
+        counters.increment(Metric.DIFF_COUNT);
     }
 
     void sentSnapshot() {

@@ -1,0 +1,147 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.peerport.SnapshotSource;
+import io.paddock.server.runtime.history.HistoryKeeper;
+import io.paddock.server.storage.LogDiff;
+import io.paddock.server.storage.SnapshotWriter;
+import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.Lack;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a learner is sent that lacks more than is kept in memory: transactions from the log where they are worth it, else the tree
+ * (decision 0011). Immutable; each source is owned by the helper of its link.
+ */
+final class CatchUpSources {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CatchUpSources.class);
+
+    /** Nobody knows the heap of a learner, so ours stands for it. */
+    private static final long HEAP_SHARE = 8;
+
+    /** Of what the tree leaves of it. */
+    private static final long FREE_HEAP_SHARE = 4;
+
+    /** A learner applies all of it in one step, and is silent meanwhile. */
+    private static final long HEAP_BYTES_MOST = 1L << 30;
+
+    /** A log is passed over at many times the pace at which a learner takes a tree. */
+    private static final long FILE_TO_SNAPSHOT = 4;
+
+    /** Of the silence that a learner bears, the part that may go into the search. */
+    private static final long SILENCE_SHARE = 4;
+
+    private final HistoryKeeper history;
+    private final double sizeFactor;
+    private final long searchNanosMax;
+
+    CatchUpSources(ServerConfig config, HistoryKeeper history) {
+        this.history = history;
+        this.sizeFactor = config.storage().snapshotSizeFactor();
+        long silenceMs = (long) config.sessions().tickMs() * config.ensemble().initLimit();
+        this.searchNanosMax = TimeUnit.MILLISECONDS.toNanos(silenceMs / SILENCE_SHARE);
+    }
+
+    /** Takes ownership of the capture. */
+    static SnapshotSource tree(TreeCapture capture) {
+        return new OfTree(capture);
+    }
+
+    /**
+     * Takes ownership of the capture.
+     *
+     * @param treeBytes what its tree takes of the heap, about
+     * @param snapshotBytes what it would take on the link, about
+     * @param chosen is told by the helper whether it is the log
+     */
+    SnapshotSource logOrTree(
+            Lack lack, TreeCapture capture, long treeBytes, long snapshotBytes, Consumer<Boolean> chosen) {
+        long heap = Runtime.getRuntime().maxMemory();
+        LogDiff.Limits limits = new LogDiff.Limits(
+                sizeFactor == 0 ? Long.MAX_VALUE : (long) (sizeFactor * (double) snapshotBytes), // As in release 3.9.
+                Math.min(HEAP_BYTES_MOST, Math.min(heap / HEAP_SHARE, (heap - treeBytes) / FREE_HEAP_SHARE)),
+                FILE_TO_SNAPSHOT * snapshotBytes);
+        return new OfTree(capture) {
+            @Override
+            public boolean tryWriteInstead(OutputStream out) throws IOException {
+                capture.readOnce(heap); // From here on it knows how much room it may take.
+                LogDiff diff = tryFind(lack, limits, capture);
+                chosen.accept(diff != null);
+                if (diff == null) {
+                    return false;
+                }
+                close(); // What is replaced from here on need not stay in the heap.
+                LOG.info(
+                        "A learner is sent {} transactions from the log, up to {}",
+                        lack.count(),
+                        Zxid.toHex(lack.end()));
+                WireOutput bytes = new WireOutput();
+                diff.sendTo(packet -> {
+                    bytes.clear();
+                    packet.write(bytes);
+                    out.write(bytes.array(), 0, bytes.size());
+                });
+                return true;
+            }
+        };
+    }
+
+    /** The capture costs the heap what is replaced meanwhile. */
+    private LogDiff tryFind(Lack lack, LogDiff.Limits limits, TreeCapture capture) {
+        long startNanos = System.nanoTime();
+        String why =
+                "they are too many bytes for snapshotSizeFactor or the heap, or lie in a log that is far longer than the tree";
+        try {
+            LogDiff diff = history.tryFindDiff(lack, limits, () -> {
+                capture.requireRoom();
+                return System.nanoTime() - startNanos < searchNanosMax;
+            });
+            if (diff != null) {
+                return diff;
+            }
+        } catch (IOException | UncheckedIOException e) {
+            why = e.getMessage();
+        }
+        LOG.info("A learner is sent a snapshot instead of {} transactions: {}", lack.count(), why);
+        return null;
+    }
+
+    private static class OfTree implements SnapshotSource {
+        /** Null once it is closed. */
+        private TreeCapture capture;
+
+        OfTree(TreeCapture capture) {
+            this.capture = capture;
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            capture.readOnce(Runtime.getRuntime().maxMemory());
+            SnapshotWriter.streamToLearner(capture, out);
+        }
+
+        @Override
+        public void onWaiting() {
+            if (capture != null) {
+                capture.requireRoom();
+            }
+        }
+
+        @Override
+        public void close() {
+            if (capture != null) {
+                capture.close();
+                capture = null;
+            }
+        }
+    }
+}
