@@ -26,7 +26,8 @@ public final class ServerBenchmark {
             return;
         }
         if (options == null) {
-            Workloads.all(new TrafficServers(null, false), null, null, new TrafficEnsembles(null))
+            TrafficEnsembles unstarted = new TrafficEnsembles(null, false);
+            Workloads.all(new TrafficServers(null, false), null, null, unstarted, unstarted)
                     .forEach(workload -> System.out.println(workload.name()));
             return;
         }
@@ -43,9 +44,11 @@ public final class ServerBenchmark {
         try (TrafficServers servers = new TrafficServers(options, false);
                 TrafficServers encrypted = new TrafficServers(options, true);
                 TrafficServers audited = TrafficServers.audited(options);
-                TrafficEnsembles ensembles = new TrafficEnsembles(options)) {
-            FigureTable table =
-                    measure(chosen(options, Workloads.all(servers, encrypted, audited, ensembles)), options);
+                TrafficEnsembles ensembles = new TrafficEnsembles(options, false);
+                TrafficEnsembles encryptedEnsembles = new TrafficEnsembles(options, true)) {
+            FigureTable table = measure(
+                    chosen(options, Workloads.all(servers, encrypted, audited, ensembles, encryptedEnsembles)),
+                    options);
             System.out.println(Surroundings.of(options).sentence());
             System.out.println();
             System.out.println(options.markdown() ? table.markdown() : table.aligned());

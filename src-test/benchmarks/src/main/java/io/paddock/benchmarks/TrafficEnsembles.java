@@ -21,15 +21,19 @@ final class TrafficEnsembles implements AutoCloseable {
     private final Options options;
     private final Map<Contender, BenchedEnsemble> ensembles = new EnumMap<>(Contender.class);
 
-    TrafficEnsembles(Options options) {
+    /** Whether the members speak TLS to each other, which no floor does. */
+    private final boolean encrypted;
+
+    TrafficEnsembles(Options options, boolean encrypted) {
         this.options = options;
+        this.encrypted = encrypted;
     }
 
     Servers through(Entrance entrance) {
         return new Servers() {
             @Override
             public List<Contender> contenders() {
-                return options.servers();
+                return encrypted ? options.realServers() : options.servers();
             }
 
             @Override
@@ -54,6 +58,10 @@ final class TrafficEnsembles implements AutoCloseable {
         if (ensemble == null) {
             ensemble = new BenchedEnsemble(contender, options);
             ensembles.put(contender, ensemble);
+            if (encrypted) {
+                Encryption encryption = new Encryption(ensemble.members().get(0).directory());
+                ensemble.members().forEach(encryption::configureMember);
+            }
             ensemble.start();
             TrafficServers.fill(ensemble.leader(), TrafficServers.PATHS);
             TrafficServers.warm(ensemble.targets(), WARM_NANOS);

@@ -11,15 +11,26 @@ final class Workloads {
 
     private Workloads() {}
 
-    /** @param encrypted servers that the load reaches over TLS */
+    /**
+     * @param encrypted servers that the load reaches over TLS
+     * @param encryptedEnsembles whose members speak it to each other
+     */
     static List<Workload> all(
-            TrafficServers servers, TrafficServers encrypted, TrafficServers audited, TrafficEnsembles ensembles) {
-        return Stream.of(ofOneServer(servers, encrypted, audited), ofThreeServers(ensembles), Scales.all())
+            TrafficServers servers,
+            TrafficServers encrypted,
+            TrafficServers audited,
+            TrafficEnsembles ensembles,
+            TrafficEnsembles encryptedEnsembles) {
+        return Stream.of(
+                        ofOneServer(servers, encrypted, audited),
+                        ofThreeServers(ensembles, encryptedEnsembles),
+                        Scales.all())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private static List<Workload> ofThreeServers(TrafficEnsembles ensembles) {
+    private static List<Workload> ofThreeServers(TrafficEnsembles ensembles, TrafficEnsembles encrypted) {
+        Servers tlsLeader = encrypted.through(TrafficEnsembles.Entrance.LEADER);
         Servers leader = ensembles.through(TrafficEnsembles.Entrance.LEADER);
         Servers follower = ensembles.through(TrafficEnsembles.Entrance.FOLLOWER);
         Servers all = ensembles.through(TrafficEnsembles.Entrance.ALL);
@@ -41,6 +52,8 @@ final class Workloads {
                 new Traffic(follower.withoutFloors(), "three-follower-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(all.withoutFloors(), "three-all-sync", Requests::sync, 50, 1, NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
+                new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
+                new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
                 new FollowerReturn());
     }
 
