@@ -16,7 +16,7 @@ import java.util.function.LongConsumer;
 
 /**
  * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says what
- * is on disk. While one force runs the next batch gathers; a quiet log delays nobody. A busy one may leave the last few records of a batch to
+ * is on disk. While one force runs the next batch gathers; a quiet log delays nobody, but for a slow disk's {@link Linger}. A busy one may leave the last few records of a batch to
  * the next force, which follows at once whether more has come or not.
  */
 public final class LogThread implements Runnable {
@@ -57,6 +57,7 @@ public final class LogThread implements Runnable {
     /** The zxids at which the parts of the present batch end. */
     private final List<Long> partEnds = new ArrayList<>();
 
+    private final Linger linger = new Linger();
     private final Thread thread;
     private TxnLog log;
     private final SnapshotSchedule snapshots;
@@ -134,6 +135,7 @@ public final class LogThread implements Runnable {
         int inEndedParts = 0;
         long bytes = 0;
         Task task = null;
+        boolean hasLeftOvers = !log.isForced();
         Object entry = mailbox.poll();
         while (entry != null) {
             if (entry instanceof Task found) {
@@ -152,16 +154,19 @@ public final class LogThread implements Runnable {
                 appended++;
                 bytes += proposal.bytes();
             }
+            linger.onAppended(batch.proposals.size(), batch.postedNanos);
             if (appended >= batchMax || (diskIsQuick && bytes >= QUICK_BATCH_BYTES)) {
                 break;
             }
-            entry = mailbox.poll();
+            entry = hasLeftOvers ? mailbox.poll() : pollOrLinger();
         }
         if (!log.isForced()) {
             long flushNanos = System.nanoTime();
             force(task == null);
             if (appended > 0) {
-                diskIsQuick = ms(System.nanoTime() - flushNanos) == 0;
+                long forcedNanos = System.nanoTime();
+                diskIsQuick = ms(forcedNanos - flushNanos) == 0;
+                linger.onForced(appended, forcedNanos - flushNanos, forcedNanos);
                 measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
             }
             tellForced();
@@ -172,6 +177,19 @@ public final class LogThread implements Runnable {
         } else if (!stopping && !hasWork()) {
             mailbox.await(IDLE_NANOS);
         }
+    }
+
+    private Object pollOrLinger() {
+        Object entry = mailbox.poll();
+        while (entry == null && !stopping) {
+            long nanos = linger.nanosLeft(System.nanoTime());
+            if (nanos <= 0) {
+                break;
+            }
+            mailbox.await(nanos);
+            entry = mailbox.poll();
+        }
+        return entry;
     }
 
     private boolean hasWork() {
