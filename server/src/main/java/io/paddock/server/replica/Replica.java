@@ -504,6 +504,9 @@ public final class Replica {
         int changesBefore = stream.changeCount();
         Waiting waiting = serving.waitingFor(proposal);
         boolean answersHere = waiting.request() != null && waiting.request().origin() != null;
+        if (answersHere) {
+            waiting.request().origin().beforeApplied();
+        }
         Outcome outcome = serving.carryOut(txn, answersHere ? apply : applyUnanswered);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(lastTxnTimeMs, txn.header().timeMs());

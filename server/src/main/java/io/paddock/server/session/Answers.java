@@ -56,16 +56,21 @@ final class Answers {
      * than any may be: then the connection is to be closed instead.
      */
     boolean read(Pending pending) {
+        return read(pending, null);
+    }
+
+    /** The same for an overtaken read, with what the replica has found for it; null if the tree is to be asked. */
+    boolean read(Pending pending, Overtaking.Found found) {
         WireOutput out = outbox.of(pending.connection);
         boolean nothingMissed = pending.body instanceof SetWatches set
                 && pending.verdict == null
                 && reads.setWatches(pending, set, out);
         boolean decided = pending.verdict != null && pending.verdictZxid != Pending.ZXID_OF_TREE;
-        long zxid = decided ? pending.verdictZxid : tree.lastZxid();
+        long zxid = found != null ? found.zxid() : decided ? pending.verdictZxid : tree.lastZxid();
         int xid = pending.type == OpCode.PING ? RequestHeader.PING_XID : pending.xid;
         boolean isLogin = pending.type == OpCode.SASL; // It alone has a body with an error, too.
         int start = Replies.begin(out, xid, zxid, isLogin ? pending.verdict.code() : 0);
-        ErrorCode err = serve(pending, out);
+        ErrorCode err = found == null ? serve(pending, out) : serve(pending, found, out);
         if (err == null) {
             listener.replyRefused(out.size() - start);
             out.truncate(start);
@@ -94,6 +99,12 @@ final class Answers {
             return ErrorCode.OK;
         }
         return reads.serve(pending, out);
+    }
+
+    private ErrorCode serve(Pending pending, Overtaking.Found found, WireOutput out) {
+        out.raw(found.body());
+        reads.watchAfter(pending, found.err());
+        return found.err();
     }
 
     private void finish(Pending pending, WireOutput out, int start, long zxid) {

@@ -21,6 +21,9 @@ final class Backlog {
     /** A request counts once more for so many bytes: the usual limit of 1,000 lets 16 MB in, and not 1 GB. */
     static final int REQUEST_BYTES = 16 << 10;
 
+    /** Room is borrowed in such pieces at least, so that loops seldom meet. */
+    private static final int LOAN_REQUESTS = 64;
+
     private final int outstandingMax;
     private final LargeRequests largeRequests;
 
@@ -35,12 +38,19 @@ final class Backlog {
     /** Of these, those of blocked connections. */
     private int countedOfBlocked;
 
+    private SpareRoom spare = SpareRoom.NONE;
+    private int borrowed;
+
     private boolean ending;
 
     Backlog(ShardOptions options) {
         this.outstandingMax = options.outstandingMax();
         this.largeRequests = options.limits().largeRequests();
         this.listener = options.limits().listener();
+    }
+
+    void borrowFrom(SpareRoom shared) {
+        spare = shared;
     }
 
     int outstanding() {
@@ -150,12 +160,28 @@ final class Backlog {
 
     /** The shard as a whole has answered much: others may go on, too. */
     void resumeAllUnder() {
-        if (!stalled.isEmpty() && counted - countedOfBlocked <= outstandingMax) {
+        if (!stalled.isEmpty() && hasRoomForWork()) {
             List.copyOf(stalled).forEach(this::resumeIfUnder);
         }
         if (!stalledAndBlocked.isEmpty() && counted <= outstandingMax) {
             List.copyOf(stalledAndBlocked).forEach(this::resumeIfUnder);
         }
+        int unused = Math.min(borrowed, outstandingMax + borrowed - (counted - countedOfBlocked));
+        if (unused > 0 && (unused == borrowed || unused > LOAN_REQUESTS)) {
+            borrowed -= unused;
+            spare.giveBack(unused);
+        }
+    }
+
+    /** Nothing is borrowed for clients that do not take their replies. */
+    private boolean hasRoomForWork() {
+        int lacking = counted - countedOfBlocked - outstandingMax - borrowed;
+        if (lacking <= 0) {
+            return true;
+        }
+        int loan = spare.borrow(Math.max(lacking, LOAN_REQUESTS));
+        borrowed += loan;
+        return loan >= lacking;
     }
 
     /** Reads the connection, unless the server is to end. */
@@ -169,7 +195,7 @@ final class Backlog {
     }
 
     private boolean isOver(Connection connection) {
-        int against = connection.blocked ? counted : counted - countedOfBlocked;
-        return connection.unanswered() >= CONNECTION_QUEUE_MAX || against > outstandingMax && connection.counted > 0;
+        return connection.unanswered() >= CONNECTION_QUEUE_MAX
+                || connection.counted > 0 && (connection.blocked ? counted > outstandingMax : !hasRoomForWork());
     }
 }

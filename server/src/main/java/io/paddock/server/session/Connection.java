@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * One client connection. Requests stand in two queues, in order: {@link #inFlight} holds writes that the replica has, and
- * {@link #waiting}, behind it, everything else.
+ * One client connection. Requests stand in two queues, in order: {@link #inFlight} holds writes that the replica has, with the
+ * reads that they have {@linkplain Overtaking overtaken}, and {@link #waiting}, behind it, everything else.
  *
  * <p>Owned by its event loop.
  */
@@ -78,6 +78,21 @@ public final class Connection implements ClientConnection {
     boolean gone;
     /** A request was dropped: none behind it is carried out. */
     boolean dropped;
+    // Of Overtaking.
+
+    /** Null if no write is in {@link #waiting}. */
+    Pending newestWaitingWrite;
+
+    /** Overtaken reads behind the last write in flight that changes something. */
+    final ArrayDeque<Pending> unclaimedReads = new ArrayDeque<>(0);
+
+    /** In {@link #inFlight}, as are the next three. */
+    int overtakenReads;
+
+    int overtakenBytes;
+    int syncs;
+    int longWrites;
+
     // Of Gathering.
 
     /** All was answered, the last a write, and nothing has come since. */
@@ -100,9 +115,26 @@ public final class Connection implements ClientConnection {
         heardMs = nowMs;
     }
 
-    /** The request that has nothing before it; null if there is none, or a write is in flight. */
+    /** The request that has nothing before it; null if there is none, or that is a write in flight. */
     Pending due() {
-        return inFlight.isEmpty() ? waiting.peek() : null;
+        Pending oldest = inFlight.peek();
+        if (oldest == null) {
+            return waiting.peek();
+        }
+        return oldest.isWrite() ? null : oldest;
+    }
+
+    void addWaiting(Pending pending) {
+        waiting.add(pending);
+        if (pending.isWrite()) {
+            newestWaitingWrite = pending;
+        }
+    }
+
+    void removeWaiting() {
+        if (waiting.remove() == newestWaitingWrite) {
+            newestWaitingWrite = null;
+        }
     }
 
     int unanswered() {

@@ -50,6 +50,9 @@ public interface LimitListener {
      */
     default void replyRefused(int bytes) {}
 
+    /** A connection ends, because replies have become long while their reads were {@linkplain Overtaking overtaken}, and too many. */
+    default void overtakenReadRefused() {}
+
     /** These connections end, because their events come faster than their loop can send them. The collection is only lent. */
     default void watchersCutOff(Collection<Connection> watchers) {}
 

@@ -47,6 +47,18 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
     /** What the replica said; null until then. */
     Answer answer;
 
+    /** Of a write: the reads that it has overtaken, until they are answered; else null. Not changed while the replica may look. */
+    List<Pending> readsBefore;
+
+    /** Of an overtaken read: what its reply was expected to take. */
+    int expectedBytes;
+
+    /** Of an overtaken read: the loop has answered it. Told to the replica by the gate. */
+    boolean taken;
+
+    /** Of an overtaken read: what the replica has looked up, told by the stream; else null. */
+    Overtaking.Found found;
+
     Pending(Connection connection, int xid, OpCode type, ClientRequest body, int frameBytes, long receivedNanos) {
         this.connection = connection;
         this.xid = xid;
@@ -67,6 +79,13 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
 
     boolean isWrite() {
         return write != null;
+    }
+
+    @Override
+    public void beforeApplied() {
+        if (readsBefore != null) {
+            connection.shard.overtaking.lookUp(readsBefore);
+        }
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.paddock.server.session;
 
-import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
@@ -9,8 +8,6 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.ClientRequest;
-import io.paddock.common.protocol.Exists;
-import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
@@ -20,7 +17,6 @@ import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.SetWatches;
-import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.common.wire.WireOutput;
@@ -41,11 +37,12 @@ final class Reads {
     /** Of notifications that stand for no single change. */
     private static final long NO_ZXID = -1;
 
-    private static final int LONG_BYTES = 16 << 10;
+    static final int LONG_BYTES = 16 << 10;
     private static final int LONG_CHILDREN = 512;
 
     private final Tree tree;
     private final AclRules acls;
+    private final NodeReads nodes;
     private final Authenticator authenticator;
     private final WatchTable<Connection> watches;
     private final RecentChanges recent;
@@ -63,6 +60,7 @@ final class Reads {
             int multiReadBytesMax) {
         this.tree = tree;
         this.acls = acls;
+        this.nodes = new NodeReads(tree, acls);
         this.authenticator = authenticator;
         this.watches = watches;
         this.recent = recent;
@@ -72,19 +70,10 @@ final class Reads {
     /** Writes the body of the reply, unless it answers an error. Null: the reply would be longer than any may be. */
     ErrorCode serve(Pending asker, WireOutput out) {
         ClientRequest request = asker.body;
-        if (request instanceof GetData get) {
-            return getData(asker, get.path(), get.watch(), out);
-        } else if (request instanceof Exists exists) {
-            return exists(asker, exists, out);
-        } else if (request instanceof GetChildren get) {
-            return getChildren(asker, get.path(), get.watch(), false, out);
-        } else if (request instanceof GetChildren2 get) {
-            return getChildren(asker, get.path(), get.watch(), true, out);
-        } else if (request instanceof GetAcl get) {
-            return getAcl(asker, get.path(), out);
-        } else if (request instanceof Sync sync) {
-            out.path(sync.path());
-            return ErrorCode.OK;
+        if (NodeReads.answers(request)) {
+            ErrorCode err = nodes.serve(asker, out);
+            watchAfter(asker, err);
+            return err;
         } else if (request instanceof MultiRead multi) {
             return multiRead(asker, multi, out);
         } else if (request instanceof GetAllChildrenNumber get) {
@@ -93,6 +82,14 @@ final class Reads {
             return getEphemerals(asker, get.prefix(), out);
         }
         return watchRequest(asker, request, out);
+    }
+
+    /** Sets the watch of one of the {@link NodeReads} that has ended so, if it asks for one. Needs no tree. */
+    void watchAfter(Pending asker, ErrorCode err) {
+        WatchKind kind = NodeReads.watchAfter(asker.body, err);
+        if (kind != null) {
+            watches.add(asker.body.path(), asker.connection, kind);
+        }
     }
 
     /** Whether the reply may be longer than a socket takes at once. */
@@ -136,78 +133,12 @@ final class Reads {
         return ErrorCode.UNIMPLEMENTED;
     }
 
-    private ErrorCode getData(Pending asker, Path path, boolean watch, WireOutput out) {
-        int node = tree.find(path);
-        if (node == Tree.NONE) {
-            return ErrorCode.NO_NODE;
-        }
-        if (!mayRead(asker, node)) {
-            return ErrorCode.NO_AUTH;
-        }
-        if (watch) {
-            watches.add(path, asker.connection, WatchKind.DATA);
-        }
-        tree.writeData(node, out);
-        tree.writeStat(node, out);
-        return ErrorCode.OK;
-    }
-
-    private ErrorCode exists(Pending asker, Exists exists, WireOutput out) {
-        if (exists.path().hasNul()) {
-            return ErrorCode.BAD_ARGUMENTS;
-        }
-        int node = tree.find(exists.path());
-        if (node != Tree.NONE && !mayRead(asker, node)) {
-            return ErrorCode.NO_AUTH;
-        }
-        if (exists.watch()) {
-            watches.add(exists.path(), asker.connection, WatchKind.DATA);
-        }
-        if (node == Tree.NONE) {
-            return ErrorCode.NO_NODE;
-        }
-        tree.writeStat(node, out);
-        return ErrorCode.OK;
-    }
-
-    private ErrorCode getChildren(Pending asker, Path path, boolean watch, boolean stat, WireOutput out) {
-        int node = tree.find(path);
-        if (node == Tree.NONE) {
-            return ErrorCode.NO_NODE;
-        }
-        if (!mayRead(asker, node)) {
-            return ErrorCode.NO_AUTH;
-        }
-        if (watch) {
-            watches.add(path, asker.connection, WatchKind.CHILD);
-        }
-        tree.writeChildren(node, out);
-        if (stat) {
-            tree.writeStat(node, out);
-        }
-        return ErrorCode.OK;
-    }
-
-    private ErrorCode getAcl(Pending asker, Path path, WireOutput out) {
-        int node = tree.find(path);
-        if (node == Tree.NONE) {
-            return ErrorCode.NO_NODE;
-        }
-        List<Acl> acl = tree.acl(node);
-        if (!acls.allows(acl, Acl.READ | Acl.ADMIN, asker.identities)) {
-            return ErrorCode.NO_AUTH;
-        }
-        Acl.writeList(out, acls.masked(acl, asker.identities));
-        tree.writeStat(node, out);
-        return ErrorCode.OK;
-    }
-
     private ErrorCode countDescendants(Pending asker, Path path, WireOutput out) {
         int node = tree.find(path);
         if (node == Tree.NONE) {
             return ErrorCode.NO_NODE;
         }
-        if (!mayRead(asker, node)) {
+        if (!nodes.mayRead(asker, node)) {
             return ErrorCode.NO_AUTH;
         }
         out.int32(tree.descendants(node));
@@ -239,8 +170,8 @@ final class Reads {
             }
             Replies.multiHeader(out, op.op(), 0);
             ErrorCode err = op instanceof GetData get
-                    ? getData(asker, get.path(), false, out)
-                    : getChildren(asker, ((GetChildren) op).path(), false, false, out);
+                    ? nodes.getData(asker, get.path(), out)
+                    : nodes.getChildren(asker, ((GetChildren) op).path(), false, out);
             if (err != ErrorCode.OK) {
                 out.truncate(start);
                 Replies.multiHeader(out, OpCode.ERROR, err.code());
@@ -322,12 +253,8 @@ final class Reads {
     }
 
     private void eventIfReadable(Pending asker, int node, WatchEventType type, Path path, WireOutput out) {
-        if (mayRead(asker, node)) {
+        if (nodes.mayRead(asker, node)) {
             Replies.event(out, type, path, NO_ZXID);
         }
-    }
-
-    private boolean mayRead(Pending asker, int node) {
-        return acls.allows(tree.acl(node), Acl.READ, asker.identities);
     }
 }

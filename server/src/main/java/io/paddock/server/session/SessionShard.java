@@ -33,7 +33,8 @@ import java.util.function.Consumer;
  * submits writes and sends what there is to send. So the order within a connection is that of its two queues:
  *
  * <ol>
- *   <li>A write is submitted when no read stands before it: a read must not see a later write of its own connection.
+ *   <li>A read must not see a later write of its own connection. So a write is submitted when no read stands before it, or {@link
+ *       Overtaking} has seen to that.
  *   <li>A read is served when no write is in flight before it.
  *   <li>Events and the answers to writes are written when the stream passes them, in zxid order and the event first; so
  *       an event is before any later read, and no answer shows a state that an event before it has left behind.
@@ -79,6 +80,7 @@ public final class SessionShard {
     private final Answers answers;
     private final EagerAclCheck eagerAcls;
     private final Gathering gathering = new Gathering();
+    final Overtaking overtaking;
 
     private final Set<Connection> connections = new LinkedHashSet<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
@@ -95,7 +97,7 @@ public final class SessionShard {
 
     private int passages;
 
-    /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again. */
+    /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again; or before the stream is followed on. */
     private volatile boolean watched;
 
     public SessionShard(
@@ -127,6 +129,7 @@ public final class SessionShard {
         this.cursor = new StreamCursor(start, gate, clock, events, new Told());
         this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), limits.multiReadBytesMax());
         this.answers = new Answers(tree, reads, outbox, limits, clock, meter);
+        this.overtaking = new Overtaking(tree, acls, limits.multiReadBytesMax());
         this.eagerAcls = new EagerAclCheck(tree, acls);
     }
 
@@ -140,6 +143,11 @@ public final class SessionShard {
     /** From now on that is told of each link of the stream that this shard has come to: it needs none before it. */
     public void reportCursorTo(Consumer<Applied> listener) {
         onAdvanced = listener;
+    }
+
+    /** Before its first client. */
+    public void borrowFrom(SpareRoom spare) {
+        backlog.borrowFrom(spare);
     }
 
     /** A client has connected. */
@@ -188,13 +196,15 @@ public final class SessionShard {
         backlog.forget(connection);
         // What the replica has stays inside the throttle until its answer comes.
         long answered = connection.inFlight.stream()
-                .filter(pending -> pending.answer != null)
+                .filter(pending -> pending.answer != null || !pending.isWrite())
                 .count();
         throttle.left(connection.waiting.size() - connection.outsideThrottle + (int) answered);
         connection.throttled = 0;
         connection.outsideThrottle = 0;
         connection.inFlight.clear();
+        connection.unclaimedReads.clear();
         connection.waiting.clear();
+        connection.newestWaitingWrite = null;
         connection.held.clear();
     }
 
@@ -238,7 +248,7 @@ public final class SessionShard {
             throttle.add(pending);
         } else {
             throttle.passed();
-            connection.waiting.add(pending);
+            connection.addWaiting(pending);
         }
         if (pending.last) {
             connection.phase = Connection.Phase.CLOSED;
@@ -310,7 +320,7 @@ public final class SessionShard {
                 submissions.add(new Submission.Write(next.write, connection));
             } else {
                 connection.throttled--;
-                connection.waiting.add(next);
+                connection.addWaiting(next);
                 due.add(connection);
             }
             next = throttle.next(nowNanos, outbox::end);
@@ -361,13 +371,17 @@ public final class SessionShard {
             cursor.advance(LINKS_BEFORE_GATE);
         }
         while (due.count() > 0 && !needsTree(due.peek()) && gate.isOpen()) {
-            drain(due.take());
+            drain(due.take(), false);
         }
     }
 
-    /** Nothing is read behind a write that is in flight, or is about to be. */
+    /** Nothing is read behind a write that is in flight, or is about to be; but the tree tells whether a read may be overtaken. */
     private boolean needsTree(Connection connection) {
         Pending next = connection.due();
+        if (next == null && !connection.waiting.isEmpty()) {
+            Pending first = connection.waiting.peek();
+            return !first.isWrite() && mayBeOvertaken(first);
+        }
         return connection.phase == Connection.Phase.KNOCKING
                 || (next != null && (checksAclsEagerly || !next.isWrite()));
     }
@@ -393,7 +407,7 @@ public final class SessionShard {
                 } else if (crowded && hasLongReadDue(connection)) {
                     due.addLongReader(connection);
                 } else {
-                    drain(connection);
+                    drain(connection, true);
                 }
             }
             serveLongReaders();
@@ -405,7 +419,7 @@ public final class SessionShard {
 
     private void serveLongReaders() {
         while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
-            drain(due.takeLongReader());
+            drain(due.takeLongReader(), true);
         }
     }
 
@@ -432,6 +446,25 @@ public final class SessionShard {
     /** What the stream means for the connections here. */
     private final class Told implements StreamCursor.Listener {
         @Override
+        public boolean hasReadsBefore(Answer answer) {
+            Pending write = (Pending) answer.origin();
+            return write.connection.shard == SessionShard.this && write.readsBefore != null;
+        }
+
+        @Override
+        public void onReadsBefore(Answer answer) {
+            Pending write = (Pending) answer.origin();
+            overtaking.onPassed(write.readsBefore);
+            for (Pending read : write.readsBefore) {
+                if (!read.taken && !write.connection.gone) {
+                    answerOvertaken(read, answer.outcome() == null);
+                }
+            }
+            write.readsBefore = null;
+            noteWatches(); // Before the next link is looked for: the replica has linked that, or will see this.
+        }
+
+        @Override
         public void onAnswer(Answer answer) {
             Pending pending = (Pending) answer.origin();
             Connection connection = pending.connection;
@@ -444,7 +477,7 @@ public final class SessionShard {
                 throttle.left(1);
             } else {
                 answerInFlight(connection);
-                if (gathersWrites && connection.unanswered() == 0) {
+                if (gathersWrites && connection.unanswered() == 0 && !connection.gone) {
                     gathering.answered(connection, clock.nanos());
                 }
                 due.add(connection); // What waited behind it is due.
@@ -513,42 +546,118 @@ public final class SessionShard {
         }
     }
 
+    /** One that was not looked up has missed its place in the history, and nothing behind it can be answered. */
+    @SuppressWarnings("ReferenceEquality") // It is that very request.
+    private void answerOvertaken(Pending read, boolean sessionMoved) {
+        Connection connection = read.connection;
+        if (read.found != null && connection.inFlight.peek() == read) {
+            Overtaking.take(read);
+            release(read);
+            answers.read(read, read.found);
+            return;
+        }
+        if (read.found == null && !sessionMoved) {
+            limitListener.overtakenReadRefused();
+        }
+        cutOff(connection);
+    }
+
+    /** One of its requests gets no reply, so none behind it may. */
+    private void cutOff(Connection connection) {
+        outbox.end(connection);
+        disconnected(connection);
+    }
+
     /** Answers the reads that are due, in order, and moves writes that are due to the replica. */
-    private void drain(Connection connection) {
+    private void drain(Connection connection, boolean inGate) {
         throttle.cameBack(connection.outsideThrottle);
         connection.outsideThrottle = 0;
-        while (!connection.waiting.isEmpty()) {
-            Pending pending = connection.waiting.peek();
-            if (checksAclsEagerly && pending.isWrite() && connection.inFlight.isEmpty()) {
-                refuseEagerly(pending);
-            }
-            if (pending.isWrite()) {
-                connection.waiting.remove();
-                submit(pending);
-            } else if (!connection.inFlight.isEmpty()) {
-                break;
-            } else if (!connection.link.isWritable()) {
-                block(connection);
-                break;
-            } else if (budget.isPassageFull() || (cursor.isBehind() && !tryDecidePing(pending))) {
-                due.add(connection);
-                break;
-            } else if (!connection.link.hasRoomForLongReply() && reads.mayBeLong(pending)) {
-                due.waitForRoom(connection);
-                block(connection);
-                break;
-            } else {
-                connection.waiting.remove();
-                if (!tryServe(pending)) {
-                    outbox.end(connection);
-                    return;
-                }
-            }
+        while (tryNext(connection, inGate)) {
+            // Each says itself when its connection is to be looked at again.
         }
         if (connection.sessionEnded) {
             outbox.end(connection);
         } else {
             backlog.resumeIfUnder(connection);
+        }
+    }
+
+    /** False if nothing more can be done for it now. */
+    private boolean tryNext(Connection connection, boolean inGate) {
+        Pending first = connection.due();
+        if (first != null && checksAclsEagerly && first.isWrite()) {
+            refuseEagerly(first);
+        }
+        if (first != null && !first.isWrite()) {
+            return tryRead(first);
+        }
+        Pending next = connection.waiting.peek();
+        if (next == null || !(next.isWrite() ? Overtaking.mayGo(next) : tryOvertake(next, inGate))) {
+            return false;
+        }
+        connection.removeWaiting();
+        if (next.isWrite()) {
+            submit(next);
+        }
+        return true;
+    }
+
+    /** Not under a throttle: it would stay inside for as long as its client takes nothing. */
+    private boolean mayBeOvertaken(Pending read) {
+        return Overtaking.isWanted(read) && !throttle.isOn();
+    }
+
+    private boolean tryOvertake(Pending read, boolean inGate) {
+        if (!mayBeOvertaken(read)) {
+            return false;
+        } else if (!inGate || budget.isPassageFull()) {
+            due.add(read.connection);
+            return false;
+        }
+        budget.served(0, 0);
+        return overtaking.tryAdd(read);
+    }
+
+    /** One that has nothing before it. */
+    private boolean tryRead(Pending read) {
+        Connection connection = read.connection;
+        if (!connection.link.isWritable()) {
+            block(connection);
+            return false;
+        } else if (budget.isPassageFull() || (cursor.isBehind() && !tryDecidePing(read))) {
+            due.add(connection);
+            return false;
+        } else if (!connection.link.hasRoomForLongReply() && reads.mayBeLong(read)) {
+            due.waitForRoom(connection);
+            block(connection);
+            return false;
+        }
+        if (connection.inFlight.isEmpty()) {
+            connection.removeWaiting();
+        } else {
+            Overtaking.take(read);
+        }
+        if (!tryServe(read)) {
+            outbox.end(connection);
+            return false;
+        }
+        answerSyncsBehind(connection);
+        return true;
+    }
+
+    /** Their answers may have come while that read waited for the tree. No zxid goes back. */
+    private void answerSyncsBehind(Connection connection) {
+        Pending sync = connection.inFlight.peek();
+        if (sync != null && sync.answer != null) {
+            long zxid = cursor.isBehind() ? cursor.toldZxid() : cursor.lastZxid();
+            for (Pending next : connection.inFlight) {
+                if (next.answer == null) {
+                    break;
+                } else if (next.type == OpCode.SYNC) {
+                    next.answer = new Answer(next, zxid, next.answer.outcome());
+                }
+            }
+            answerInFlight(connection);
         }
     }
 
@@ -560,6 +669,7 @@ public final class SessionShard {
 
     private void submit(Pending write) {
         write.connection.inFlight.add(write);
+        Overtaking.onSubmitted(write);
         submissions.add(new Submission.Write(write.write, write.connection));
     }
 
@@ -595,9 +705,10 @@ public final class SessionShard {
         Pending pending = connection.inFlight.peek();
         while (pending != null && pending.answer != null) {
             connection.inFlight.remove();
+            Overtaking.onAnswered(pending);
             release(pending);
             if (pending.answer.outcome() == null) {
-                outbox.end(connection);
+                cutOff(connection);
                 return;
             }
             answers.write(pending, pending.answer.outcome());

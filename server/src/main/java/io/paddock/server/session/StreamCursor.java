@@ -21,6 +21,12 @@ final class StreamCursor {
     interface Listener {
         void onOpened(SessionOpened session);
 
+        /** Whether reads here are still to be answered as of before the transaction of that answer. */
+        boolean hasReadsBefore(Answer answer);
+
+        /** Everything before that transaction is told, and nothing of it. */
+        void onReadsBefore(Answer answer);
+
         void onAnswer(Answer answer);
 
         void onSessionClosed(long sessionId);
@@ -129,6 +135,9 @@ final class StreamCursor {
         List<Answer> answers = link.answers();
         while (answersTold < answers.size()) {
             Answer answer = answers.get(answersTold);
+            if (listener.hasReadsBefore(answer) && !tryTellReadsBefore(answer)) {
+                return false;
+            }
             if (!tryFireUpTo(answer.zxid())) {
                 return false;
             }
@@ -138,7 +147,19 @@ final class StreamCursor {
         return tryFireUpTo(Long.MAX_VALUE);
     }
 
-    /** Once nobody watches, nobody does until the end of the link: a watch is set by a read. */
+    private boolean tryTellReadsBefore(Answer answer) {
+        if (!tryFireUpTo(answer.zxid() - 1)) {
+            return false;
+        }
+        List<Change> changes = link.changes();
+        while (changesTold < changes.size() && changes.get(changesTold).zxid() < answer.zxid()) {
+            changesTold++; // Nobody has watched these, and the watches that come now are not for them.
+        }
+        listener.onReadsBefore(answer);
+        return true;
+    }
+
+    /** Once nobody watches, nobody does until the next read. */
     private boolean tryFireUpTo(long zxid) {
         List<Change> changes = link.changes();
         while (events.hasWatchers()

@@ -57,6 +57,7 @@ final class Client implements ClientLink {
     byte[] lastSentFrom;
     boolean closed;
     boolean read = true;
+    boolean writable = true;
     private boolean greeted;
     private int xid;
     long session;
@@ -114,7 +115,7 @@ final class Client implements ClientLink {
 
     @Override
     public boolean isWritable() {
-        return true;
+        return writable;
     }
 
     @Override

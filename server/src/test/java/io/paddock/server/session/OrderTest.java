@@ -123,13 +123,13 @@ class OrderTest {
     }
 
     @Test
-    void aWriteIsNotSubmittedBeforeAReadInFrontOfItIsServed() {
+    void aWriteIsSubmittedBeforeAReadInFrontOfItIsServedAndIsNotSeenByIt() {
         client.ok(create("/a"));
         client.send(11, setData("/a", "1"));
         client.send(12, getData("/a"));
         client.send(13, setData("/a", "2"));
         client.endBurst();
-        assertThat(bench.submitted).hasSize(1);
+        assertThat(bench.submitted).hasSize(2);
         bench.settle();
         List<Client.Frame> frames = client.takenFrames();
         assertThat(data(frames.get(1))).isEqualTo("1");

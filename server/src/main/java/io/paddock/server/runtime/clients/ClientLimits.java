@@ -11,6 +11,7 @@ import io.paddock.server.metrics.Metrics;
 import io.paddock.server.session.RequestThrottleOptions;
 import io.paddock.server.session.ShardLimits;
 import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.SpareRoom;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -78,6 +79,12 @@ final class ClientLimits {
                 config.ensemble() != null,
                 config.ensemble() != null,
                 false);
+    }
+
+    /** So much that one loop may have all of {@code globalOutstandingLimit}; all together have less than twice that. */
+    SpareRoom spareRoom() {
+        int all = config.limits().outstandingRequestsMax();
+        return new SharedRoom(all > 0 ? all - share(all) : 0);
     }
 
     private RequestThrottleOptions throttle(Tuning now) {

@@ -22,6 +22,7 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
 import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.SpareRoom;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -123,12 +124,14 @@ public final class ClientService {
         long now = term;
         TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
         StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
+        SpareRoom spare = limits.spareRoom();
         cursors = ofTerm;
         termGate = passage;
         served = replica;
         port.serve(meter -> {
             SessionShard shard = shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter);
             shard.reportCursorTo(ofTerm.ofNextLoop());
+            shard.borrowFrom(spare);
             return shard;
         });
     }

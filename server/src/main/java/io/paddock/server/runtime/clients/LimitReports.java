@@ -90,6 +90,13 @@ final class LimitReports implements LimitListener {
     }
 
     @Override
+    public void overtakenReadRefused() {
+        longReplies.warn(
+                "A znode became long while many reads of it waited between writes. Their replies would take more than a"
+                        + " 16th of the heap, so a connection was closed. Let clients have fewer requests under way, or give the server a larger heap.");
+    }
+
+    @Override
     public void watchersCutOff(Collection<Connection> watchers) {
         cutOff.warn("Znodes change faster than their watchers can be told, so the " + watchers.size()
                 + " connections with the most events were closed, among them that of "

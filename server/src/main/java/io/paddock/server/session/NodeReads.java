@@ -1,0 +1,143 @@
+package io.paddock.server.session;
+
+import io.paddock.common.Acl;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Sync;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.watch.WatchKind;
+import java.util.List;
+
+/** The reads of one znode, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
+final class NodeReads {
+
+    /** Beside its data, and for each child: generously. */
+    private static final int PART_BYTES = 128;
+
+    private final Tree tree;
+    private final AclRules acls;
+
+    NodeReads(Tree tree, AclRules acls) {
+        this.tree = tree;
+        this.acls = acls;
+    }
+
+    /** A sync is among them where it is a read: on a server that is alone. */
+    static boolean answers(ClientRequest request) {
+        return request instanceof GetData
+                || request instanceof Exists
+                || request instanceof GetChildren
+                || request instanceof GetChildren2
+                || request instanceof GetAcl
+                || request instanceof Sync;
+    }
+
+    /** The watch that a request leaves which has ended so; null for none. */
+    static WatchKind watchAfter(ClientRequest request, ErrorCode err) {
+        if (request instanceof Exists exists) {
+            return exists.watch() && (err == ErrorCode.OK || err == ErrorCode.NO_NODE) ? WatchKind.DATA : null;
+        } else if (err != ErrorCode.OK) {
+            return null;
+        } else if (request instanceof GetData get) {
+            return get.watch() ? WatchKind.DATA : null;
+        }
+        boolean ofChildren = (request instanceof GetChildren get && get.watch())
+                || (request instanceof GetChildren2 withStat && withStat.watch());
+        return ofChildren ? WatchKind.CHILD : null;
+    }
+
+    /** Of the reply to any request, if it were served now; a guess but for data. */
+    long expectedBytes(ClientRequest request) {
+        boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
+        int node = lists || request instanceof GetData ? tree.find(request.path()) : Tree.NONE;
+        if (node == Tree.NONE) {
+            return PART_BYTES;
+        }
+        return PART_BYTES + (lists ? (long) PART_BYTES * tree.childCount(node) : tree.dataLength(node));
+    }
+
+    /** Writes the body of the reply, unless it answers an error. */
+    ErrorCode serve(Pending asker, WireOutput out) {
+        ClientRequest request = asker.body;
+        if (request instanceof GetData get) {
+            return getData(asker, get.path(), out);
+        } else if (request instanceof Exists exists) {
+            return exists(asker, exists.path(), out);
+        } else if (request instanceof GetChildren get) {
+            return getChildren(asker, get.path(), false, out);
+        } else if (request instanceof GetChildren2 get) {
+            return getChildren(asker, get.path(), true, out);
+        } else if (request instanceof GetAcl get) {
+            return getAcl(asker, get.path(), out);
+        }
+        out.path(((Sync) request).path());
+        return ErrorCode.OK;
+    }
+
+    ErrorCode getData(Pending asker, Path path, WireOutput out) {
+        int node = tree.find(path);
+        ErrorCode err = access(asker, node);
+        if (err == ErrorCode.OK) {
+            tree.writeData(node, out);
+            tree.writeStat(node, out);
+        }
+        return err;
+    }
+
+    private ErrorCode exists(Pending asker, Path path, WireOutput out) {
+        if (path.hasNul()) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        int node = tree.find(path);
+        ErrorCode err = access(asker, node);
+        if (err == ErrorCode.OK) {
+            tree.writeStat(node, out);
+        }
+        return err;
+    }
+
+    ErrorCode getChildren(Pending asker, Path path, boolean stat, WireOutput out) {
+        int node = tree.find(path);
+        ErrorCode err = access(asker, node);
+        if (err == ErrorCode.OK) {
+            tree.writeChildren(node, out);
+            if (stat) {
+                tree.writeStat(node, out);
+            }
+        }
+        return err;
+    }
+
+    private ErrorCode getAcl(Pending asker, Path path, WireOutput out) {
+        int node = tree.find(path);
+        if (node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        }
+        List<Acl> acl = tree.acl(node);
+        if (!acls.allows(acl, Acl.READ | Acl.ADMIN, asker.identities)) {
+            return ErrorCode.NO_AUTH;
+        }
+        Acl.writeList(out, acls.masked(acl, asker.identities));
+        tree.writeStat(node, out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode access(Pending asker, int node) {
+        if (node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        }
+        return mayRead(asker, node) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    }
+
+    boolean mayRead(Pending asker, int node) {
+        return acls.allows(tree.acl(node), Acl.READ, asker.identities);
+    }
+}

@@ -1,0 +1,223 @@
+package io.paddock.server.session;
+
+import static io.paddock.server.session.Client.delete;
+import static io.paddock.server.session.Client.getData;
+import static io.paddock.server.session.Client.setData;
+import static io.paddock.server.session.Client.watchData;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.replica.Submission;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Writes that pass the reads before them. */
+class OvertakingTest {
+
+    private static final int LONG_BYTES = 100_000;
+
+    private final ShardBench bench = new ShardBench(options());
+    private final Client client = bench.connected();
+    private final Client bystander = bench.connected();
+
+    private static ShardOptions options() {
+        ShardLimits none = ShardLimits.NONE;
+        ShardLimits limits = new ShardLimits(
+                none.admission(),
+                none.largeRequests(),
+                none.throttle(),
+                false,
+                none.frameBytesMax(),
+                3 * LONG_BYTES,
+                none.listener());
+        return new ShardOptions(2000, 20_000, 1000, limits, true, false, false);
+    }
+
+    @Test
+    void writesAndReadsInTurnNeedOneForce() {
+        client.ok(Client.create("/a"));
+        for (int i = 0; i < 100; i++) {
+            client.send(setData("/a", "v" + i));
+            client.send(getData("/a"));
+            client.send(new Ping());
+        }
+        forceOnce();
+        List<Client.Frame> frames = client.takenFrames();
+        assertThat(frames).hasSize(300);
+        for (int i = 0; i < 100; i++) {
+            assertThat(data(frames.get(3 * i + 1))).isEqualTo("v" + i);
+        }
+    }
+
+    @Test
+    void syncsAndReadsInTurnAreAllSubmittedAtOnce() {
+        for (int i = 0; i < 10; i++) {
+            client.send(new Sync(Path.ROOT));
+            client.send(getData("/"));
+        }
+        client.endBurst();
+        assertThat(bench.submitted).hasSize(10);
+        forceOnce();
+        assertThat(client.taken()).hasSize(20);
+    }
+
+    @Test
+    void aReadDoesNotWaitForTheForceOfTheWriteThatHasPassedIt() {
+        client.send(1, Client.create("/a"));
+        client.endBurst();
+        bench.deliver();
+        client.send(2, getData("/a"));
+        client.send(3, delete("/a"));
+        client.endBurst();
+        assertThat(bench.submitted).hasSize(1);
+        bench.sync();
+        bench.publish();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK");
+        bench.settle();
+        assertThat(client.taken()).containsExactly("3:OK");
+    }
+
+    @Test
+    void itsWatchSeesThatWriteAndNoneBefore() {
+        client.send(1, Client.create("/a"));
+        client.send(2, setData("/a", "unwatched"));
+        client.send(3, watchData("/a"));
+        client.send(4, delete("/a"));
+        forceOnce();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK", "3:OK", "NODE_DELETED /a", "4:OK");
+    }
+
+    @Test
+    void itsWatchMakesLaterLinksAConcernOfTheShard() {
+        Client other = bench.client(bench.addShard()).connect();
+        client.send(1, Client.create("/a"));
+        client.send(2, watchData("/a"));
+        client.send(3, Client.create("/b"));
+        forceOnce();
+        other.send(delete("/a"));
+        other.endBurst();
+        bench.deliver();
+        assertThat(bench.shard.isConcernedBy(bench.sync())).isTrue();
+    }
+
+    @Test
+    void whatIsLongOrUnusualIsNotOvertaken() {
+        client.ok(Client.create("/long"));
+        client.ok(setData("/long", "x".repeat(LONG_BYTES)));
+        assertOnlyTheFirstIsSubmitted(Client.create("/a"), getData("/long"), Client.create("/b"));
+        assertOnlyTheFirstIsSubmitted(setData("/a", "x".repeat(LONG_BYTES)), getData("/a"), Client.create("/c"));
+        assertOnlyTheFirstIsSubmitted(Client.create("/d"), new WhoAmI(), Client.create("/e"));
+        assertOnlyTheFirstIsSubmitted(new Sync(Path.ROOT), getData("/"), Client.create("/f"));
+        assertOnlyTheFirstIsSubmitted(Client.create("/g"), getData("/g"), new CloseSession());
+    }
+
+    private void assertOnlyTheFirstIsSubmitted(ClientRequest... requests) {
+        List.of(requests).forEach(client::send);
+        client.endBurst();
+        assertThat(bench.submitted).hasSize(1);
+        bench.settle();
+        assertThat(client.taken()).hasSize(requests.length).allMatch(reply -> reply.endsWith(":OK"));
+    }
+
+    @Test
+    void repliesThatHaveBecomeLongAreBoundedAndTheirRoomComesBack() {
+        client.ok(Client.create("/a"));
+        for (int round = 0; round < 3; round++) {
+            Client reader = readWhileItGrows(3);
+            assertThat(reader.taken()).hasSize(7);
+            assertThat(reader.closed).isFalse();
+
+            Client greedy = readWhileItGrows(50);
+            assertThat(bystander.taken()).hasSize(6).allMatch(reply -> reply.endsWith(":OK"));
+            assertThat(greedy.takenFrames().stream().filter(frame -> frame.body() instanceof ServerReply.DataReply))
+                    .hasSizeBetween(3, 4)
+                    .allSatisfy(frame -> assertThat(data(frame)).hasSize(LONG_BYTES));
+            assertThat(greedy.closed).isTrue();
+            assertThat(bench.shard.outstanding()).isZero();
+        }
+    }
+
+    private Client readWhileItGrows(int reads) {
+        client.ok(setData("/a", "short"));
+        Client reader = bench.connected();
+        client.send(setData("/a", "x".repeat(LONG_BYTES)));
+        client.endBurst();
+        reader.send(setData("/", "first"));
+        for (int i = 0; i < reads; i++) {
+            reader.send(getData("/a"));
+            reader.send(setData("/", "next"));
+        }
+        reader.endBurst();
+        bystander.send(setData("/", "before"));
+        bystander.send(getData("/"));
+        bystander.send(setData("/", "behind"));
+        bench.settle();
+        return reader;
+    }
+
+    @Test
+    void aClientThatTakesNothingIsSentABoundedNumberOfReplies() {
+        client.ok(Client.create("/a"));
+        client.ok(setData("/a", "x".repeat(16_000)));
+        for (int i = 0; i < 100; i++) {
+            client.send(setData("/", "next"));
+            client.send(getData("/a"));
+        }
+        client.endBurst();
+        client.writable = false;
+        bench.settle();
+        int sent = client.taken().size();
+        assertThat(sent).isBetween(2, 2 * (Overtaking.REPLY_BYTES_MAX / 16_000 + 2));
+        client.writable = true;
+        bench.shard.onWritable(client.connection);
+        bench.settle();
+        assertThat(client.taken()).hasSize(200 - sent);
+    }
+
+    @Test
+    void aClientThatLeavesTakesItsReadsWithItAndLeavesNoWatch() {
+        client.send(Client.create("/a"));
+        client.send(watchData("/a"));
+        client.send(Client.create("/b"));
+        client.endBurst();
+        client.disconnect();
+        bench.settle();
+        assertThat(bench.shard.outstanding()).isZero();
+        assertThat(bench.shard.watches().watchCount()).isZero();
+    }
+
+    @Test
+    void noReadIsAnsweredBehindAWriteOfASessionThatHasMoved() {
+        client.send(1, Client.create("/a"));
+        client.send(2, getData("/"));
+        client.send(3, Client.create("/b"));
+        client.endBurst();
+        List<Submission> late = List.copyOf(bench.submitted);
+        bench.submitted.clear();
+        Client next = bench.client(bench.addShard());
+        next.knock(0, 5000, client.session, client.password).endBurst();
+        bench.submitted.addAll(late);
+        bench.settle();
+        assertThat(client.taken()).isEmpty();
+        assertThat(client.closed).isTrue();
+        assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    private void forceOnce() {
+        client.endBurst();
+        bench.deliver();
+        bench.sync();
+        bench.publish();
+    }
+
+    private static String data(Client.Frame frame) {
+        return new String(((ServerReply.DataReply) frame.body()).data(), StandardCharsets.UTF_8);
+    }
+}

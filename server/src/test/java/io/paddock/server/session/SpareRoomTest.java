@@ -1,0 +1,74 @@
+package io.paddock.server.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Two loops with a share of 10 outstanding requests each, and 150 to borrow. */
+class SpareRoomTest {
+
+    private static final int SHARE = 10;
+    private static final int SPARE = 150;
+
+    private final ShardBench bench = new ShardBench(new ShardOptions(2000, 20_000, SHARE));
+    private int left = SPARE;
+
+    private final SpareRoom spare = new SpareRoom() {
+        @Override
+        public int borrow(int requests) {
+            int loan = Math.min(requests, left);
+            left -= loan;
+            return loan;
+        }
+
+        @Override
+        public void giveBack(int requests) {
+            left += requests;
+        }
+    };
+
+    private final Client one = clientOfNewLoop();
+    private final Client other = clientOfNewLoop();
+
+    @Test
+    void oneClientMayHaveAllOfItAndTheOtherLoopKeepsItsShare() {
+        assertThat(writeUntilStopped(one)).isEqualTo(SHARE + SPARE + 1);
+        assertThat(writeUntilStopped(other)).isEqualTo(SHARE + 1);
+        bench.settle();
+        assertThat(left).isEqualTo(SPARE);
+        assertThat(writeUntilStopped(other)).isEqualTo(SHARE + SPARE + 1);
+    }
+
+    @Test
+    void itComesBackWhenTheClientLeaves() {
+        writeUntilStopped(one);
+        one.disconnect();
+        bench.settle();
+        assertThat(left).isEqualTo(SPARE);
+    }
+
+    @Test
+    void aClientThatTakesNothingKeepsNone() {
+        one.writable = false;
+        for (int i = 0; i < 100; i++) {
+            one.send(Client.getData("/"));
+        }
+        one.endBurst();
+        assertThat(left).isEqualTo(SPARE);
+    }
+
+    private Client clientOfNewLoop() {
+        SessionShard shard = bench.addShard();
+        shard.borrowFrom(spare);
+        return bench.client(shard).connect();
+    }
+
+    private static int writeUntilStopped(Client client) {
+        int sent = 0;
+        for (; client.read; sent++) {
+            client.send(Client.setData("/", "x"));
+        }
+        client.endBurst();
+        return sent;
+    }
+}
