@@ -136,6 +136,7 @@ final class BenchedServer implements AutoCloseable {
             case PADDOCK, OTHER -> paddock(jvm, file);
             case ECHO, FORCING, LOGGING, STORING, APPLYING -> echo(jvm);
         };
+        SlowDisk.give(builder, options);
         Runtime.getRuntime().addShutdownHook(reaper);
         launchedNanos = System.nanoTime();
         process = builder.directory(directory.toFile())

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param jvm further arguments for the virtual machines of both servers
  * @param znodes of the large trees
  * @param directory below which both servers keep their data
+ * @param forceMs by which each force of a server takes longer
  * @param markdown true for a table in Markdown
  */
 record Options(
@@ -32,6 +33,7 @@ record Options(
         List<String> jvm,
         int znodes,
         Path directory,
+        double forceMs,
         boolean markdown) {
 
     static final String USAGE = """
@@ -47,6 +49,7 @@ record Options(
               --jvm ARGUMENT   one more argument for both virtual machines; may be repeated
               --znodes N       znodes of the large trees (1000000)
               --directory DIR  where both servers keep their data (a folder beside the classes of this program)
+              --force-ms N     each force of a server takes so much longer, as on a slow disk; needs cc (0)
               --markdown       print the table in Markdown
               --list           print the workloads
             """;
@@ -63,6 +66,7 @@ record Options(
         String heap = "1g";
         int znodes = 1_000_000;
         Path directory = defaultDirectory;
+        double forceMs = 0;
         boolean markdown = false;
         for (int i = 0; i < args.length; i++) {
             switch (args[i]) {
@@ -78,6 +82,7 @@ record Options(
                 case "--jvm" -> jvm.add(value(args, ++i));
                 case "--znodes" -> znodes = Integer.parseInt(value(args, ++i));
                 case "--directory" -> directory = Path.of(value(args, ++i)).toAbsolutePath();
+                case "--force-ms" -> forceMs = Math.max(0, Double.parseDouble(value(args, ++i)));
                 case "--markdown" -> markdown = true;
                 case "--list" -> {
                     return null;
@@ -111,6 +116,7 @@ record Options(
                 jvm,
                 znodes,
                 directory,
+                forceMs,
                 markdown);
     }
 
@@ -154,6 +160,7 @@ record Options(
                         jvm,
                         znodes,
                         directory,
+                        forceMs,
                         markdown));
     }
 

@@ -37,6 +37,7 @@ public final class ServerBenchmark {
     }
 
     private static void print(Options options) throws IOException {
+        SlowDisk.prepare(options);
         ClassArchive.make(options);
         if (options.servers().contains(Contender.OTHER)) {
             ClassArchive.make(Contender.OTHER, options);

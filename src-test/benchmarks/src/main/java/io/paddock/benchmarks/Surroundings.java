@@ -24,10 +24,11 @@ record Surroundings(String processor, int cores, long memoryBytes, String system
                 line(options.javaHome().resolve("release"), "JAVA_VERSION", "unknown"),
                 String.format(
                         Locale.ROOT,
-                        "-Xmx%s, %d alternating rounds of %s s",
+                        "-Xmx%s, %d alternating rounds of %s s%s",
                         options.heap(),
                         options.rounds(),
-                        options.seconds()));
+                        options.seconds(),
+                        options.forceMs() == 0 ? "" : ", forces " + options.forceMs() + " ms longer"));
     }
 
     /** The value behind the key in a file of such lines. */

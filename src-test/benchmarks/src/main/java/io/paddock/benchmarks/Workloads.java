@@ -48,6 +48,7 @@ final class Workloads {
                 new Traffic(follower, "three-follower-setData", Requests::setData, 50, 1, threefold),
                 new Traffic(all, "three-all-setData", Requests::setData, 50, 1, threefold),
                 new Traffic(all, "three-all-mixed", Requests::mixed, 50, 1, threefold),
+                new Traffic(follower.withoutFloors(), "three-follower-mixed", Requests::mixed, 1, 100, NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(all.withoutFloors(), "three-all-sync", Requests::sync, 50, 1, NONE),
@@ -83,6 +84,8 @@ final class Workloads {
                 new Traffic(servers, "setData", Requests::setData, 50, 1, new Aims(Aim.ratioAtLeast(3), null, null)),
                 new Traffic(servers, "setData", Requests::setData, 50, 16, new Aims(Aim.ratioAtLeast(3.5), null, null)),
                 new Traffic(servers, "mixed", Requests::mixed, 50, 1, NONE),
+                new Traffic(servers.withoutFloors(), "mixed", Requests::mixed, 50, 16, NONE),
+                new Traffic(servers.withoutFloors(), "mixed", Requests::mixed, 1, 100, NONE),
                 new Traffic(
                         servers,
                         "half-load",
