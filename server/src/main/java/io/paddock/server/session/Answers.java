@@ -70,7 +70,7 @@ final class Answers {
         int xid = pending.type == OpCode.PING ? RequestHeader.PING_XID : pending.xid;
         boolean isLogin = pending.type == OpCode.SASL; // It alone has a body with an error, too.
         int start = Replies.begin(out, xid, zxid, isLogin ? pending.verdict.code() : 0);
-        ErrorCode err = found == null ? serve(pending, out) : serve(pending, found, out);
+        ErrorCode err = found == null || found.body() == null ? serve(pending, out) : serve(pending, found, out);
         if (err == null) {
             listener.replyRefused(out.size() - start);
             out.truncate(start);

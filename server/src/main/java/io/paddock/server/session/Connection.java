@@ -86,12 +86,14 @@ public final class Connection implements ClientConnection {
     /** Overtaken reads behind the last write in flight that changes something. */
     final ArrayDeque<Pending> unclaimedReads = new ArrayDeque<>(0);
 
-    /** In {@link #inFlight}, as are the next three. */
-    int overtakenReads;
-
+    /** What the replies of all overtaken reads are expected to take; 0 only if there is none. */
     int overtakenBytes;
-    int syncs;
+
+    /** In flight. */
     int longWrites;
+
+    /** None of these is longer. */
+    int longestWriteBytes;
 
     // Of Gathering.
 

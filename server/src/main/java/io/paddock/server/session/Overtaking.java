@@ -2,7 +2,10 @@ package io.paddock.server.session;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
@@ -19,16 +22,29 @@ import java.util.List;
  */
 final class Overtaking {
 
-    /** What a read has found when the tree had that zxid. */
+    /**
+     * What a read has found when the tree had that zxid.
+     *
+     * @param body null if it needs no tree, but only its place
+     */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Found(long zxid, ErrorCode err, byte[] body) {}
 
     /** Of the overtaken reads of one connection. Their replies cannot wait for a client that is slow to take them. */
-    static final int REPLY_BYTES_MAX = 256 << 10;
+    static final int REPLY_BYTES_MAX = 1 << 20;
+
+    /** Of the long ones of all connections: the replica copies them while it has the gate. */
+    private static final int LONG_REPLY_BYTES_MAX = 4 << 20;
+
+    /** The rest of the room is for those that grow. */
+    private static final int EXPECTED_SHARE = 4;
 
     private final Tree tree;
     private final NodeReads nodes;
     private final long longBytesMax;
+
+    /** What the long replies are expected to take that are not answered. */
+    private long expectedLongBytes;
 
     /** Of the replica. */
     private final WireOutput scratch = new WireOutput();
@@ -39,54 +55,62 @@ final class Overtaking {
     /** Of those among them that the loop has come to. */
     private volatile long passedLongBytes;
 
-    /** @param longBytesMax what replies may take together that were short when their reads were overtaken, and are long now */
+    /** @param longBytesMax what long replies may take together, whatever was expected of them */
     Overtaking(Tree tree, AclRules acls, long longBytesMax) {
         this.tree = tree;
         this.nodes = new NodeReads(tree, acls);
         this.longBytesMax = longBytesMax;
     }
 
-    /** Whether this read, the first that waits, keeps a write waiting and need not; unless its reply is long, which only the tree tells. */
+    /** Whether this read, the first that waits, keeps a write waiting and need not; if there is room for its reply, which only the tree tells. */
     static boolean isWanted(Pending read) {
         Connection connection = read.connection;
         return connection.newestWaitingWrite != null
                 && read.verdict == null
-                && (read.type == OpCode.PING || NodeReads.answers(read.body))
-                && !(read.body instanceof GetData && connection.longWrites > 0)
-                && connection.overtakenBytes < REPLY_BYTES_MAX
+                && (NodeReads.answers(read.body) || needsNoTree(read))
                 && connection.link.isWritable()
                 && connection.link.hasRoomForLongReply();
     }
 
-    /** It goes among the writes in flight, unless its reply is long. Behind the gate. */
+    private static boolean needsNoTree(Pending read) {
+        return read.type == OpCode.PING
+                || read.body instanceof AddWatch
+                || read.body instanceof CheckWatches
+                || read.body instanceof RemoveWatches;
+    }
+
+    /** It goes among the writes in flight, if there is room for its reply. Behind the gate. */
     boolean tryAdd(Pending read) {
+        Connection connection = read.connection;
         long bytes = nodes.expectedBytes(read.body);
-        if (bytes > Reads.LONG_BYTES) {
+        if (read.body instanceof GetData && connection.longWrites > 0) {
+            bytes = Math.max(bytes, connection.longestWriteBytes); // It may be that data.
+        }
+        long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
+        if (connection.overtakenBytes + bytes > REPLY_BYTES_MAX
+                || expectedLongBytes + longBytes > Math.min(LONG_REPLY_BYTES_MAX, longBytesMax / EXPECTED_SHARE)) {
             return false;
         }
+        expectedLongBytes += longBytes;
         read.expectedBytes = (int) bytes;
-        read.connection.overtakenBytes += read.expectedBytes;
-        read.connection.inFlight.add(read);
-        read.connection.unclaimedReads.add(read);
-        read.connection.overtakenReads++;
+        connection.overtakenBytes += read.expectedBytes;
+        connection.inFlight.add(read);
+        connection.unclaimedReads.add(read);
         return true;
     }
 
-    /**
-     * Whether this write, the first that waits, may go now. A sync changes nothing. But its answer may come behind that of a later write, so
-     * it could stand in the way of a reply that cannot wait; and the end of a local session is no transaction.
-     */
+    /** Whether this write, the first that waits, may go now. The end of a local session is no transaction: nothing would be looked up. */
     static boolean mayGo(Pending write) {
-        Connection connection = write.connection;
-        return connection.overtakenReads == 0
-                || write.type == OpCode.SYNC
-                || (connection.syncs == 0 && write.type != OpCode.CLOSE_SESSION);
+        return write.type != OpCode.CLOSE_SESSION || write.connection.overtakenBytes == 0;
     }
 
     /** Before the replica gets it. */
     static void onSubmitted(Pending write) {
         Connection connection = write.connection;
-        count(write, 1);
+        if (write.frameBytes > Reads.LONG_BYTES) {
+            connection.longestWriteBytes =
+                    Math.max(write.frameBytes, connection.longWrites++ == 0 ? 0 : connection.longestWriteBytes);
+        }
         if (write.type != OpCode.SYNC && !connection.unclaimedReads.isEmpty()) {
             write.readsBefore = List.copyOf(connection.unclaimedReads);
             connection.unclaimedReads.clear();
@@ -94,28 +118,34 @@ final class Overtaking {
     }
 
     static void onAnswered(Pending write) {
-        count(write, -1);
-    }
-
-    private static void count(Pending write, int change) {
-        if (write.type == OpCode.SYNC) {
-            write.connection.syncs += change;
-        } else if (write.frameBytes > Reads.LONG_BYTES) {
-            write.connection.longWrites += change;
+        if (write.frameBytes > Reads.LONG_BYTES) {
+            write.connection.longWrites--;
         }
     }
 
     /** Takes the overtaken read that is the first in flight, to be answered now. */
     @SuppressWarnings("ReferenceEquality") // It is that very request.
-    static void take(Pending read) {
+    void take(Pending read) {
         Connection connection = read.connection;
         connection.inFlight.remove();
-        connection.overtakenReads--;
-        connection.overtakenBytes -= read.expectedBytes;
+        release(read);
         read.taken = true;
         if (connection.unclaimedReads.peek() == read) {
             connection.unclaimedReads.remove();
         }
+    }
+
+    /** Before its requests are forgotten. */
+    void onGone(Connection connection) {
+        if (connection.overtakenBytes > 0) {
+            connection.inFlight.forEach(this::release);
+            connection.unclaimedReads.clear();
+        }
+    }
+
+    private void release(Pending pending) {
+        pending.connection.overtakenBytes -= pending.expectedBytes;
+        expectedLongBytes -= pending.expectedBytes > Reads.LONG_BYTES ? pending.expectedBytes : 0;
     }
 
     /** For the replica, behind the gate. */
@@ -129,17 +159,22 @@ final class Overtaking {
 
     /** Null if the reply is long, and there is no room for that. */
     private Found tryFind(Pending read) {
+        if (needsNoTree(read)) {
+            return new Found(tree.lastZxid(), ErrorCode.OK, null);
+        }
         boolean full = foundLongBytes - passedLongBytes > longBytesMax;
         if (full && nodes.expectedBytes(read.body) > Reads.LONG_BYTES) {
             return null;
         }
         scratch.clear();
-        ErrorCode err = read.type == OpCode.PING ? ErrorCode.OK : nodes.serve(read, scratch);
+        ErrorCode err = nodes.serve(read, scratch);
         Found found = new Found(tree.lastZxid(), err, scratch.toByteArray());
         if (!isLong(found)) {
             return found;
         }
-        scratch.release();
+        if (scratch.size() > REPLY_BYTES_MAX) {
+            scratch.release();
+        }
         foundLongBytes += full ? 0 : found.body().length;
         return full ? null : found;
     }
@@ -155,6 +190,6 @@ final class Overtaking {
     }
 
     private static boolean isLong(Found found) {
-        return found.body().length > 2 * Reads.LONG_BYTES;
+        return found.body() != null && found.body().length > 2 * Reads.LONG_BYTES;
     }
 }

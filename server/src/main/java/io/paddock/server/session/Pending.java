@@ -53,7 +53,7 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
     /** Of an overtaken read: what its reply was expected to take. */
     int expectedBytes;
 
-    /** Of an overtaken read: the loop has answered it. Told to the replica by the gate. */
+    /** Of an overtaken read: the loop has answered it, which the gate tells the replica. Of a sync: it was answered before its own answer came. */
     boolean taken;
 
     /** Of an overtaken read: what the replica has looked up, told by the stream; else null. */

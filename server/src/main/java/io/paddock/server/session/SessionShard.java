@@ -1,10 +1,8 @@
 package io.paddock.server.session;
 
 import io.paddock.common.AuthId;
-import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.wire.WireInput;
-import io.paddock.common.wire.WireOutput;
 import io.paddock.server.replica.Answer;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.SessionOpened;
@@ -30,15 +28,7 @@ import java.util.function.Consumer;
  * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then follows the {@code Applied} stream (events,
  * answers to writes). If reads are due, or it is still behind, it passes the gate once, follows the stream to its end, and serves them.
  * The gate being left, it
- * submits writes and sends what there is to send. So the order within a connection is that of its two queues:
- *
- * <ol>
- *   <li>A read must not see a later write of its own connection. So a write is submitted when no read stands before it, or {@link
- *       Overtaking} has seen to that.
- *   <li>A read is served when no write is in flight before it.
- *   <li>Events and the answers to writes are written when the stream passes them, in zxid order and the event first; so
- *       an event is before any later read, and no answer shows a state that an event before it has left behind.
- * </ol>
+ * submits writes and sends what there is to send. {@link RequestOrder} keeps the order within a connection.
  *
  * <p>A burst may leave work undone, events by the million or costly reads, so that the loop gets to its sockets: see {@link #callAtNanos}.
  *
@@ -64,27 +54,25 @@ public final class SessionShard {
     private final ShardClock clock;
     private final ShardMeter meter;
     private final LimitListener limitListener;
-    private final boolean checksAclsEagerly;
     private final boolean gathersWrites;
 
     private final WatchTable<Connection> watches;
-    private final Outbox outbox = new Outbox();
-    private final Backlog backlog;
-    private final RequestThrottle throttle;
+    final Outbox outbox = new Outbox();
+    final Backlog backlog;
+    final RequestThrottle throttle;
     private final Handshakes handshakes;
     private final Intake intake;
     private final Events events;
-    private final StreamCursor cursor;
-    private final Reads reads;
-    private final ReadBudget budget = new ReadBudget();
-    private final Answers answers;
-    private final EagerAclCheck eagerAcls;
+    final StreamCursor cursor;
+    final Reads reads;
+    final ReadBudget budget = new ReadBudget();
+    private final RequestOrder order;
     private final Gathering gathering = new Gathering();
     final Overtaking overtaking;
 
     private final Set<Connection> connections = new LinkedHashSet<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
-    private final DueConnections due = new DueConnections();
+    final DueConnections due = new DueConnections();
     private final SignsOfLife signsOfLife;
 
     private ArrayList<Submission> submissions = new ArrayList<>();
@@ -117,7 +105,6 @@ public final class SessionShard {
         this.clock = clock;
         this.meter = meter;
         this.limitListener = limits.listener();
-        this.checksAclsEagerly = limits.eagerAclCheck();
         this.gathersWrites = options.gathersWrites();
         this.watches = new WatchTable<>(hashSeed);
         this.signsOfLife = new SignsOfLife(clock, due);
@@ -128,9 +115,12 @@ public final class SessionShard {
         this.events = new Events(watches, acls, outbox, meter, limitListener);
         this.cursor = new StreamCursor(start, gate, clock, events, new Told());
         this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), limits.multiReadBytesMax());
-        this.answers = new Answers(tree, reads, outbox, limits, clock, meter);
         this.overtaking = new Overtaking(tree, acls, limits.multiReadBytesMax());
-        this.eagerAcls = new EagerAclCheck(tree, acls);
+        this.order = new RequestOrder(
+                this,
+                new Answers(tree, reads, outbox, limits, clock, meter),
+                limits.eagerAclCheck() ? new EagerAclCheck(tree, acls) : null,
+                limitListener);
     }
 
     /** Takes up what an operator may change: the bounds of session timeouts, and the throttle. */
@@ -201,8 +191,8 @@ public final class SessionShard {
         throttle.left(connection.waiting.size() - connection.outsideThrottle + (int) answered);
         connection.throttled = 0;
         connection.outsideThrottle = 0;
+        overtaking.onGone(connection);
         connection.inFlight.clear();
-        connection.unclaimedReads.clear();
         connection.waiting.clear();
         connection.newestWaitingWrite = null;
         connection.held.clear();
@@ -370,20 +360,9 @@ public final class SessionShard {
         if (!cursor.isBehind()) { // Else it goes on inside the gate, which slows the stream down.
             cursor.advance(LINKS_BEFORE_GATE);
         }
-        while (due.count() > 0 && !needsTree(due.peek()) && gate.isOpen()) {
-            drain(due.take(), false);
+        while (due.count() > 0 && !order.needsTree(due.peek()) && gate.isOpen()) {
+            order.drain(due.take(), false);
         }
-    }
-
-    /** Nothing is read behind a write that is in flight, or is about to be; but the tree tells whether a read may be overtaken. */
-    private boolean needsTree(Connection connection) {
-        Pending next = connection.due();
-        if (next == null && !connection.waiting.isEmpty()) {
-            Pending first = connection.waiting.peek();
-            return !first.isWrite() && mayBeOvertaken(first);
-        }
-        return connection.phase == Connection.Phase.KNOCKING
-                || (next != null && (checksAclsEagerly || !next.isWrite()));
     }
 
     /** @param crowded whether the burst before has left work undone */
@@ -407,7 +386,7 @@ public final class SessionShard {
                 } else if (crowded && hasLongReadDue(connection)) {
                     due.addLongReader(connection);
                 } else {
-                    drain(connection, true);
+                    order.drain(connection, true);
                 }
             }
             serveLongReaders();
@@ -419,7 +398,7 @@ public final class SessionShard {
 
     private void serveLongReaders() {
         while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
-            drain(due.takeLongReader(), true);
+            order.drain(due.takeLongReader(), true);
         }
     }
 
@@ -453,14 +432,7 @@ public final class SessionShard {
 
         @Override
         public void onReadsBefore(Answer answer) {
-            Pending write = (Pending) answer.origin();
-            overtaking.onPassed(write.readsBefore);
-            for (Pending read : write.readsBefore) {
-                if (!read.taken && !write.connection.gone) {
-                    answerOvertaken(read, answer.outcome() == null);
-                }
-            }
-            write.readsBefore = null;
+            order.answerReadsBefore((Pending) answer.origin(), answer.outcome() == null);
             noteWatches(); // Before the next link is looked for: the replica has linked that, or will see this.
         }
 
@@ -468,7 +440,7 @@ public final class SessionShard {
         public void onAnswer(Answer answer) {
             Pending pending = (Pending) answer.origin();
             Connection connection = pending.connection;
-            if (connection.shard != SessionShard.this) {
+            if (connection.shard != SessionShard.this || pending.taken) {
                 return;
             }
             pending.answer = answer;
@@ -476,7 +448,7 @@ public final class SessionShard {
                 limitListener.replyStale();
                 throttle.left(1);
             } else {
-                answerInFlight(connection);
+                order.answerInFlight(connection);
                 if (gathersWrites && connection.unanswered() == 0 && !connection.gone) {
                     gathering.answered(connection, clock.nanos());
                 }
@@ -546,179 +518,10 @@ public final class SessionShard {
         }
     }
 
-    /** One that was not looked up has missed its place in the history, and nothing behind it can be answered. */
-    @SuppressWarnings("ReferenceEquality") // It is that very request.
-    private void answerOvertaken(Pending read, boolean sessionMoved) {
-        Connection connection = read.connection;
-        if (read.found != null && connection.inFlight.peek() == read) {
-            Overtaking.take(read);
-            release(read);
-            answers.read(read, read.found);
-            return;
-        }
-        if (read.found == null && !sessionMoved) {
-            limitListener.overtakenReadRefused();
-        }
-        cutOff(connection);
-    }
-
-    /** One of its requests gets no reply, so none behind it may. */
-    private void cutOff(Connection connection) {
-        outbox.end(connection);
-        disconnected(connection);
-    }
-
-    /** Answers the reads that are due, in order, and moves writes that are due to the replica. */
-    private void drain(Connection connection, boolean inGate) {
-        throttle.cameBack(connection.outsideThrottle);
-        connection.outsideThrottle = 0;
-        while (tryNext(connection, inGate)) {
-            // Each says itself when its connection is to be looked at again.
-        }
-        if (connection.sessionEnded) {
-            outbox.end(connection);
-        } else {
-            backlog.resumeIfUnder(connection);
-        }
-    }
-
-    /** False if nothing more can be done for it now. */
-    private boolean tryNext(Connection connection, boolean inGate) {
-        Pending first = connection.due();
-        if (first != null && checksAclsEagerly && first.isWrite()) {
-            refuseEagerly(first);
-        }
-        if (first != null && !first.isWrite()) {
-            return tryRead(first);
-        }
-        Pending next = connection.waiting.peek();
-        if (next == null || !(next.isWrite() ? Overtaking.mayGo(next) : tryOvertake(next, inGate))) {
-            return false;
-        }
-        connection.removeWaiting();
-        if (next.isWrite()) {
-            submit(next);
-        }
-        return true;
-    }
-
-    /** Not under a throttle: it would stay inside for as long as its client takes nothing. */
-    private boolean mayBeOvertaken(Pending read) {
-        return Overtaking.isWanted(read) && !throttle.isOn();
-    }
-
-    private boolean tryOvertake(Pending read, boolean inGate) {
-        if (!mayBeOvertaken(read)) {
-            return false;
-        } else if (!inGate || budget.isPassageFull()) {
-            due.add(read.connection);
-            return false;
-        }
-        budget.served(0, 0);
-        return overtaking.tryAdd(read);
-    }
-
-    /** One that has nothing before it. */
-    private boolean tryRead(Pending read) {
-        Connection connection = read.connection;
-        if (!connection.link.isWritable()) {
-            block(connection);
-            return false;
-        } else if (budget.isPassageFull() || (cursor.isBehind() && !tryDecidePing(read))) {
-            due.add(connection);
-            return false;
-        } else if (!connection.link.hasRoomForLongReply() && reads.mayBeLong(read)) {
-            due.waitForRoom(connection);
-            block(connection);
-            return false;
-        }
-        if (connection.inFlight.isEmpty()) {
-            connection.removeWaiting();
-        } else {
-            Overtaking.take(read);
-        }
-        if (!tryServe(read)) {
-            outbox.end(connection);
-            return false;
-        }
-        answerSyncsBehind(connection);
-        return true;
-    }
-
-    /** Their answers may have come while that read waited for the tree. No zxid goes back. */
-    private void answerSyncsBehind(Connection connection) {
-        Pending sync = connection.inFlight.peek();
-        if (sync != null && sync.answer != null) {
-            long zxid = cursor.isBehind() ? cursor.toldZxid() : cursor.lastZxid();
-            for (Pending next : connection.inFlight) {
-                if (next.answer == null) {
-                    break;
-                } else if (next.type == OpCode.SYNC) {
-                    next.answer = new Answer(next, zxid, next.answer.outcome());
-                }
-            }
-            answerInFlight(connection);
-        }
-    }
-
-    private void block(Connection connection) {
-        backlog.block(connection);
-        connection.outsideThrottle = connection.waiting.size();
-        throttle.left(connection.outsideThrottle); // One client that does not read keeps no other out.
-    }
-
-    private void submit(Pending write) {
+    void submit(Pending write) {
         write.connection.inFlight.add(write);
         Overtaking.onSubmitted(write);
         submissions.add(new Submission.Write(write.write, write.connection));
-    }
-
-    /** The one read that shows nothing of the tree. A client may note its zxid as one whose events it has. */
-    private boolean tryDecidePing(Pending read) {
-        boolean isPing = read.type == OpCode.PING && read.verdict == null;
-        if (isPing) {
-            read.decide(ErrorCode.OK, cursor.toldZxid(), false);
-        }
-        return isPing;
-    }
-
-    /** False if its connection is to be closed instead. */
-    private boolean tryServe(Pending read) {
-        release(read);
-        WireOutput out = outbox.of(read.connection);
-        int before = out.size();
-        boolean answered = answers.read(read);
-        budget.served(out.size() - before, reads.takeSteps());
-        return answered;
-    }
-
-    /** Only with no write before it: the tree does not show yet what those change, the replica knows. */
-    private void refuseEagerly(Pending pending) {
-        ErrorCode refusal = eagerAcls.refusal(pending.body, pending.identities);
-        if (refusal != null) {
-            pending.decide(refusal, 0, false);
-        }
-    }
-
-    /** Answers the oldest writes, up to the first that has no answer yet. */
-    private void answerInFlight(Connection connection) {
-        Pending pending = connection.inFlight.peek();
-        while (pending != null && pending.answer != null) {
-            connection.inFlight.remove();
-            Overtaking.onAnswered(pending);
-            release(pending);
-            if (pending.answer.outcome() == null) {
-                cutOff(connection);
-                return;
-            }
-            answers.write(pending, pending.answer.outcome());
-            pending = connection.inFlight.peek();
-        }
-    }
-
-    private void release(Pending pending) {
-        backlog.release(pending);
-        throttle.left(1);
     }
 
     private void flush() {

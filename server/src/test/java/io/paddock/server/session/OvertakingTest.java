@@ -7,11 +7,15 @@ import static io.paddock.server.session.Client.watchData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.replica.Submission;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +73,52 @@ class OvertakingTest {
     }
 
     @Test
+    void aSyncWhoseAnswerIsLateIsAnsweredWithTheWriteBehindItAndOnlyOnce() {
+        client.send(1, new Sync(Path.ROOT));
+        client.send(2, watchData("/"));
+        client.send(3, setData("/", "new"));
+        client.endBurst();
+        Submission sync = bench.submitted.remove(0);
+        forceOnce();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK", "NODE_DATA_CHANGED /", "3:OK");
+        bench.submitted.add(sync);
+        bench.settle();
+        assertThat(client.taken()).isEmpty();
+        assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    @Test
+    void lastingWatchesBeginAndEndAtTheirPlace() {
+        client.send(1, Client.create("/a"));
+        client.send(2, new AddWatch(Path.of("/a"), AddWatchMode.PERSISTENT));
+        client.send(3, setData("/a", "seen"));
+        client.send(4, new RemoveWatches(Path.of("/a"), WatchType.ANY));
+        client.send(5, setData("/a", "unseen"));
+        forceOnce();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK", "NODE_DATA_CHANGED /a", "3:OK", "4:OK", "5:OK");
+    }
+
+    @Test
+    void longRepliesAreOvertakenAsFarAsThereIsRoomWhichComesBackWhenTheirClientLeaves() {
+        client.ok(Client.create("/a"));
+        client.ok(setData("/a", "x".repeat(30_000)));
+        for (int round = 0; round < 3; round++) {
+            Client reader = bench.connected();
+            for (int i = 0; i < 5; i++) {
+                reader.send(setData("/", "next"));
+                reader.send(getData("/a"));
+            }
+            reader.endBurst();
+            assertThat(bench.submitted).hasSize(3);
+            if (round == 0) {
+                reader.disconnect();
+            }
+            bench.settle();
+            assertThat(reader.taken()).hasSize(round == 0 ? 0 : 10);
+        }
+    }
+
+    @Test
     void aReadDoesNotWaitForTheForceOfTheWriteThatHasPassedIt() {
         client.send(1, Client.create("/a"));
         client.endBurst();
@@ -108,13 +158,12 @@ class OvertakingTest {
     }
 
     @Test
-    void whatIsLongOrUnusualIsNotOvertaken() {
+    void whatIsTooLongOrUnusualIsNotOvertaken() {
         client.ok(Client.create("/long"));
         client.ok(setData("/long", "x".repeat(LONG_BYTES)));
         assertOnlyTheFirstIsSubmitted(Client.create("/a"), getData("/long"), Client.create("/b"));
         assertOnlyTheFirstIsSubmitted(setData("/a", "x".repeat(LONG_BYTES)), getData("/a"), Client.create("/c"));
         assertOnlyTheFirstIsSubmitted(Client.create("/d"), new WhoAmI(), Client.create("/e"));
-        assertOnlyTheFirstIsSubmitted(new Sync(Path.ROOT), getData("/"), Client.create("/f"));
         assertOnlyTheFirstIsSubmitted(Client.create("/g"), getData("/g"), new CloseSession());
     }
 

@@ -115,7 +115,7 @@ class PipelineModelTest {
             case 9, 10 -> new Exists(Path.of(path), watch);
             case 11, 12 -> new GetChildren(Path.ROOT, watch);
             case 13 -> new Ping();
-            case 14 -> new Sync(Path.ROOT);
+            case 14, 15 -> new Sync(Path.ROOT);
             default -> new GetData(Path.of(path), watch);
         };
     }
