@@ -19,7 +19,7 @@ import java.util.List;
 /** The reads of one znode, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
 final class NodeReads {
 
-    /** Beside its data, and for each child: generously. */
+    /** Beside its data, and for each child or entry of an ACL: generously. */
     private static final int PART_BYTES = 128;
 
     private final Tree tree;
@@ -57,11 +57,15 @@ final class NodeReads {
     /** Of the reply to any request, if it were served now; a guess but for data. */
     long expectedBytes(ClientRequest request) {
         boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
-        int node = lists || request instanceof GetData ? tree.find(request.path()) : Tree.NONE;
+        boolean varies = lists || request instanceof GetData || request instanceof GetAcl;
+        int node = varies ? tree.find(request.path()) : Tree.NONE;
         if (node == Tree.NONE) {
             return PART_BYTES;
+        } else if (request instanceof GetData) {
+            return (long) PART_BYTES + tree.dataLength(node);
         }
-        return PART_BYTES + (lists ? (long) PART_BYTES * tree.childCount(node) : tree.dataLength(node));
+        return PART_BYTES
+                * (1L + (lists ? tree.childCount(node) : tree.acl(node).size()));
     }
 
     /** Writes the body of the reply, unless it answers an error. */

@@ -36,12 +36,15 @@ final class Overtaking {
     /** Of the long ones of all connections: the replica copies them while it has the gate. */
     private static final int LONG_REPLY_BYTES_MAX = 4 << 20;
 
-    /** The rest of the room is for those that grow. */
+    /** A reply may be so much longer than expected, and nobody counts it. */
+    private static final int SLACK_BYTES = 512;
+
+    /** Of the room for growth: a small heap expects less, too. */
     private static final int EXPECTED_SHARE = 4;
 
     private final Tree tree;
     private final NodeReads nodes;
-    private final long longBytesMax;
+    private final long growthBytesMax;
 
     /** What the long replies are expected to take that are not answered. */
     private long expectedLongBytes;
@@ -49,17 +52,17 @@ final class Overtaking {
     /** Of the replica. */
     private final WireOutput scratch = new WireOutput();
 
-    /** Of all long replies that were ever looked up. Of the replica. */
-    private long foundLongBytes;
+    /** By how much all replies that were ever looked up were longer than expected. Of the replica. */
+    private long foundGrowth;
 
-    /** Of those among them that the loop has come to. */
-    private volatile long passedLongBytes;
+    /** The same of those among them that the loop has come to. */
+    private volatile long passedGrowth;
 
-    /** @param longBytesMax what long replies may take together, whatever was expected of them */
-    Overtaking(Tree tree, AclRules acls, long longBytesMax) {
+    /** @param growthBytesMax what replies may take together beyond what was expected of them */
+    Overtaking(Tree tree, AclRules acls, long growthBytesMax) {
         this.tree = tree;
         this.nodes = new NodeReads(tree, acls);
-        this.longBytesMax = longBytesMax;
+        this.growthBytesMax = growthBytesMax;
     }
 
     /** Whether this read, the first that waits, keeps a write waiting and need not; if there is room for its reply, which only the tree tells. */
@@ -88,7 +91,7 @@ final class Overtaking {
         }
         long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
         if (connection.overtakenBytes + bytes > REPLY_BYTES_MAX
-                || expectedLongBytes + longBytes > Math.min(LONG_REPLY_BYTES_MAX, longBytesMax / EXPECTED_SHARE)) {
+                || expectedLongBytes + longBytes > Math.min(LONG_REPLY_BYTES_MAX, growthBytesMax / EXPECTED_SHARE)) {
             return false;
         }
         expectedLongBytes += longBytes;
@@ -107,7 +110,7 @@ final class Overtaking {
     /** Before the replica gets it. */
     static void onSubmitted(Pending write) {
         Connection connection = write.connection;
-        if (write.frameBytes > Reads.LONG_BYTES) {
+        if (write.frameBytes > SLACK_BYTES) {
             connection.longestWriteBytes =
                     Math.max(write.frameBytes, connection.longWrites++ == 0 ? 0 : connection.longestWriteBytes);
         }
@@ -118,7 +121,7 @@ final class Overtaking {
     }
 
     static void onAnswered(Pending write) {
-        if (write.frameBytes > Reads.LONG_BYTES) {
+        if (write.frameBytes > SLACK_BYTES) {
             write.connection.longWrites--;
         }
     }
@@ -157,39 +160,38 @@ final class Overtaking {
         }
     }
 
-    /** Null if the reply is long, and there is no room for that. */
+    /** Null if the reply has grown, and there is no room for that. */
     private Found tryFind(Pending read) {
         if (needsNoTree(read)) {
             return new Found(tree.lastZxid(), ErrorCode.OK, null);
         }
-        boolean full = foundLongBytes - passedLongBytes > longBytesMax;
-        if (full && nodes.expectedBytes(read.body) > Reads.LONG_BYTES) {
+        boolean full = foundGrowth - passedGrowth > growthBytesMax;
+        if (full && growth(read, nodes.expectedBytes(read.body)) > 0) {
             return null;
         }
         scratch.clear();
         ErrorCode err = nodes.serve(read, scratch);
-        Found found = new Found(tree.lastZxid(), err, scratch.toByteArray());
-        if (!isLong(found)) {
-            return found;
-        }
+        long growth = growth(read, scratch.size());
+        Found found = full && growth > 0 ? null : new Found(tree.lastZxid(), err, scratch.toByteArray());
+        foundGrowth += found == null ? 0 : growth;
         if (scratch.size() > REPLY_BYTES_MAX) {
             scratch.release();
         }
-        foundLongBytes += full ? 0 : found.body().length;
-        return full ? null : found;
+        return found;
     }
 
     /** The cursor has come to where these were looked up. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // Only the loop writes it.
     void onPassed(List<Pending> reads) {
         for (Pending read : reads) {
-            if (read.found != null && isLong(read.found)) {
-                passedLongBytes += read.found.body().length;
+            long growth = read.found == null || read.found.body() == null ? 0 : growth(read, read.found.body().length);
+            if (growth > 0) {
+                passedGrowth += growth;
             }
         }
     }
 
-    private static boolean isLong(Found found) {
-        return found.body() != null && found.body().length > 2 * Reads.LONG_BYTES;
+    private static long growth(Pending read, long replyBytes) {
+        return Math.max(0, replyBytes - read.expectedBytes - SLACK_BYTES);
     }
 }

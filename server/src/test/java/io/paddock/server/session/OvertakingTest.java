@@ -178,12 +178,14 @@ class OvertakingTest {
     @Test
     void repliesThatHaveBecomeLongAreBoundedAndTheirRoomComesBack() {
         client.ok(Client.create("/a"));
+        client.ok(Client.create("/steady"));
+        client.ok(setData("/steady", "x".repeat(20_000)));
         for (int round = 0; round < 3; round++) {
-            Client reader = readWhileItGrows(3);
+            Client reader = readWhileItGrows(3, LONG_BYTES);
             assertThat(reader.taken()).hasSize(7);
             assertThat(reader.closed).isFalse();
 
-            Client greedy = readWhileItGrows(50);
+            Client greedy = readWhileItGrows(50, LONG_BYTES);
             assertThat(bystander.taken()).hasSize(6).allMatch(reply -> reply.endsWith(":OK"));
             assertThat(greedy.takenFrames().stream().filter(frame -> frame.body() instanceof ServerReply.DataReply))
                     .hasSizeBetween(3, 4)
@@ -193,10 +195,30 @@ class OvertakingTest {
         }
     }
 
-    private Client readWhileItGrows(int reads) {
+    @Test
+    void soAreManyThatHaveGrownALittle() {
+        client.ok(Client.create("/a"));
+        Client greedy = readWhileItGrows(200, 10_000);
+        assertThat(greedy.taken()).hasSizeBetween(2 * 30, 2 * 34);
+        assertThat(greedy.closed).isTrue();
+    }
+
+    @Test
+    void whatAClientWritesItselfIsExpectedOfItsReads() {
+        client.ok(Client.create("/a"));
+        client.send(setData("/a", "x".repeat(10_000)));
+        for (int i = 0; i < 500; i++) {
+            client.send(getData("/a"));
+        }
+        client.send(Client.create("/b"));
+        bench.settle();
+        assertThat(client.taken()).hasSize(502);
+    }
+
+    private Client readWhileItGrows(int reads, int bytes) {
         client.ok(setData("/a", "short"));
         Client reader = bench.connected();
-        client.send(setData("/a", "x".repeat(LONG_BYTES)));
+        client.send(setData("/a", "x".repeat(bytes)));
         client.endBurst();
         reader.send(setData("/", "first"));
         for (int i = 0; i < reads; i++) {
@@ -205,7 +227,7 @@ class OvertakingTest {
         }
         reader.endBurst();
         bystander.send(setData("/", "before"));
-        bystander.send(getData("/"));
+        bystander.send(getData("/steady"));
         bystander.send(setData("/", "behind"));
         bench.settle();
         return reader;

@@ -92,7 +92,7 @@ final class LimitReports implements LimitListener {
     @Override
     public void overtakenReadRefused() {
         longReplies.warn(
-                "A znode became long while many reads of it waited between writes. Their replies would take more than a"
+                "A znode became long while many reads of it waited between writes. Their replies would grow by more than a"
                         + " 16th of the heap, so a connection was closed. Let clients have fewer requests under way, or give the server a larger heap.");
     }
 
