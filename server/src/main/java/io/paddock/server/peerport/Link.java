@@ -75,6 +75,7 @@ final class Link {
     private ByteBuf batch;
     private long batchBytes;
     private boolean ending;
+    private boolean toObserver;
 
     /** @param peer the sid of the other end; -1 if it does not say */
     Link(QuorumPort port, long number, long dialled, long peer, Channel channel) {
@@ -218,6 +219,11 @@ final class Link {
         }
     }
 
+    /** Of a learner that has come here. */
+    void onFirst(QuorumPacket packet) {
+        toObserver = packet.type() == PacketType.OBSERVER_INFO;
+    }
+
     void onReceived(QuorumPacket packet) {
         commitWait.onReceived(packet);
     }
@@ -269,7 +275,7 @@ final class Link {
         writeBatch();
         sending = new SnapshotSending(
                 port.sockets(), channel, snapshot.label, snapshot.source, () -> port.tellMoved(this));
-        sending.start(port.helpers(), problem -> {
+        sending.start(port.helpers(toObserver), problem -> {
             sending = null;
             if (problem != null) {
                 port.end(this, problem);

@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 public final class PeerPort implements AutoCloseable {
 
     private static final int NAME_THREADS = 4;
-    /** So many snapshots can be on their way at once, to the disk or to learners; others wait. */
+    /** So many snapshots can be on their way at once, to the disk or to followers, and as many to observers; others wait. */
     private static final int SNAPSHOT_THREADS = 8;
 
     private static final int LOGIN_THREADS = 2;
@@ -42,6 +42,10 @@ public final class PeerPort implements AutoCloseable {
     private final Sockets sockets;
     private final ExecutorService names = helpers("paddock-peer-names", NAME_THREADS);
     private final ExecutorService snapshots = helpers("paddock-peer-snapshot", SNAPSHOT_THREADS);
+
+    /** Observers may come by the hundred and on slow lines, and a quorum must not wait behind them. */
+    private final ExecutorService observerSnapshots = helpers("paddock-peer-snapshot", SNAPSHOT_THREADS);
+
     private final ExecutorService logins = helpers("paddock-peer-login", LOGIN_THREADS);
     private final ElectionPort election;
     private final QuorumPort quorum;
@@ -81,7 +85,7 @@ public final class PeerPort implements AutoCloseable {
         LoginHelpers loginHelpers = new LoginHelpers(sockets, logins);
         members = new KnownMembers(options.sid(), options.ensemble());
         election = new ElectionPort(options, members, events, sockets, dialler, loginHelpers, clockMs);
-        quorum = new QuorumPort(options, members, events, sockets, dialler, loginHelpers, snapshots);
+        quorum = new QuorumPort(options, members, events, sockets, dialler, loginHelpers, snapshots, observerSnapshots);
     }
 
     private static ExecutorService helpers(String name, int threads) {
@@ -261,6 +265,7 @@ public final class PeerPort implements AutoCloseable {
             sockets.close();
             names.shutdownNow();
             snapshots.shutdownNow();
+            observerSnapshots.shutdownNow();
             logins.shutdownNow();
         }
     }

@@ -56,6 +56,7 @@ final class QuorumPort {
     private final Dialler dialler;
     private final Dialler.Opening opening;
     private final ExecutorService helpers;
+    private final ExecutorService observerHelpers;
     private SnapshotIntake intake = SnapshotIntake.IN_MEMORY;
     private final PacketCodec codec;
     private final Complaints complaints = new Complaints("quorum");
@@ -90,13 +91,15 @@ final class QuorumPort {
             Sockets sockets,
             Dialler dialler,
             LoginHelpers loginHelpers,
-            ExecutorService helpers) {
+            ExecutorService helpers,
+            ExecutorService observerHelpers) {
         this.options = options;
         this.members = members;
         this.events = events;
         this.sockets = sockets;
         this.dialler = dialler;
         this.helpers = helpers;
+        this.observerHelpers = observerHelpers;
         this.codec = new PacketCodec(options.packetBytesMax());
         this.strangers = new Strangers(options.identifyMsMax(), complaints);
         PeerLogins logins = options.logins();
@@ -296,8 +299,8 @@ final class QuorumPort {
         return sockets;
     }
 
-    ExecutorService helpers() {
-        return helpers;
+    ExecutorService helpers(boolean forObserver) {
+        return forObserver ? observerHelpers : helpers;
     }
 
     PacketCodec codec() {
@@ -333,6 +336,7 @@ final class QuorumPort {
     /** The other end has shown that it is a learner. */
     Link accept(Channel channel, QuorumPacket first) {
         Link link = link(EnsembleRole.INBOUND, sid(first), channel);
+        link.onFirst(first);
         tellMade(link);
         events.onLinked(link.number(), EnsembleRole.INBOUND);
         return link;

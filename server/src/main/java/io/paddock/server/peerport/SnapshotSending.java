@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -36,6 +37,9 @@ final class SnapshotSending {
     /** Set by the loop, read by the helper. */
     private volatile boolean aborted;
 
+    /** Who sets it closes the source: a helper, or the end of a link that has waited for one in vain. */
+    private final AtomicBoolean taken = new AtomicBoolean();
+
     SnapshotSending(Sockets sockets, Channel channel, long label, SnapshotSource source, Runnable moved) {
         this.label = label;
         this.sockets = sockets;
@@ -49,7 +53,7 @@ final class SnapshotSending {
         try {
             helpers.execute(() -> run(done));
         } catch (RejectedExecutionException closed) {
-            source.close();
+            abort();
         }
     }
 
@@ -57,9 +61,15 @@ final class SnapshotSending {
     void abort() {
         aborted = true;
         room.release(CHUNKS_MAX);
+        if (!taken.getAndSet(true)) {
+            source.close();
+        }
     }
 
     private void run(Consumer<String> done) {
+        if (taken.getAndSet(true)) {
+            return;
+        }
         String problem = null;
         String what = "the log";
         Chunks out = new Chunks();
@@ -156,9 +166,9 @@ final class SnapshotSending {
         }
 
         private void send(ByteBuf full) {
-            channel.writeAndFlush(full).addListener(taken -> {
+            channel.writeAndFlush(full).addListener(written -> {
                 room.release();
-                if (taken.isSuccess()) {
+                if (written.isSuccess()) {
                     moved.run();
                 }
             });

@@ -10,11 +10,13 @@ import io.paddock.server.QuorumFixture.Message;
 import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.LearnerInfo;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -120,6 +122,59 @@ class QuorumPortSnapshotTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(stream(snap.snapshot().tree())).hasSameSizeAs(stream.bytes());
+    }
+
+    @Test
+    void observersThatWaitKeepNoFollowerWaitingAndNoTreeOnceTheyHaveLeft() throws Exception {
+        LinkBench.Pair pair = links.pair();
+        CountDownLatch release = new CountDownLatch(1);
+        CountDownLatch busy = new CountDownLatch(8);
+        List<RawPeer> observers = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                pair.leader().sendSnapshot(linkOfObserver(observers), 77, waitingSource(busy, release));
+                pair.leader().flush();
+            }
+            assertThat(busy.await(20, TimeUnit.SECONDS)).isTrue();
+            Source ninth = new Source(stream(tree(1)));
+            pair.leader().sendSnapshot(linkOfObserver(observers), 77, ninth);
+            pair.leader().sendSnapshot(pair.atLeader(), 78, new Source(stream(tree(1))));
+            pair.leader().flush();
+            links.learnerTold.await(Told.Packet.class, told -> told.packet().type() == PacketType.SNAP);
+            observers.get(8).close();
+            ninth.awaitClosed();
+        } finally {
+            release.countDown();
+            for (RawPeer observer : observers) {
+                observer.close();
+            }
+        }
+    }
+
+    private long linkOfObserver(List<RawPeer> observers) throws IOException {
+        byte[] info = new LearnerInfo(100 + observers.size(), LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
+        observers.add(RawPeer.dial(links.peers.quorumPort(3))
+                .send(RawPeer.bytes(QuorumPacket.of(PacketType.OBSERVER_INFO, 0, info))));
+        return links.leaderTold
+                .await(Told.Packet.class, told -> Arrays.equals(told.packet().data(), info))
+                .link();
+    }
+
+    private static SnapshotSource waitingSource(CountDownLatch busy, CountDownLatch release) {
+        return new SnapshotSource() {
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                busy.countDown();
+                try {
+                    release.await();
+                } catch (InterruptedException stopped) {
+                    throw new IOException(stopped);
+                }
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @ParameterizedTest(name = "fails: {0}")
