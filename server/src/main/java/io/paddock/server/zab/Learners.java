@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -28,13 +27,6 @@ final class Learners {
 
     private final Self self;
     private final TreeMap<Long, Learner> byLink = new TreeMap<>();
-
-    /**
-     * Servers that may have been sent the log, and have not served since. The next time they get a snapshot: what has failed may be a
-     * record that they do not take, or their heap, and would fail for ever.
-     */
-    private final TreeSet<Long> triedWithLog = new TreeSet<>();
-
     private final LongPredicate isForwardedTo =
             sid -> follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0);
 
@@ -201,7 +193,8 @@ final class Learners {
                 learner.claim(), history.recent(), epoch, self.options().truncateOrphans());
         long link = learner.link();
         Lack lack = history.recent().lackOf(learner.claim(), history.durable());
-        if (lack != null && triedWithLog.add(learner.sid())) { // Its claim is before the base, so the plan is SNAP.
+        if (lack != null
+                && history.recent().tryOfferLog(learner.sid())) { // Its claim is before the base, so the plan is SNAP.
             effects.sendLackOrSnapshot(link, lack, plan.zxid());
         } else if (plan.first() == PacketType.SNAP) {
             effects.sendSnapshot(link, plan.zxid());
@@ -272,7 +265,7 @@ final class Learners {
     void tryServe(Learner learner, long nowMs, EnsembleEffects effects) {
         if (learner.phase() == Learner.Phase.SYNCHRONIZED && self.history().committed() >= learner.serveAfter()) {
             learner.serving(nowMs);
-            triedWithLog.remove(learner.sid());
+            self.history().recent().onServes(learner.sid());
             effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
         }
     }

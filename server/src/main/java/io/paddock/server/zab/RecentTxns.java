@@ -3,6 +3,7 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * The newest transactions of this peer's history, without a hole, for learners that lack only them. It ends where the tree
@@ -30,6 +31,10 @@ public final class RecentTxns {
     private long bytesUseless = Long.MAX_VALUE;
 
     private final EpochEnds epochEnds = new EpochEnds();
+
+    /** Servers that may have been sent the log, and have not served since. Outlives a leadership, which their failure may end. */
+    private final TreeSet<Long> offeredLog = new TreeSet<>();
+
     private PayloadRing ring = new PayloadRing();
 
     /** The history up to here precedes the first transaction. Known to be a state that this history went through. */
@@ -167,6 +172,15 @@ public final class RecentTxns {
         long logEnd = Math.min(durable, end());
         List<Lack.Span> logged = epochEnds.between(claim, logEnd);
         return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
+    }
+
+    /** False if that server has been offered it in vain: what has failed may be a record that it does not take, or its heap, and would fail for ever. */
+    boolean tryOfferLog(long sid) {
+        return offeredLog.add(sid);
+    }
+
+    void onServes(long sid) {
+        offeredLog.remove(sid);
     }
 
     /** The index of the first transaction with that zxid or a higher one; the size if there is none. */
