@@ -84,7 +84,7 @@ final class UnreadKeys {
 
     private void addQueues() {
         String processor = "for a queue of requests that this server does not have";
-        server("flushDelay", "0", "how long a group commit waits for company; here it takes what is there");
+        server("flushDelay", "0", "how long a group commit waits for company; here that is found out by itself");
         server("maxWriteQueuePollTime", null, "how long a group commit waits for company");
         server("intBufferStartingSizeBytes", "1024", "the size that a buffer for a request begins with");
         server("maxResponseCacheSize", "400", "how many encoded replies are kept; here each is read from the tree");

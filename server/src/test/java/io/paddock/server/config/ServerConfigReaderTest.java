@@ -106,7 +106,7 @@ class ServerConfigReaderTest {
             zookeeper.snapCount=77            | WARN  | Nothing reads this key; in the file it is written without prefix: snapCount
             jute.maxbuffer=4194304            | WARN  | In the file this has no effect; give the server -Djute.maxbuffer=...
             nio.numWorkerThreads=4            | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is the number of threads that work beside those of nio.numSelectorThreads
-            flushDelay=5                      | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is how long a group commit waits for company; here it takes what is there
+            flushDelay=5                      | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is how long a group commit waits for company; here that is found out by itself
             requestThrottleStallTime=10       | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is how often a request that waits looks again; here the next answer wakes it
             throttled_op_wait_time=10         | INFO  | Without request_throttle_max_requests no request waits, and none is throttled
             connection_throttle_freeze_time=1 | INFO  | Without connection_throttle_tokens no connect request is dropped at random
