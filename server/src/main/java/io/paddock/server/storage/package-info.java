@@ -4,7 +4,8 @@
  *
  * <ul>
  *   <li>{@link Disk} is all that this room knows of the outside: {@link FileDisk} in production, one in memory in tests.
- *   <li>{@link TxnLog} appends records and forces them in batches; {@link TxnLogReader} reads them back.
+ *   <li>{@link TxnLog} appends records and forces them in batches; {@link TxnLogReader} reads them back, {@link LogDiff} those that a
+ *       learner lacks.
  *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file. {@link SnapshotIntake} takes one from a leader,
  *       into a {@link SnapshotSpool} if the heap has no room for it yet.
  *   <li>{@link Recovery} makes a tree of what is on disk, {@link MemberRecovery} does so for a member of an ensemble, whose data
@@ -16,7 +17,7 @@
  * <p><b>Owner:</b> the log thread owns {@link TxnLog}, the snapshot thread {@link SnapshotWriter} and {@link
  * Retention}; recovery runs before either starts. A {@link SnapshotDraft} belongs to the thread that receives it;
  * {@link TrailingWork} forces long files behind their owners, {@link LogStretches} reads a long log ahead of its replay.
- * <b>Uses:</b> {@code tree}, {@code txn}, {@code common}. <b>Rules:</b>
+ * <b>Uses:</b> {@code tree}, {@code txn}, {@code zab}, {@code common}. <b>Rules:</b>
  * specification, chapter Storage. <b>Invariants:</b> what was forced is found again; a file that holds records is never
  * opened for truncation; after a failed force of the log nothing more is acknowledged.
  */
