@@ -2,6 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Churn;
 import io.paddock.benchmarks.load.Loader;
+import io.paddock.benchmarks.load.Returns;
 import io.paddock.benchmarks.load.Swarm;
 import io.paddock.benchmarks.load.Work;
 import java.util.function.Supplier;
@@ -38,6 +39,11 @@ final class Loads {
                 return busy.run(targets, nanos);
             }
         };
+    }
+
+    /** One client comes back to its session again and again. */
+    static Traffic.Load returns() {
+        return (targets, nanos) -> Returns.run(targets.get(0), nanos);
     }
 
     /** So many clients at a time connect, create an ephemeral and close their session. */

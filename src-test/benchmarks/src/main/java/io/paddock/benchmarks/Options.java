@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param znodes of the large trees
  * @param directory below which both servers keep their data
  * @param forceMs by which each force of a server takes longer
+ * @param lineMs by which a round trip between two members takes longer
  * @param markdown true for a table in Markdown
  */
 record Options(
@@ -34,6 +35,7 @@ record Options(
         int znodes,
         Path directory,
         double forceMs,
+        double lineMs,
         boolean markdown) {
 
     static final String USAGE = """
@@ -50,6 +52,7 @@ record Options(
               --znodes N       znodes of the large trees (1000000)
               --directory DIR  where both servers keep their data (a folder beside the classes of this program)
               --force-ms N     each force of a server takes so much longer, as on a slow disk; needs cc (0)
+              --line-ms N      a round trip between two members takes so much longer, as on a long line (0)
               --markdown       print the table in Markdown
               --list           print the workloads
             """;
@@ -67,6 +70,7 @@ record Options(
         int znodes = 1_000_000;
         Path directory = defaultDirectory;
         double forceMs = 0;
+        double lineMs = 0;
         boolean markdown = false;
         for (int i = 0; i < args.length; i++) {
             switch (args[i]) {
@@ -83,6 +87,7 @@ record Options(
                 case "--znodes" -> znodes = Integer.parseInt(value(args, ++i));
                 case "--directory" -> directory = Path.of(value(args, ++i)).toAbsolutePath();
                 case "--force-ms" -> forceMs = Math.max(0, Double.parseDouble(value(args, ++i)));
+                case "--line-ms" -> lineMs = Math.max(0, Double.parseDouble(value(args, ++i)));
                 case "--markdown" -> markdown = true;
                 case "--list" -> {
                     return null;
@@ -117,6 +122,7 @@ record Options(
                 znodes,
                 directory,
                 forceMs,
+                lineMs,
                 markdown);
     }
 
@@ -161,6 +167,7 @@ record Options(
                         znodes,
                         directory,
                         forceMs,
+                        lineMs,
                         markdown));
     }
 

@@ -24,11 +24,12 @@ record Surroundings(String processor, int cores, long memoryBytes, String system
                 line(options.javaHome().resolve("release"), "JAVA_VERSION", "unknown"),
                 String.format(
                         Locale.ROOT,
-                        "-Xmx%s, %d alternating rounds of %s s%s",
+                        "-Xmx%s, %d alternating rounds of %s s%s%s",
                         options.heap(),
                         options.rounds(),
                         options.seconds(),
-                        options.forceMs() == 0 ? "" : ", forces " + options.forceMs() + " ms longer"));
+                        options.forceMs() == 0 ? "" : ", forces " + options.forceMs() + " ms longer",
+                        options.lineMs() == 0 ? "" : ", members " + options.lineMs() + " ms apart"));
     }
 
     /** The value behind the key in a file of such lines. */

@@ -52,10 +52,26 @@ final class Workloads {
                 new Traffic(leader.withoutFloors(), "three-leader-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-sync", Requests::sync, 1, 1, NONE),
                 new Traffic(all.withoutFloors(), "three-all-sync", Requests::sync, 50, 1, NONE),
+                new Traffic(
+                        leader.withoutFloors(),
+                        "three-leader-sync-paced",
+                        Loads.openLoop(Requests::sync, 50, 500),
+                        NONE),
+                new Traffic(
+                        follower.withoutFloors(),
+                        "three-follower-sync-paced",
+                        Loads.openLoop(Requests::sync, 50, 500),
+                        NONE),
+                new Traffic(
+                        all.withoutFloors(), "three-all-mixed-paced", Loads.openLoop(Requests::mixed, 50, 2_000), NONE),
+                new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
+                new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
+                new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
-                new FollowerReturn());
+                new FollowerReturn(),
+                new Outage());
     }
 
     private static List<Workload> ofOneServer(

@@ -23,9 +23,13 @@ public final class Regulars implements AutoCloseable {
     private int lost;
 
     public static Regulars of(Target target, int count) throws IOException {
+        return of(target, count, SESSION_TIMEOUT_MS);
+    }
+
+    public static Regulars of(Target target, int count, int sessionTimeoutMs) throws IOException {
         Regulars regulars = new Regulars();
         for (int i = 0; i < count; i++) {
-            regulars.connections.add(LoadConnection.open(target, SESSION_TIMEOUT_MS));
+            regulars.connections.add(LoadConnection.open(target, sessionTimeoutMs));
         }
         return regulars;
     }

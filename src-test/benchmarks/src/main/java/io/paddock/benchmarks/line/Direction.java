@@ -1,0 +1,87 @@
+package io.paddock.benchmarks.line;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/** Half of a connection over a {@link Line}: one thread takes what is sent, and another hands it over when it is due. */
+final class Direction {
+    private static final int PIECE_BYTES = 64 << 10;
+
+    /** On the way at a time. Linux lets a sender have 4 MiB unacknowledged, and here nobody waits for the way back. */
+    private static final int WINDOW_BYTES = 2 << 20;
+
+    /** Without bytes it is the end. */
+    private static final class Piece {
+        private final byte[] bytes;
+        private final long sentNanos = System.nanoTime();
+
+        Piece(byte[] bytes) {
+            this.bytes = bytes;
+        }
+    }
+
+    private final BlockingQueue<Piece> onTheWay = new LinkedBlockingQueue<>();
+    private final Semaphore window = new Semaphore(WINDOW_BYTES);
+    private final long delayNanos;
+    private final LongSupplier nanosUntilOpen;
+
+    Direction(long delayNanos, LongSupplier nanosUntilOpen) {
+        this.delayNanos = delayNanos;
+        this.nanosUntilOpen = nanosUntilOpen;
+    }
+
+    /** Until that socket ends. */
+    void takeFrom(Socket sender) {
+        byte[] buffer = new byte[PIECE_BYTES];
+        try {
+            for (int count = sender.getInputStream().read(buffer);
+                    count > 0;
+                    count = sender.getInputStream().read(buffer)) {
+                window.acquireUninterruptibly(count);
+                onTheWay.add(new Piece(Arrays.copyOf(buffer, count)));
+            }
+        } catch (IOException reset) {
+            // An end like any other.
+        }
+        onTheWay.add(new Piece(new byte[0]));
+    }
+
+    /** Until the end has arrived, which closes that socket. What it does not take any more is dropped. */
+    void handTo(Socket receiver) throws InterruptedException, IOException {
+        try (receiver) {
+            while (true) {
+                Piece piece = onTheWay.take();
+                awaitArrival(piece);
+                if (piece.bytes.length == 0) {
+                    return;
+                }
+                tryWrite(piece, receiver);
+                window.release(piece.bytes.length);
+            }
+        }
+    }
+
+    private static void tryWrite(Piece piece, Socket receiver) {
+        try {
+            receiver.getOutputStream().write(piece.bytes);
+        } catch (IOException gone) {
+            // The other direction tells the sender.
+        }
+    }
+
+    private void awaitArrival(Piece piece) {
+        for (long left = nanosLeft(piece); left > 0; left = nanosLeft(piece)) {
+            LockSupport.parkNanos(left);
+        }
+    }
+
+    private long nanosLeft(Piece piece) {
+        return Math.max(piece.sentNanos + delayNanos - System.nanoTime(), nanosUntilOpen.getAsLong());
+    }
+}
