@@ -1,23 +1,21 @@
 package io.paddock.benchmarks;
 
-import io.paddock.benchmarks.line.Line;
-import io.paddock.benchmarks.line.Site;
 import io.paddock.benchmarks.load.Target;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.network.LongLines;
+import io.paddock.testsupport.network.Network;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Three voters of one contender, each a {@link BenchedServer}. Owned by the workload, which closes it. */
 final class BenchedEnsemble implements AutoCloseable {
     private static final int MEMBERS = 3;
 
     private final List<BenchedServer> members = new ArrayList<>();
-    private final List<Site> sites = Stream.generate(Site::new).limit(MEMBERS).toList();
-    private final List<Line> lines = new ArrayList<>();
+    private final LongLines lines;
 
     /** Not started. */
     BenchedEnsemble(Contender contender, Options options) throws IOException {
@@ -35,29 +33,21 @@ final class BenchedEnsemble implements AutoCloseable {
             member.becomeMember(sid);
             members.add(member);
         }
-        Duration roundTrip = Duration.ofNanos(Math.round(options.lineMs() * 1e6));
+        lines = new LongLines(Duration.ofNanos(Math.round(options.lineMs() * 1e6)));
+        Network network = byLines ? lines : Network.LOOPBACK;
         Iterator<Integer> ports = FreePorts.some(2 * MEMBERS).iterator();
-        for (int far = 0; far < MEMBERS; far++) {
-            List<Integer> quorumAndElection = List.of(ports.next(), ports.next());
-            for (int near = 0; near < MEMBERS; near++) {
-                StringBuilder address = new StringBuilder("127.0.0.1");
-                for (int port : quorumAndElection) {
-                    address.append(':').append(byLines && near != far ? line(near, far, port, roundTrip) : port);
-                }
-                members.get(near).config("server." + (far + 1), address.toString());
+        for (int sid = 1; sid <= MEMBERS; sid++) {
+            int quorumPort = ports.next();
+            int electionPort = ports.next();
+            for (int at = 1; at <= MEMBERS; at++) {
+                members.get(at - 1).config("server." + sid, network.line(at, sid, quorumPort, electionPort));
             }
         }
     }
 
-    /** Answers its port. */
-    private int line(int near, int far, int target, Duration roundTrip) throws IOException {
-        Line line = new Line(sites.get(near), sites.get(far), target, roundTrip);
-        lines.add(line);
-        return line.port();
-    }
-
-    Site siteOf(BenchedServer member) {
-        return sites.get(members.indexOf(member));
+    /** Only with lines. */
+    void cutOff(BenchedServer member, Duration outage) {
+        lines.cutOff(members.indexOf(member) + 1L, outage);
     }
 
     /** Returns when all serve. */
@@ -96,8 +86,6 @@ final class BenchedEnsemble implements AutoCloseable {
         for (BenchedServer member : members) {
             member.close();
         }
-        for (Line line : lines) {
-            line.close();
-        }
+        lines.close();
     }
 }

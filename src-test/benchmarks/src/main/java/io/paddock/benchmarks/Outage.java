@@ -34,7 +34,7 @@ final class Outage implements Workload {
             BenchedServer follower = ensemble.follower();
             try (Regulars clients = Regulars.of(Target.plain(follower.port()), CLIENTS, 30_000)) {
                 read(clients, PEACE_NANOS);
-                ensemble.siteOf(follower).cutOff(OUTAGE);
+                ensemble.cutOff(follower, OUTAGE);
                 Histogram waits = read(clients, OUTAGE.toNanos() + PEACE_NANOS);
                 readings.add(contender, "of 20 clients disconnected", clients.lost(), Aim.atMost(0));
                 readings.add(contender, "reads answered", (double) waits.getTotalCount(), null);

@@ -1,14 +1,14 @@
-package io.paddock.benchmarks.line;
+package io.paddock.testsupport.network;
 
 import java.time.Duration;
 
 /** Where a member stands: all of its lines fail together. For any thread. */
-public final class Site {
-    /** Written by the workload, read by the lines. */
+final class Site {
+    /** Written by its owner, read by the lines. */
     private volatile long backNanos = System.nanoTime();
 
     /** Nothing gets there or away for so long. Then all of it arrives, as TCP would see to. */
-    public void cutOff(Duration outage) {
+    void cutOff(Duration outage) {
         backNanos = System.nanoTime() + outage.toNanos();
     }
 

@@ -1,4 +1,4 @@
-package io.paddock.benchmarks.line;
+package io.paddock.testsupport.network;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The port by which one member reaches a port of another. Its connections end with the processes at their ends. Owned by the ensemble, which
+ * The port by which one member reaches a port of another. Its connections end with the processes at their ends. Owned by its network, which
  * closes it.
  */
-public final class Line implements AutoCloseable {
+final class Line implements AutoCloseable {
     /** Whoever dials cannot be refused any more, so a server that is about to listen is waited for. */
     private static final int DIALS_MAX = 50;
 
@@ -30,7 +30,7 @@ public final class Line implements AutoCloseable {
     private final long roundTripNanos;
 
     /** @param target a port of the loopback address */
-    public Line(Site near, Site far, int target, Duration roundTrip) throws IOException {
+    Line(Site near, Site far, int target, Duration roundTrip) throws IOException {
         this.near = near;
         this.far = far;
         this.target = target;
@@ -38,7 +38,7 @@ public final class Line implements AutoCloseable {
         start(this::acceptAll);
     }
 
-    public int port() {
+    int port() {
         return listening.getLocalPort();
     }
 
@@ -90,7 +90,7 @@ public final class Line implements AutoCloseable {
                         // So it ends.
                     }
                 },
-                "benchmark-line");
+                "line");
         thread.setDaemon(true);
         thread.start();
     }

@@ -1,4 +1,4 @@
-package io.paddock.benchmarks.line;
+package io.paddock.testsupport.network;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -15,6 +15,9 @@ final class Direction {
 
     /** On the way at a time. Linux lets a sender have 4 MiB unacknowledged, and here nobody waits for the way back. */
     private static final int WINDOW_BYTES = 2 << 20;
+
+    /** An outage may be ended before its time. */
+    private static final long LOOK_AGAIN_NANOS = 100_000_000;
 
     /** Without bytes it is the end. */
     private static final class Piece {
@@ -77,7 +80,7 @@ final class Direction {
 
     private void awaitArrival(Piece piece) {
         for (long left = nanosLeft(piece); left > 0; left = nanosLeft(piece)) {
-            LockSupport.parkNanos(left);
+            LockSupport.parkNanos(Math.min(left, LOOK_AGAIN_NANOS));
         }
     }
 

@@ -1,0 +1,54 @@
+package io.paddock.testsupport.network;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Servers that are far from each other: they meet through relays in this process. These delay bytes and lose none, so the congestion control of TCP
+ * has no part in it. For one thread.
+ */
+public final class LongLines implements Network, AutoCloseable {
+
+    private final Duration roundTrip;
+    private final Map<Long, Site> sites = new HashMap<>();
+    private final List<Line> lines = new ArrayList<>();
+
+    /** @param roundTrip between any two servers */
+    public LongLines(Duration roundTrip) {
+        this.roundTrip = roundTrip;
+    }
+
+    @Override
+    public String line(long at, long peer, int quorumPort, int electionPort) throws IOException {
+        return at == peer
+                ? LOOPBACK.line(at, peer, quorumPort, electionPort)
+                : LOOPBACK.line(at, peer, relay(at, peer, quorumPort), relay(at, peer, electionPort));
+    }
+
+    /** Answers its port. */
+    private int relay(long at, long peer, int target) throws IOException {
+        Line line = new Line(site(at), site(peer), target, roundTrip);
+        lines.add(line);
+        return line.port();
+    }
+
+    /** The lines of that server carry nothing for so long from now on, whatever was said before. */
+    public void cutOff(long sid, Duration outage) {
+        site(sid).cutOff(outage);
+    }
+
+    private Site site(long sid) {
+        return sites.computeIfAbsent(sid, first -> new Site());
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Line line : lines) {
+            line.close();
+        }
+    }
+}
