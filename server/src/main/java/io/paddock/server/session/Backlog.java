@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class Backlog {
 
-    /** Requests of one connection that may wait here before no more of them is read. */
+    /** Requests of one connection that count against no limit, as pings do, and may wait here before no more of them is read. */
     private static final int CONNECTION_QUEUE_MAX = 4096;
 
     /** A request counts once more for so many bytes: the usual limit of 1,000 lets 16 MB in, and not 1 GB. */
@@ -195,7 +195,7 @@ final class Backlog {
     }
 
     private boolean isOver(Connection connection) {
-        return connection.unanswered() >= CONNECTION_QUEUE_MAX
+        return connection.unanswered() - connection.counted >= CONNECTION_QUEUE_MAX
                 || connection.counted > 0 && (connection.blocked ? counted > outstandingMax : !hasRoomForWork());
     }
 }

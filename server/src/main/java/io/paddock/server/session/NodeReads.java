@@ -2,30 +2,38 @@ package io.paddock.server.session;
 
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.MultiHeader;
+import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.watch.WatchKind;
+import java.util.ArrayList;
 import java.util.List;
 
-/** The reads of one znode, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
+/** The reads of znodes, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
 final class NodeReads {
 
-    /** Beside its data, and for each child or entry of an ACL: generously. */
+    /** Beside its data, and for each child, ephemeral or entry of an ACL: generously. */
     private static final int PART_BYTES = 128;
 
     private final Tree tree;
     private final AclRules acls;
+    private final int multiReadBytesMax;
 
-    NodeReads(Tree tree, AclRules acls) {
+    NodeReads(Tree tree, AclRules acls, int multiReadBytesMax) {
+        this.multiReadBytesMax = multiReadBytesMax;
         this.tree = tree;
         this.acls = acls;
     }
@@ -37,6 +45,9 @@ final class NodeReads {
                 || request instanceof GetChildren
                 || request instanceof GetChildren2
                 || request instanceof GetAcl
+                || request instanceof MultiRead
+                || request instanceof GetAllChildrenNumber
+                || request instanceof GetEphemerals
                 || request instanceof Sync;
     }
 
@@ -55,7 +66,16 @@ final class NodeReads {
     }
 
     /** Of the reply to any request, if it were served now; a guess but for data. */
-    long expectedBytes(ClientRequest request) {
+    long expectedBytes(Pending asker) {
+        if (asker.body instanceof MultiRead multi) {
+            return multi.ops().stream().mapToLong(this::expectedBytesOfOne).sum() + PART_BYTES;
+        } else if (asker.body instanceof GetEphemerals) {
+            return PART_BYTES * (1L + tree.ephemeralCountOf(asker.connection.sessionId));
+        }
+        return expectedBytesOfOne(asker.body);
+    }
+
+    private long expectedBytesOfOne(ClientRequest request) {
         boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
         boolean varies = lists || request instanceof GetData || request instanceof GetAcl;
         int node = varies ? tree.find(request.path()) : Tree.NONE;
@@ -68,7 +88,7 @@ final class NodeReads {
                 * (1L + (lists ? tree.childCount(node) : tree.acl(node).size()));
     }
 
-    /** Writes the body of the reply, unless it answers an error. */
+    /** Writes the body of the reply, unless it answers an error. Null: the reply would be longer than any may be. */
     ErrorCode serve(Pending asker, WireOutput out) {
         ClientRequest request = asker.body;
         if (request instanceof GetData get) {
@@ -81,12 +101,18 @@ final class NodeReads {
             return getChildren(asker, get.path(), true, out);
         } else if (request instanceof GetAcl get) {
             return getAcl(asker, get.path(), out);
+        } else if (request instanceof MultiRead multi) {
+            return multiRead(asker, multi, out);
+        } else if (request instanceof GetAllChildrenNumber get) {
+            return countDescendants(asker, get.path(), out);
+        } else if (request instanceof GetEphemerals get) {
+            return getEphemerals(asker, get.prefix(), out);
         }
         out.path(((Sync) request).path());
         return ErrorCode.OK;
     }
 
-    ErrorCode getData(Pending asker, Path path, WireOutput out) {
+    private ErrorCode getData(Pending asker, Path path, WireOutput out) {
         int node = tree.find(path);
         ErrorCode err = access(asker, node);
         if (err == ErrorCode.OK) {
@@ -108,7 +134,7 @@ final class NodeReads {
         return err;
     }
 
-    ErrorCode getChildren(Pending asker, Path path, boolean stat, WireOutput out) {
+    private ErrorCode getChildren(Pending asker, Path path, boolean stat, WireOutput out) {
         int node = tree.find(path);
         ErrorCode err = access(asker, node);
         if (err == ErrorCode.OK) {
@@ -131,6 +157,54 @@ final class NodeReads {
         }
         Acl.writeList(out, acls.masked(acl, asker.identities));
         tree.writeStat(node, out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode countDescendants(Pending asker, Path path, WireOutput out) {
+        int node = tree.find(path);
+        if (node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        }
+        if (!mayRead(asker, node)) {
+            return ErrorCode.NO_AUTH;
+        }
+        out.int32(tree.descendants(node));
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode getEphemerals(Pending asker, Path prefix, WireOutput out) {
+        String wanted = prefix == null ? "" : prefix.toString().trim();
+        boolean all = wanted.isEmpty() || wanted.equals("/");
+        String start = all ? "" : prefix.toString();
+        List<Path> matching = new ArrayList<>();
+        for (Path path : tree.ephemeralsOf(asker.connection.sessionId)) {
+            if (all || path.toString().startsWith(start)) {
+                matching.add(path);
+            }
+        }
+        out.vector(matching, (path, to) -> to.path(path));
+        return ErrorCode.OK;
+    }
+
+    /** Null if it would become too long. */
+    private ErrorCode multiRead(Pending asker, MultiRead multi, WireOutput out) {
+        int from = out.size();
+        for (ClientRequest op : multi.ops()) {
+            int start = out.size();
+            if (start - from > multiReadBytesMax) {
+                return null;
+            }
+            Replies.multiHeader(out, op.op(), 0);
+            ErrorCode err = op instanceof GetData get
+                    ? getData(asker, get.path(), out)
+                    : getChildren(asker, ((GetChildren) op).path(), false, out);
+            if (err != ErrorCode.OK) {
+                out.truncate(start);
+                Replies.multiHeader(out, OpCode.ERROR, err.code());
+                out.int32(err.code());
+            }
+        }
+        MultiHeader.CLOSING.write(out);
         return ErrorCode.OK;
     }
 

@@ -5,6 +5,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclRules;
@@ -44,7 +45,7 @@ final class Overtaking {
 
     private final Tree tree;
     private final NodeReads nodes;
-    private final long growthBytesMax;
+    private final int growthBytesMax;
 
     /** What the long replies are expected to take that are not answered. */
     private long expectedLongBytes;
@@ -58,10 +59,10 @@ final class Overtaking {
     /** The same of those among them that the loop has come to. */
     private volatile long passedGrowth;
 
-    /** @param growthBytesMax what replies may take together beyond what was expected of them */
-    Overtaking(Tree tree, AclRules acls, long growthBytesMax) {
+    /** @param growthBytesMax what replies may take together beyond what was expected of them; also the most for one multiRead */
+    Overtaking(Tree tree, AclRules acls, int growthBytesMax) {
         this.tree = tree;
-        this.nodes = new NodeReads(tree, acls);
+        this.nodes = new NodeReads(tree, acls, growthBytesMax);
         this.growthBytesMax = growthBytesMax;
     }
 
@@ -85,9 +86,11 @@ final class Overtaking {
     /** It goes among the writes in flight, if there is room for its reply. Behind the gate. */
     boolean tryAdd(Pending read) {
         Connection connection = read.connection;
-        long bytes = nodes.expectedBytes(read.body);
+        long bytes = nodes.expectedBytes(read);
         if (read.body instanceof GetData && connection.longWrites > 0) {
             bytes = Math.max(bytes, connection.longestWriteBytes); // It may be that data.
+        } else if (read.body instanceof MultiRead multi && connection.longWrites > 0) {
+            bytes += (long) Math.min(multi.ops().size(), connection.longWrites) * connection.longestWriteBytes;
         }
         long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
         if (connection.overtakenBytes + bytes > REPLY_BYTES_MAX
@@ -166,13 +169,14 @@ final class Overtaking {
             return new Found(tree.lastZxid(), ErrorCode.OK, null);
         }
         boolean full = foundGrowth - passedGrowth > growthBytesMax;
-        if (full && growth(read, nodes.expectedBytes(read.body)) > 0) {
+        if (full && growth(read, nodes.expectedBytes(read)) > 0) {
             return null;
         }
         scratch.clear();
         ErrorCode err = nodes.serve(read, scratch);
         long growth = growth(read, scratch.size());
-        Found found = full && growth > 0 ? null : new Found(tree.lastZxid(), err, scratch.toByteArray());
+        Found found =
+                err == null || (full && growth > 0) ? null : new Found(tree.lastZxid(), err, scratch.toByteArray());
         foundGrowth += found == null ? 0 : growth;
         if (scratch.size() > REPLY_BYTES_MAX) {
             scratch.release();

@@ -2,18 +2,15 @@ package io.paddock.server.session;
 
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.ClientRequest;
-import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
-import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.SetWatches;
@@ -25,7 +22,6 @@ import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.watch.WatchKind;
 import io.paddock.server.watch.WatchTable;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -46,7 +42,6 @@ final class Reads {
     private final Authenticator authenticator;
     private final WatchTable<Connection> watches;
     private final RecentChanges recent;
-    private final int multiReadBytesMax;
 
     /** Znodes, watches and changes that were walked over and may not show in a reply. */
     private long steps;
@@ -60,28 +55,23 @@ final class Reads {
             int multiReadBytesMax) {
         this.tree = tree;
         this.acls = acls;
-        this.nodes = new NodeReads(tree, acls);
+        this.nodes = new NodeReads(tree, acls, multiReadBytesMax);
         this.authenticator = authenticator;
         this.watches = watches;
         this.recent = recent;
-        this.multiReadBytesMax = multiReadBytesMax;
     }
 
     /** Writes the body of the reply, unless it answers an error. Null: the reply would be longer than any may be. */
     ErrorCode serve(Pending asker, WireOutput out) {
         ClientRequest request = asker.body;
-        if (NodeReads.answers(request)) {
-            ErrorCode err = nodes.serve(asker, out);
-            watchAfter(asker, err);
-            return err;
-        } else if (request instanceof MultiRead multi) {
-            return multiRead(asker, multi, out);
-        } else if (request instanceof GetAllChildrenNumber get) {
-            return countDescendants(asker, get.path(), out);
-        } else if (request instanceof GetEphemerals get) {
-            return getEphemerals(asker, get.prefix(), out);
+        if (!NodeReads.answers(request)) {
+            return watchRequest(asker, request, out);
+        } else if (request instanceof GetEphemerals) {
+            steps += tree.ephemeralCountOf(asker.connection.sessionId);
         }
-        return watchRequest(asker, request, out);
+        ErrorCode err = nodes.serve(asker, out);
+        watchAfter(asker, err);
+        return err;
     }
 
     /** Sets the watch of one of the {@link NodeReads} that has ended so, if it asks for one. Needs no tree. */
@@ -131,55 +121,6 @@ final class Reads {
             return ErrorCode.OK;
         }
         return ErrorCode.UNIMPLEMENTED;
-    }
-
-    private ErrorCode countDescendants(Pending asker, Path path, WireOutput out) {
-        int node = tree.find(path);
-        if (node == Tree.NONE) {
-            return ErrorCode.NO_NODE;
-        }
-        if (!nodes.mayRead(asker, node)) {
-            return ErrorCode.NO_AUTH;
-        }
-        out.int32(tree.descendants(node));
-        return ErrorCode.OK;
-    }
-
-    private ErrorCode getEphemerals(Pending asker, Path prefix, WireOutput out) {
-        String wanted = prefix == null ? "" : prefix.toString().trim();
-        boolean all = wanted.isEmpty() || wanted.equals("/");
-        String start = all ? "" : prefix.toString();
-        List<Path> matching = new ArrayList<>();
-        for (Path path : tree.ephemeralsOf(asker.connection.sessionId)) {
-            steps++;
-            if (all || path.toString().startsWith(start)) {
-                matching.add(path);
-            }
-        }
-        out.vector(matching, (path, to) -> to.path(path));
-        return ErrorCode.OK;
-    }
-
-    /** Null if it would become too long. */
-    private ErrorCode multiRead(Pending asker, MultiRead multi, WireOutput out) {
-        int from = out.size();
-        for (ClientRequest op : multi.ops()) {
-            int start = out.size();
-            if (start - from > multiReadBytesMax) {
-                return null;
-            }
-            Replies.multiHeader(out, op.op(), 0);
-            ErrorCode err = op instanceof GetData get
-                    ? nodes.getData(asker, get.path(), out)
-                    : nodes.getChildren(asker, ((GetChildren) op).path(), false, out);
-            if (err != ErrorCode.OK) {
-                out.truncate(start);
-                Replies.multiHeader(out, OpCode.ERROR, err.code());
-                out.int32(err.code());
-            }
-        }
-        MultiHeader.CLOSING.write(out);
-        return ErrorCode.OK;
     }
 
     private void whoAmI(Pending asker, WireOutput out) {

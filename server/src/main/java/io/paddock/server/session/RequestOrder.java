@@ -59,7 +59,7 @@ final class RequestOrder {
         Pending next = connection.due();
         if (next == null && !connection.waiting.isEmpty()) {
             Pending first = connection.waiting.peek();
-            return !first.isWrite() && mayBeOvertaken(first);
+            return !first.isWrite() && Overtaking.isWanted(first);
         }
         return connection.phase == Connection.Phase.KNOCKING
                 || (next != null && (eagerAcls != null || !next.isWrite()));
@@ -92,7 +92,7 @@ final class RequestOrder {
             cutOff(connection); // A write before it has got no reply.
         } else {
             overtaking.take(read);
-            release(read);
+            backlog.release(read);
             answers.read(read, read.found);
             answerSyncsAsOf(connection, read.found.zxid());
         }
@@ -105,7 +105,10 @@ final class RequestOrder {
     private void answerSyncsAsOf(Connection connection, long zxid) {
         for (Pending next : connection.inFlight) {
             if (next.type == OpCode.SYNC && next.isWrite()) {
-                next.taken |= next.answer == null;
+                if (next.answer == null) {
+                    next.taken = true;
+                    throttle.left(1);
+                }
                 next.answer = new Answer(next, zxid, SYNCED);
             } else if (next.answer == null) {
                 break;
@@ -154,20 +157,19 @@ final class RequestOrder {
         return true;
     }
 
-    /** Not under a throttle: it would stay inside for as long as its client takes nothing. */
-    private boolean mayBeOvertaken(Pending read) {
-        return Overtaking.isWanted(read) && !throttle.isOn();
-    }
-
     private boolean tryOvertake(Pending read, boolean inGate) {
-        if (!mayBeOvertaken(read)) {
+        if (!Overtaking.isWanted(read)) {
             return false;
         } else if (!inGate || budget.isPassageFull()) {
             due.add(read.connection);
             return false;
         }
         budget.served(0, 0);
-        return overtaking.tryAdd(read);
+        if (!overtaking.tryAdd(read)) {
+            return false;
+        }
+        throttle.left(1); // It cannot be kept waiting any more, and might stay for as long as its client takes nothing.
+        return true;
     }
 
     /** One that has nothing before it. */
@@ -186,9 +188,11 @@ final class RequestOrder {
         }
         if (connection.inFlight.isEmpty()) {
             connection.removeWaiting();
+            throttle.left(1);
         } else {
             overtaking.take(read);
         }
+        backlog.release(read);
         if (!tryServe(read)) {
             outbox.end(connection);
             return false;
@@ -230,7 +234,6 @@ final class RequestOrder {
 
     /** False if its connection is to be closed instead. */
     private boolean tryServe(Pending read) {
-        release(read);
         WireOutput out = outbox.of(read.connection);
         int before = out.size();
         boolean answered = answers.read(read);
@@ -252,7 +255,7 @@ final class RequestOrder {
         while (pending != null && pending.answer != null) {
             connection.inFlight.remove();
             Overtaking.onAnswered(pending);
-            release(pending);
+            backlog.release(pending);
             if (pending.answer.outcome() == null) {
                 cutOff(connection);
                 return;
@@ -260,10 +263,5 @@ final class RequestOrder {
             answers.write(pending, pending.answer.outcome());
             pending = connection.inFlight.peek();
         }
-    }
-
-    private void release(Pending pending) {
-        backlog.release(pending);
-        throttle.left(1);
     }
 }

@@ -21,7 +21,7 @@ final class RequestThrottle {
     private RequestThrottleOptions options;
     private final LimitListener listener;
     private final ArrayDeque<Pending> queue = new ArrayDeque<>();
-    /** Admitted and not answered, without those that wait until their client has taken what it was sent. */
+    /** Admitted and not answered, without overtaken reads and those that wait until their client has taken what it was sent. */
     private int inside;
     /** The wait of the request at the head has been counted. */
     private boolean headCounted;

@@ -185,10 +185,7 @@ public final class SessionShard {
         connection.dropped |= !connection.waiting.isEmpty();
         backlog.forget(connection);
         // What the replica has stays inside the throttle until its answer comes.
-        long answered = connection.inFlight.stream()
-                .filter(pending -> pending.answer != null || !pending.isWrite())
-                .count();
-        throttle.left(connection.waiting.size() - connection.outsideThrottle + (int) answered);
+        throttle.left(connection.waiting.size() - connection.outsideThrottle);
         connection.throttled = 0;
         connection.outsideThrottle = 0;
         overtaking.onGone(connection);
@@ -444,9 +441,9 @@ public final class SessionShard {
                 return;
             }
             pending.answer = answer;
+            throttle.left(1); // Also if its reply has to wait behind a read that its client has no room for.
             if (connection.gone) {
                 limitListener.replyStale();
-                throttle.left(1);
             } else {
                 order.answerInFlight(connection);
                 if (gathersWrites && connection.unanswered() == 0 && !connection.gone) {

@@ -11,6 +11,11 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.GetAllChildrenNumber;
+import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.ServerReply;
@@ -19,6 +24,7 @@ import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.replica.Submission;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +64,44 @@ class OvertakingTest {
         for (int i = 0; i < 100; i++) {
             assertThat(data(frames.get(3 * i + 1))).isEqualTo("v" + i);
         }
+    }
+
+    @Test
+    void readsOfManyZnodesAreAnsweredAsOfTheirPlace() {
+        client.ok(Client.create("/a"));
+        for (int i = 1; i <= 3; i++) {
+            client.send(Client.create("/a/" + i, 1));
+            client.send(new MultiRead(List.of(new GetChildren(Path.of("/a"), false))));
+            client.send(new GetEphemerals(Path.ROOT));
+            client.send(new GetAllChildrenNumber(Path.of("/a")));
+        }
+        forceOnce();
+        List<ServerReply> replies =
+                client.takenFrames().stream().map(Client.Frame::body).toList();
+        assertThat(replies).hasSize(12);
+        for (int i = 1; i <= 3; i++) {
+            MultiResult children = ((ServerReply.MultiReadReply) replies.get(4 * i - 3))
+                    .results()
+                    .get(0);
+            assertThat(((ServerReply.ChildrenReply) children.body()).children()).hasSize(i);
+            assertThat(((ServerReply.EphemeralsReply) replies.get(4 * i - 2)).paths())
+                    .hasSize(i);
+            assertThat(replies.get(4 * i - 1)).isEqualTo(new ServerReply.CountReply(i));
+        }
+    }
+
+    @Test
+    void aMultiReadThatHasGrownBeyondItsLimitCostsItsConnection() {
+        client.ok(Client.create("/a"));
+        bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
+        bystander.endBurst();
+        client.send(1, setData("/", "before"));
+        client.send(2, new MultiRead(Collections.nCopies(10, getData("/a"))));
+        client.send(3, setData("/", "behind"));
+        bench.settle();
+        assertThat(client.taken()).containsExactly("1:OK");
+        assertThat(client.closed).isTrue();
+        assertThat(bench.shard.outstanding()).isZero();
     }
 
     @Test

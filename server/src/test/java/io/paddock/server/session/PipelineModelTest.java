@@ -50,8 +50,8 @@ class PipelineModelTest {
     @MethodSource("seeds")
     void repliesAndEventsAreThoseOfOneHistory(int seed) {
         Random random = new Random(seed);
-        ShardBench bench = new ShardBench(
-                new ShardOptions(2000, 20_000, 1000, limits(seed % 3 == 0), seed % 2 == 0, false, false));
+        ShardBench bench = new ShardBench(new ShardOptions(
+                2000, 20_000, 1000, limits(seed % 3 == 0, seed % 5 < 2 ? 1 + seed : 0), seed % 2 == 0, false, false));
         List<SessionShard> shards = List.of(bench.shard, bench.addShard());
         List<Client> clients = IntStream.range(0, 3)
                 .mapToObj(i -> bench.client(shards.get(i % 2)).connect())
@@ -87,12 +87,12 @@ class PipelineModelTest {
         assertThat(shards).allSatisfy(shard -> assertThat(shard.outstanding()).isZero());
     }
 
-    private static ShardLimits limits(boolean eagerAclCheck) {
+    private static ShardLimits limits(boolean eagerAclCheck, int throttleMax) {
         ShardLimits none = ShardLimits.NONE;
         return new ShardLimits(
                 none.admission(),
                 none.largeRequests(),
-                none.throttle(),
+                new RequestThrottleOptions(throttleMax, true, false, true, 0),
                 eagerAclCheck,
                 none.frameBytesMax(),
                 none.listener());

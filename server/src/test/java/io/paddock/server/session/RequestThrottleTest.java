@@ -59,6 +59,26 @@ class RequestThrottleTest {
     }
 
     @Test
+    void readsThatWritesHavePassedLeaveRoomForMore() {
+        HandDrivenShard server = throttled(4, true, false, true, 0);
+        HandDrivenClient client = server.client();
+        for (int round = 0; round < 2; round++) {
+            long before = server.lastAppended();
+            for (int xid = 1; xid <= 10; xid += 2) {
+                client.send(xid, create("/n" + round + xid));
+                client.send(xid + 1, exists());
+            }
+            server.shard.endOfBurst();
+            assertThat(server.lastAppended() - before)
+                    .as("beside the read behind the last")
+                    .isEqualTo(3);
+            server.sync();
+            server.sync();
+            assertThat(client.takeXids()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
+        }
+    }
+
+    @Test
     void whoWaitedTooLongIsAnsweredThrottledOpInOrderWithoutATransaction() {
         HandDrivenShard server = throttled(1, true, false, true, 50);
         HandDrivenClient client = server.client();

@@ -40,6 +40,12 @@ class SpareRoomTest {
     }
 
     @Test
+    void aLimitThatWasRaisedFarIsThereForOneClientToo() {
+        left = 10_000;
+        assertThat(writeUntilStopped(one)).isEqualTo(SHARE + 10_000 + 1);
+    }
+
+    @Test
     void itComesBackWhenTheClientLeaves() {
         writeUntilStopped(one);
         one.disconnect();
