@@ -15,7 +15,7 @@ final class ClientOutput {
     /** What a write that waits takes in memory beside its bytes, about. */
     private static final int WRITE_BYTES = 256;
 
-    /** How long a client may take nothing of a long reply while others wait for that room. */
+    /** After so long a client that takes nothing has less room for events, and none for a long reply while others wait for it. */
     static final long HOLD_SECONDS_MAX = 5;
 
     private final ChannelHandlerContext context;
@@ -97,9 +97,8 @@ final class ClientOutput {
         if (waitedBytes == 0 || cutOff) {
             return null;
         }
-        long nowNanos = System.nanoTime();
-        movedNanos = tookSome ? nowNanos : movedNanos;
-        cutOff = !hasRoomForLongReply() && nowNanos - movedNanos > TimeUnit.SECONDS.toNanos(HOLD_SECONDS_MAX);
+        movedNanos = tookSome ? System.nanoTime() : movedNanos;
+        cutOff = !hasRoomForLongReply() && standsStill();
         return cutOff
                 ? "it has taken nothing of " + waitedBytes + " bytes for " + HOLD_SECONDS_MAX
                         + " s, and long replies to other clients wait for that room"
@@ -114,7 +113,11 @@ final class ClientOutput {
     private String setUntaken(long bytes) {
         long before = untakenBytes;
         untakenBytes = bytes;
-        return shared.change(before, bytes);
+        return shared.change(before, bytes, standsStill());
+    }
+
+    private boolean standsStill() {
+        return waitedBytes > 0 && System.nanoTime() - movedNanos > TimeUnit.SECONDS.toNanos(HOLD_SECONDS_MAX);
     }
 
     /** The client has taken what waited, or is gone. */

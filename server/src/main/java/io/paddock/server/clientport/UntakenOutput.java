@@ -13,6 +13,9 @@ final class UntakenOutput {
     private static final int HEAP_PARTS_EACH = 64;
     private static final int HEAP_PARTS_ALL = 8;
 
+    /** While all have less than this part of what they may, one may have more than its share, unless its client stands still. */
+    private static final int BURST_PARTS = 2;
+
     /** A connection with less is not to blame for what waits in all. */
     private static final long BLAMELESS_BYTES = 64 << 10;
 
@@ -33,10 +36,14 @@ final class UntakenOutput {
         return new UntakenOutput(Math.max(EACH_BYTES_MAX_MIN, heapBytes / HEAP_PARTS_EACH), heapBytes / HEAP_PARTS_ALL);
     }
 
-    /** What waits for one connection has changed. Answers null, or why that connection is to be closed. */
-    String change(long bytesBefore, long bytesNow) {
+    /**
+     * What waits for one connection has changed. Answers null, or why that connection is to be closed.
+     *
+     * @param standsStill false for a client that may only be slower than a burst, or far away
+     */
+    String change(long bytesBefore, long bytesNow, boolean standsStill) {
         long sum = all.addAndGet(bytesNow - bytesBefore);
-        if (bytesNow > eachBytesMax) {
+        if (bytesNow > eachBytesMax && (standsStill || sum > allBytesMax / BURST_PARTS)) {
             return bytesNow + " bytes of events and answers wait behind output that it does not take, more than "
                     + eachBytesMax;
         } else if (bytesNow > BLAMELESS_BYTES && sum > allBytesMax) {

@@ -127,6 +127,15 @@ class UntakenOutputTest {
         assertThat(stuck).extracting(EmbeddedChannel::isOpen).containsExactly(true, true, false);
     }
 
+    @Test
+    void aClientThatIsOnlySlowerThanABurstMayUseRoomThatOthersDoNotNeed() {
+        UntakenOutput untaken = new UntakenOutput(100, 800);
+        assertThat(untaken.change(0, 350, false)).isNull();
+        assertThat(untaken.change(350, 351, true)).as("it stands still").isNotNull();
+        assertThat(untaken.change(0, 100, false)).as("another, with its share").isNull();
+        assertThat(untaken.change(351, 352, false)).isNotNull();
+    }
+
     /** Something that nobody has to ask for. */
     private static void push(EmbeddedChannel channel, int bytes) {
         FrameHandler handler = channel.pipeline().get(FrameHandler.class);
