@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  *     ensemble; negative if all have to be there
  * @param catchUpBytesMax what may wait behind the synchronization of a learner; not positive: a quarter of the heap
  * @param oracle the file that lets one of two voters go on alone; null if there is none
+ * @param syncAsksQuorum a leader answers a sync only when a quorum has shown that it still leads
  */
 public record EnsembleConfig(
         Ensemble ensemble,
@@ -48,9 +49,50 @@ public record EnsembleConfig(
         long newEnsembleWaitMs,
         long catchUpBytesMax,
         ObserverConfig observers,
-        Path oracle) {
+        Path oracle,
+        boolean syncAsksQuorum) {
 
     private static final int BIND_RETRIES = 3;
+
+    /** With syncs that ask a quorum. */
+    public EnsembleConfig(
+            Ensemble ensemble,
+            Ensemble proposed,
+            int votersMin,
+            MemberFiles files,
+            int initLimit,
+            int syncLimit,
+            boolean listenOnAllAddresses,
+            int connectMsMax,
+            int identifyMsMax,
+            boolean keepAlive,
+            int electionPortBindRetries,
+            boolean leaderServes,
+            long leaderSilenceMs,
+            long newEnsembleWaitMs,
+            long catchUpBytesMax,
+            ObserverConfig observers,
+            Path oracle) {
+        this(
+                ensemble,
+                proposed,
+                votersMin,
+                files,
+                initLimit,
+                syncLimit,
+                listenOnAllAddresses,
+                connectMsMax,
+                identifyMsMax,
+                keepAlive,
+                electionPortBindRetries,
+                leaderServes,
+                leaderSilenceMs,
+                newEnsembleWaitMs,
+                catchUpBytesMax,
+                observers,
+                oracle,
+                true);
+    }
 
     /** @param ensemble null for a server that is alone: then there is no such configuration */
     static EnsembleConfig read(Settings settings, Ensemble ensemble, long sid) {
@@ -79,7 +121,8 @@ public record EnsembleConfig(
                 settings.int64(Keys.NEW_ENSEMBLE_WAIT),
                 settings.int64(Keys.CATCH_UP_BYTES),
                 ObserverConfig.read(settings),
-                oracle(settings, ensemble));
+                oracle(settings, ensemble),
+                settings.flag(Keys.SYNC_ASKS_QUORUM));
     }
 
     private static Path oracle(Settings settings, Ensemble ensemble) {
@@ -129,7 +172,8 @@ public record EnsembleConfig(
                 newEnsembleWaitMs,
                 catchUpBytesMax,
                 observers,
-                oracle);
+                oracle,
+                syncAsksQuorum);
     }
 
     /** Of each address of a member, in the order of its line; none of a server that is no member any more. */

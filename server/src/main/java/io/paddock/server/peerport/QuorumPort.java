@@ -38,7 +38,7 @@ final class QuorumPort {
      * A learner is often a moment earlier than its leader, which opens its port when it knows that it is one: a dial that is
      * refused is repeated for about 100 ms before it has failed. But not the next dial to the same server.
      */
-    private static final int EARLY_REDIALS = 12;
+    private static final long EARLY_REDIALS_NANOS = 100_000_000;
 
     private static final int EARLY_REDIAL_MS = 8;
     private static final long SAME_ATTEMPT_NANOS = 2_000_000_000L;
@@ -204,10 +204,10 @@ final class QuorumPort {
     void dial(long sid, LearnerPort port) {
         giveUpDialling();
         boolean again = sid == refusedSid && System.nanoTime() - refusedNanos < SAME_ATTEMPT_NANOS;
-        dial(sid, port, again ? 0 : EARLY_REDIALS);
+        dial(sid, port, System.nanoTime() + (again ? 0 : EARLY_REDIALS_NANOS));
     }
 
-    private void dial(long sid, LearnerPort port, int redials) {
+    private void dial(long sid, LearnerPort port, long redialsEndNanos) {
         Peer peer = members.peer(sid);
         List<Endpoint> where = peer == null ? List.of() : port.where().apply(peer);
         int timeoutMs = Math.min(options.cnxTimeoutMs(), Math.multiplyExact(options.tickMs(), options.initLimit()));
@@ -221,9 +221,9 @@ final class QuorumPort {
             @Override
             public void failed(String why) {
                 dialling = null;
-                if (redials > 0 && why.endsWith(Dialler.REFUSED)) {
+                if (System.nanoTime() - redialsEndNanos < 0 && why.endsWith(Dialler.REFUSED)) {
                     redial = sockets.loop()
-                            .schedule(() -> dial(sid, port, redials - 1), EARLY_REDIAL_MS, TimeUnit.MILLISECONDS);
+                            .schedule(() -> dial(sid, port, redialsEndNanos), EARLY_REDIAL_MS, TimeUnit.MILLISECONDS);
                 } else {
                     onDialFailed(sid, port, why);
                 }

@@ -464,6 +464,13 @@ public final class Replica {
 
     // The end of a step.
 
+    /** No more events come in this step. Only speed depends on it. */
+    public void onStepEnd() {
+        if (participation.role() instanceof Leading leading) {
+            leading.onStepEnd(world);
+        }
+    }
+
     /** True if this step has something to apply or to publish. */
     public boolean hasNews() {
         return history.hasUnapplied() || stream.hasAnswers();

@@ -33,6 +33,9 @@ final class Sequencer {
 
     static final int PORTION_BYTES = 256 << 10;
 
+    /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
+    static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
+
     private final Leading leading;
     private final boolean alone;
     private final EnsembleEffects effects;
@@ -49,7 +52,7 @@ final class Sequencer {
 
     private final Ticks ticks;
 
-    /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for its commit. */
+    /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for it. */
     private long portionEnd;
 
     /** Of all that was proposed here. */
@@ -170,10 +173,15 @@ final class Sequencer {
     }
 
     void afterCommits() {
-        if (portionEnd != 0 && leading.committed() >= portionEnd) {
+        if (portionEnd != 0 && (leading.committed() >= portionEnd || waitsOnlyForOthers())) {
             portionEnd = 0;
             expirePortion();
         }
+    }
+
+    /** A round trip for each portion would take seconds on a long line. */
+    private boolean waitsOnlyForOthers() {
+        return leading.durable() >= portionEnd && leading.outstanding() < OUTSTANDING_MAX && leading.hasRoom();
     }
 
     /** As of the last tick: only a tick knows whether the process has stood still. */

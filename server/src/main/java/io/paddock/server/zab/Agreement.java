@@ -63,6 +63,11 @@ final class Agreement {
                 members.lastSeen().version() - 1);
     }
 
+    /** Whether a change of the members has a part in what is outstanding. */
+    boolean changes() {
+        return members.changes() || waitsForBoth();
+    }
+
     private boolean waitsForBoth() {
         return history.committed() < bothEnd;
     }

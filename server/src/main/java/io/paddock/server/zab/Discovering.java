@@ -14,6 +14,10 @@ public final class Discovering implements EnsembleRole {
 
     private static final long REDIAL_MS = 100;
     private static final int DIALS_MAX = 10;
+    /** On a long line a refusal takes its time too: after so long these many are enough. */
+    private static final long DIALLING_MS_MAX = 1_000;
+
+    private static final int DIALS_MIN = 3;
     /** So many links that end before the leader has spoken are no reason to look for another one. */
     private static final int MUTE_LINKS_MAX = 4;
 
@@ -21,6 +25,7 @@ public final class Discovering implements EnsembleRole {
 
     private final Self self;
     private final Master master;
+    private final long begunMs;
     private final long giveUpMs;
     private final LookingVoters lookingVoters;
     private long link = NO_LINK;
@@ -48,6 +53,7 @@ public final class Discovering implements EnsembleRole {
         this.self = self;
         this.master = master;
         this.muteLinksMax = failedOften ? 0 : MUTE_LINKS_MAX;
+        this.begunMs = nowMs;
         this.giveUpMs = nowMs + self.options().initLimitMs();
         this.lookingVoters = new LookingVoters(self.quorums(), nowMs);
         dial(effects);
@@ -73,7 +79,11 @@ public final class Discovering implements EnsembleRole {
             answerByMs = nowMs + self.options().tickMs();
         }
         LearnerInfo info = new LearnerInfo(
-                self.sid(), LearnerInfo.PROTOCOL_VERSION, self.configuration().ownVersion(), true);
+                self.sid(),
+                LearnerInfo.PROTOCOL_VERSION,
+                self.configuration().ownVersion(),
+                true,
+                self.history().committed());
         effects.send(
                 link,
                 QuorumPacket.of(
@@ -85,7 +95,8 @@ public final class Discovering implements EnsembleRole {
 
     @Override
     public EnsembleRole onDialFailed(long nowMs, EnsembleEffects effects) {
-        if (dials == DIALS_MAX || !master.leads()) {
+        boolean late = dials >= DIALS_MIN && nowMs - begunMs >= DIALLING_MS_MAX;
+        if (dials == DIALS_MAX || late || !master.leads()) {
             return new Looking(master + " cannot be reached", true);
         }
         redialAtMs = nowMs + REDIAL_MS;

@@ -18,6 +18,13 @@ public final class Following implements InSync {
     private final ObserverMaster observers;
     private final boolean takesObservers;
 
+    /** How far the leader has acknowledged ({@link LeaderAcks}). */
+    private long leaderAcked;
+    /** The last that was committed by that. COMMITs up to here tell nothing new. */
+    private long committedEarly = Long.MIN_VALUE;
+    /** The zxids of SYNCs that have come before their commit, and of those behind them. In order. */
+    private final ArrayDeque<Long> earlySyncs = new ArrayDeque<>();
+
     Following(
             Self self,
             Master master,
@@ -96,7 +103,19 @@ public final class Following implements InSync {
                 configuration.onAppended(proposal, effects);
                 toAck.add(packet.zxid());
             }
-            case COMMIT -> onCommit(packet, effects);
+            case COMMIT -> {
+                if (packet.zxid() > committedEarly) {
+                    onCommit(packet, effects);
+                }
+            }
+            case LEADER_ACK -> {
+                leaderAcked = packet.zxid();
+                commitEarly(effects);
+            }
+            case SYNC -> {
+                earlySyncs.add(leader.isOurs() ? packet.zxid() : 0);
+                answerSyncs(effects);
+            }
             case COMMIT_AND_ACTIVATE -> {
                 onCommit(packet, effects);
                 return activated(packet, effects);
@@ -119,12 +138,30 @@ public final class Following implements InSync {
         }
         history.commitOldest();
         observers.onCommitted(oldest, commit, effects);
+        answerSyncs(effects);
+    }
+
+    private void answerSyncs(EnsembleEffects effects) {
+        while (!earlySyncs.isEmpty() && earlySyncs.peek() <= history.committed()) {
+            earlySyncs.remove();
+            leader.onPacket(QuorumPacket.of(PacketType.SYNC, 0), effects);
+        }
     }
 
     @Override
     public EnsembleRole onLogSynced(long nowMs, EnsembleEffects effects) {
         ackDurable(effects);
+        commitEarly(effects);
         return this;
+    }
+
+    private void commitEarly(EnsembleEffects effects) {
+        long onBothDisks = Math.min(leaderAcked, history.durable());
+        while (history.oldestOutstanding() != null
+                && history.oldestOutstanding().zxid() <= onBothDisks) {
+            committedEarly = history.oldestOutstanding().zxid();
+            onCommit(QuorumPacket.of(PacketType.COMMIT, committedEarly), effects);
+        }
     }
 
     private void ackDurable(EnsembleEffects effects) {

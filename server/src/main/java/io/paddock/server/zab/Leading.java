@@ -31,6 +31,7 @@ public final class Leading implements EnsembleRole {
     private final Learners learners;
     private final Agreement agreement;
     private final SyncRounds syncs;
+    private final LeaderAcks ownAcks;
     private ClientSide clients = ClientSide.NOBODY;
     private long epoch;
     /** On its way; null as long as there are numbers left. */
@@ -63,6 +64,7 @@ public final class Leading implements EnsembleRole {
         this.learners = learners;
         this.agreement = new Agreement(self, learners);
         this.syncs = new SyncRounds(self, learners);
+        this.ownAcks = new LeaderAcks(history, learners, agreement);
         this.lastZxid = lastZxid;
         this.diskMovedMs = nowMs;
         this.durableSeen = history.durable();
@@ -121,6 +123,11 @@ public final class Leading implements EnsembleRole {
         return history.committed();
     }
 
+    /** The end of what is on this server's disk. */
+    public long durable() {
+        return history.durable();
+    }
+
     /** The number for the next proposal, which must follow. */
     public long nextZxid() {
         return Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;
@@ -159,7 +166,12 @@ public final class Leading implements EnsembleRole {
      * @param origin of a client of this server; else null
      */
     public void onSync(long link, WriteRequest.Origin origin, EnsembleEffects effects) {
-        syncs.add(link, origin, lastZxid, history.committed(), effects);
+        syncs.add(link, origin, lastZxid, effects);
+    }
+
+    /** No more events come in this step. */
+    public void onStepEnd(EnsembleEffects effects) {
+        syncs.onStepEnd(effects);
     }
 
     private boolean forwardsTo(Learner learner) {
@@ -251,9 +263,9 @@ public final class Leading implements EnsembleRole {
             }
             case PING -> {
                 if (learner.phase() == Learner.Phase.SERVING) {
-                    learner.ponged();
+                    learner.pings().onAnswered(nowMs);
                     clients.onRequested(learner.link(), packet);
-                    syncs.onPong(history.committed(), effects);
+                    syncs.onPong(effects);
                 }
             }
             case REQUEST, REVALIDATE -> clients.onRequested(learner.link(), packet);
@@ -270,7 +282,9 @@ public final class Leading implements EnsembleRole {
 
     @Override
     public EnsembleRole onLogSynced(long nowMs, EnsembleEffects effects) {
-        return advance(nowMs, effects);
+        EnsembleRole following = advance(nowMs, effects);
+        ownAcks.onLogSynced(effects);
+        return following;
     }
 
     /** Not for the acknowledgements that come when others have made a quorum: a third of all, in an ensemble of three. */
@@ -297,7 +311,7 @@ public final class Leading implements EnsembleRole {
             }
         }
         serveSynchronized(nowMs, effects);
-        syncs.onCommitted(history.committed(), effects);
+        syncs.onCommitted(effects);
         if (isUsedUp() && NextEpoch.isUnderstoodBy(learners)) {
             next = new NextEpoch(self, learners, nowMs, effects); // Writes wait: not only at the next tick.
         }
@@ -392,6 +406,7 @@ public final class Leading implements EnsembleRole {
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + self.options().pingMs();
             learners.ping(lastZxid, effects);
+            learners.all().forEach(learner -> learner.pings().timeLast(nowMs));
             syncs.onPinged();
         }
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
@@ -399,7 +414,7 @@ public final class Leading implements EnsembleRole {
 
     /** No event says that the oracle agrees now: what waits for a follower that is gone is looked at again. */
     private EnsembleRole tryAlone(long nowMs, EnsembleEffects effects) {
-        syncs.onPong(history.committed(), effects);
+        syncs.onPong(effects);
         return history.oldestOutstanding() == null ? this : advance(nowMs, effects);
     }
 

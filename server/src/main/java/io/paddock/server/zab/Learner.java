@@ -28,6 +28,9 @@ final class Learner {
     private long sid = -1;
     private boolean follower;
     private boolean ours;
+    /** See {@link LearnerInfo#applied}. */
+    private long applied = LearnerInfo.UNTOLD;
+
     private long acceptedEpoch;
     /** Whether its promise was given to this leader, and counts. */
     private boolean promiseCounts;
@@ -49,10 +52,7 @@ final class Learner {
 
     private long lastHeardMs;
     private final long acceptedMs;
-    /** PINGs sent since it serves, and answered. Answers come in order, so the numbers match. */
-    private long pings;
-
-    private long pongs;
+    private final Pings pings = new Pings();
 
     Learner(long link, long nowMs) {
         this.link = link;
@@ -60,9 +60,10 @@ final class Learner {
         this.lastHeardMs = nowMs;
     }
 
-    void identify(long newSid, boolean follows, long accepted, boolean isOurs) {
-        sid = newSid;
-        ours = isOurs;
+    void identify(LearnerInfo info, boolean follows, long accepted) {
+        sid = info.sid();
+        ours = info.ours();
+        applied = info.applied();
         follower = follows;
         acceptedEpoch = accepted;
         phase = Phase.WAITING;
@@ -124,12 +125,8 @@ final class Learner {
 
     void pinged() {
         if (phase == Phase.SERVING) {
-            pings++;
+            pings.onSent();
         }
-    }
-
-    void ponged() {
-        pongs++;
     }
 
     /** The end of what it has on disk, as far as it may be counted; 0 before the initial history is there. */
@@ -160,6 +157,16 @@ final class Learner {
     /** Whether it is a server of ours, of a release that says so. */
     boolean isOurs() {
         return ours;
+    }
+
+    /** The end of what its tree showed when it came; {@link LearnerInfo#UNTOLD} of others than ours. */
+    long applied() {
+        return applied;
+    }
+
+    /** Whether it can commit by {@link LeaderAcks}, and is far enough to gain by that. */
+    boolean commitsEarly() {
+        return follower && applied != LearnerInfo.UNTOLD && phase == Phase.SERVING && pings.areSlow();
     }
 
     boolean counts() {
@@ -194,12 +201,8 @@ final class Learner {
         return acceptedMs;
     }
 
-    long pings() {
+    Pings pings() {
         return pings;
-    }
-
-    long pongs() {
-        return pongs;
     }
 
     @Override

@@ -6,30 +6,47 @@ import io.paddock.common.wire.WireOutput;
 /**
  * Who a learner is: sid int64, protocolVersion int32, configVersion int64 (of its current configuration). Ours add int32 {@value
  * #OURS}, which leaders of other makes pass over: such a learner follows into the next epoch by the link that it has ({@link NextEpoch}).
+ * Behind that may stand applied int64.
+ *
+ * @param applied the end of what its tree shows; it is sent TRUNC for what it has too much behind that. Who tells it also commits by {@link
+ *     LeaderAcks}. {@link #UNTOLD} of other makes, and of releases of ours that do neither
  */
-public record LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours) {
+public record LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours, long applied) {
 
     /** The only version in use since release 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
+    public static final long UNTOLD = Long.MAX_VALUE;
+
     private static final int OURS = 0x5041_4431;
-    private static final int BYTES = 24;
+    private static final int BYTES = 32;
 
     /** A learner of another make. */
     public LearnerInfo(long sid, int protocolVersion, long configVersion) {
         this(sid, protocolVersion, configVersion, false);
     }
 
+    public LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours) {
+        this(sid, protocolVersion, configVersion, ours, UNTOLD);
+    }
+
     /** Throws {@link io.paddock.common.wire.MalformedRecord}, also for the short forms of releases before 3.4. */
     public static LearnerInfo read(byte[] data) {
         WireInput in = new WireInput(data == null ? new byte[0] : data);
-        return new LearnerInfo(
-                in.int64(), in.int32(), in.int64(), in.remaining() >= Integer.BYTES && in.int32() == OURS);
+        long sid = in.int64();
+        int protocolVersion = in.int32();
+        long configVersion = in.int64();
+        boolean ours = in.remaining() >= Integer.BYTES && in.int32() == OURS;
+        long applied = ours && in.remaining() >= Long.BYTES ? in.int64() : UNTOLD;
+        return new LearnerInfo(sid, protocolVersion, configVersion, ours, applied);
     }
 
     public byte[] toBytes() {
         WireOutput out = new WireOutput(BYTES);
         out.int64(sid).int32(protocolVersion).int64(configVersion);
-        return (ours ? out.int32(OURS) : out).toByteArray();
+        if (ours) {
+            out.int32(OURS);
+        }
+        return (ours && applied != UNTOLD ? out.int64(applied) : out).toByteArray();
     }
 }

@@ -78,6 +78,12 @@ final class Learners {
         return self.oracle().deciders(quorums, isForwardedTo);
     }
 
+    /** Whether the learner of that link follows, and the two decide alone. */
+    boolean isQuorumWith(long link) {
+        return deciders(self.quorums())
+                .isQuorum(sid -> sid == self.sid() || follows(sid, learner -> learner.link() == link));
+    }
+
     /** @param lastZxid what followers are to acknowledge */
     Followership followership(long lastZxid) {
         return new Followership(
@@ -155,7 +161,7 @@ final class Learners {
                 drop(other, another, effects);
             }
         }
-        learner.identify(info.sid(), follows, accepted, info.ours());
+        learner.identify(info, follows, accepted);
     }
 
     void ask(Learner learner, long epoch, EnsembleEffects effects) {
@@ -189,12 +195,13 @@ final class Learners {
      */
     void synchronize(Learner learner, long epoch, long nowMs, EnsembleEffects effects) {
         History history = self.history();
-        SyncPlan plan = SyncPlan.choose(
-                learner.claim(), history.recent(), epoch, self.options().truncateOrphans());
+        SyncPlan plan = SyncPlan.choose(learner.claim(), history.recent(), epoch, mayTruncate(learner));
         long link = learner.link();
         Lack lack = history.recent().lackOf(learner.claim(), history.durable());
         if (lack != null
-                && history.recent().tryOfferLog(learner.sid())) { // Its claim is before the base, so the plan is SNAP.
+                && history.recent()
+                        .tryOfferLog(
+                                learner.sid(), learner.claim())) { // Its claim is before the base, so the plan is SNAP.
             effects.sendLackOrSnapshot(link, lack, plan.zxid());
         } else if (plan.first() == PacketType.SNAP) {
             effects.sendSnapshot(link, plan.zxid());
@@ -221,6 +228,12 @@ final class Learners {
                         Zxid.of(epoch, 0),
                         self.configuration().text()));
         learner.synchronizing(plan.end(), Math.max(plan.serveAfter(), changeAhead()), sent, nowMs);
+    }
+
+    /** One of ours loses only the end of its log that way, if its tree shows nothing of that: as a leader that was replaced while it lived. */
+    private boolean mayTruncate(Learner learner) {
+        return self.options().truncateOrphans()
+                || learner.applied() <= self.history().recent().lastBefore(learner.claim());
     }
 
     /**

@@ -30,9 +30,11 @@ public enum PacketType {
     LEADER_INFO(17),
     ACK_EPOCH(18),
     /** INFORM of a new configuration. */
-    INFORM_AND_ACTIVATE(19);
+    INFORM_AND_ACTIVATE(19),
+    /** Only among ours: up to this zxid everything is on the disk of the leader, which is a quorum with this follower ({@link LeaderAcks}). */
+    LEADER_ACK(100);
 
-    private static final PacketType[] BY_CODE = new PacketType[20];
+    private static final PacketType[] BY_CODE = new PacketType[LEADER_ACK.code + 1];
 
     static {
         for (PacketType type : values()) {

@@ -3,7 +3,7 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import java.util.Arrays;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * The newest transactions of this peer's history, without a hole, for learners that lack only them. It ends where the tree
@@ -32,8 +32,8 @@ public final class RecentTxns {
 
     private final EpochEnds epochEnds = new EpochEnds();
 
-    /** Servers that may have been sent the log, and have not served since. Outlives a leadership, which their failure may end. */
-    private final TreeSet<Long> offeredLog = new TreeSet<>();
+    /** Servers that may have been sent the log, and have not served since, with what they had then. Outlives a leadership, which their failure may end. */
+    private final TreeMap<Long, Long> offeredLog = new TreeMap<>();
 
     private PayloadRing ring = new PayloadRing();
 
@@ -174,9 +174,10 @@ public final class RecentTxns {
         return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
     }
 
-    /** False if that server has been offered it in vain: what has failed may be a record that it does not take, or its heap, and would fail for ever. */
-    boolean tryOfferLog(long sid) {
-        return offeredLog.add(sid);
+    /** False if that server has been offered it and has got no further: what has failed may be a record that it does not take, or its heap, and would fail for ever. */
+    boolean tryOfferLog(long sid, long claim) {
+        Long before = offeredLog.put(sid, claim);
+        return before == null || claim > before;
     }
 
     void onServes(long sid) {

@@ -10,11 +10,13 @@ import java.util.TreeMap;
 /**
  * Syncs that wait for two things: that everything proposed before them is committed, and that this leader still was the
  * leader after they came. The second takes a round of PINGs: when a quorum has answered one that was sent after the sync
- * came, no other leader had committed anything before (hazard H26). Syncs that come during a round share the next one.
+ * came, no other leader had committed anything before (hazard H26). Syncs that come during a round share the next one. That
+ * begins when this one ends; where followers are far, with the end of the step.
  *
  * <p>A follower that passes a sync on says what its answer to a PING would: it still followed after the client had asked. Where it and the
  * leader are a quorum, as among three, its syncs need no round. One of them may then overtake an older one of its link. A SYNC answers the
- * oldest, so the packets only change places, and each leaves when a sync at least as young as its own is due.
+ * oldest, so the packets only change places, and each leaves when a sync at least as young as its own is due. If such a follower commits before its
+ * leader ({@link LeaderAcks}) it is answered at once, with the zxid that it has to wait for.
  *
  * <p>Owned by the replica thread.
  */
@@ -25,12 +27,15 @@ public final class SyncRounds {
 
     private record Waiting(long link, WriteRequest.Origin origin, long barrier) {}
 
+    /** @param needed which PING each follower must have answered, by link */
+    private record Round(List<Waiting> syncs, TreeMap<Long, Long> needed) {}
+
     private final Self self;
     private final Learners learners;
-    private final List<Waiting> inRound = new ArrayList<>();
+    /** Under way, the oldest first. */
+    private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+
     private final List<Waiting> nextRound = new ArrayList<>();
-    /** Which PING each learner must have answered, by link. */
-    private final TreeMap<Long, Long> needed = new TreeMap<>();
     /** In the order in which they were confirmed. */
     private final ArrayDeque<Waiting> confirmed = new ArrayDeque<>();
 
@@ -45,60 +50,87 @@ public final class SyncRounds {
         clients = newClients;
     }
 
-    void add(long link, WriteRequest.Origin origin, long lastProposed, long committed, EnsembleEffects effects) {
+    void add(long link, WriteRequest.Origin origin, long lastProposed, EnsembleEffects effects) {
         Waiting sync = new Waiting(link, origin, lastProposed);
-        if (link != HERE && isQuorumWith(link)) {
+        if (link != HERE && learners.isQuorumWith(link)) {
+            if (!tryAnswerEarly(sync, effects)) {
+                confirmed.add(sync);
+            }
+        } else if (!self.options().syncAsksQuorum()) {
             confirmed.add(sync);
         } else {
             nextRound.add(sync);
-            if (inRound.isEmpty()) {
-                begin(lastProposed, effects);
-            }
         }
-        onPong(committed, effects);
+        onPong(effects);
     }
 
-    private boolean isQuorumWith(long link) {
-        return learners.deciders(self.quorums())
-                .isQuorum(sid -> sid == self.sid() || learners.follows(sid, learner -> learner.link() == link));
+    private boolean tryAnswerEarly(Waiting sync, EnsembleEffects effects) {
+        Learner follower = learners.of(sync.link);
+        boolean early = follower != null && follower.commitsEarly() && !isCommitted(sync.barrier);
+        if (early) {
+            effects.send(sync.link, QuorumPacket.of(PacketType.SYNC, sync.barrier));
+        }
+        return early;
     }
 
-    /** Every follower was sent a PING: one that joined during the round can take part in it with its answer. */
+    /** Every follower was sent a PING: one that joined during a round can take part in it with its answer. */
     void onPinged() {
+        rounds.forEach(this::enlist);
+    }
+
+    private void enlist(Round round) {
         for (Learner learner : learners.all()) {
             if (learner.follower() && learner.phase() == Learner.Phase.SERVING) {
-                needed.putIfAbsent(learner.link(), learner.pings());
+                round.needed.putIfAbsent(learner.link(), learner.pings().sent());
             }
         }
     }
 
-    private void begin(long lastProposed, EnsembleEffects effects) {
-        inRound.addAll(nextRound);
+    /** No more syncs come in this step. */
+    void onStepEnd(EnsembleEffects effects) {
+        if (!nextRound.isEmpty() && !learners.deciders(self.quorums()).isQuorum(this::isNear)) {
+            begin(effects);
+        }
+    }
+
+    private boolean isNear(long sid) {
+        return sid == self.sid()
+                || learners.follows(sid, learner -> !learner.pings().areSlow());
+    }
+
+    private void begin(EnsembleEffects effects) {
+        Round round = new Round(List.copyOf(nextRound), new TreeMap<>());
+        learners.pingFollowers(nextRound.get(nextRound.size() - 1).barrier, effects);
         nextRound.clear();
-        learners.pingFollowers(lastProposed, effects);
-        needed.clear();
-        onPinged();
+        enlist(round);
+        rounds.add(round);
     }
 
-    void onPong(long committed, EnsembleEffects effects) {
-        while (!inRound.isEmpty() && learners.deciders(self.quorums()).isQuorum(this::answered)) {
-            confirmed.addAll(inRound);
-            inRound.clear();
-            if (!nextRound.isEmpty()) {
-                begin(nextRound.get(nextRound.size() - 1).barrier, effects);
-            }
+    void onPong(EnsembleEffects effects) {
+        confirmAnswered();
+        if (rounds.isEmpty() && !nextRound.isEmpty()) {
+            begin(effects);
+            confirmAnswered(); // The leader may be a quorum.
         }
-        onCommitted(committed, effects);
+        onCommitted(effects);
     }
 
+    private void confirmAnswered() {
+        while (!rounds.isEmpty() && learners.deciders(self.quorums()).isQuorum(this::answered)) {
+            confirmed.addAll(rounds.remove().syncs);
+        }
+    }
+
+    /** In the oldest round. */
     private boolean answered(long sid) {
+        TreeMap<Long, Long> needed = rounds.element().needed;
         return sid == self.sid()
                 || learners.follows(
-                        sid, learner -> learner.pongs() >= needed.getOrDefault(learner.link(), Long.MAX_VALUE));
+                        sid, each -> each.pings().answered() >= needed.getOrDefault(each.link(), Long.MAX_VALUE));
     }
 
-    void onCommitted(long committed, EnsembleEffects effects) {
-        while (!confirmed.isEmpty() && isCommitted(confirmed.peek().barrier, committed)) {
+    void onCommitted(EnsembleEffects effects) {
+        while (!confirmed.isEmpty() && isCommitted(confirmed.peek().barrier)) {
             Waiting sync = confirmed.remove();
             if (sync.link == HERE) {
                 clients.onSynced(sync.origin);
@@ -108,7 +140,7 @@ public final class SyncRounds {
         }
     }
 
-    private static boolean isCommitted(long barrier, long committed) {
-        return Zxid.counter(barrier) == 0 || barrier <= committed;
+    private boolean isCommitted(long barrier) {
+        return Zxid.counter(barrier) == 0 || barrier <= self.history().committed();
     }
 }

@@ -11,7 +11,8 @@ package io.paddock.server.zab;
  * @param recentMax how many committed transactions are kept for learners that lack only them
  * @param counterMax the highest counter that a leader gives away before it resigns (hazard H20)
  * @param truncateOrphans cut off what a learner has too much instead of sending it everything. Only safe if all servers
- *     drop snapshots that go beyond the cut, which release 3.9 does not (hazard H6)
+ *     drop snapshots that go beyond the cut, which release 3.9 does not (hazard H6). Without it only those are cut that {@link LearnerInfo#applied ask for it}
+ * @param syncAsksQuorum a leader answers a sync only when a quorum has shown that it still leads (hazard H26)
  */
 public record ZabOptions(
         long tickMs,
@@ -20,7 +21,8 @@ public record ZabOptions(
         long silenceMs,
         int recentMax,
         long counterMax,
-        boolean truncateOrphans) {
+        boolean truncateOrphans,
+        boolean syncAsksQuorum) {
 
     /** Far from the end of 32 bits, so that what is under way can still be finished. */
     public static final long COUNTER_MAX = 0xffff_0000L;
@@ -32,6 +34,17 @@ public record ZabOptions(
 
     /** Sums of such limits are limits, too. */
     private static final long FOR_EVER_MS = Long.MAX_VALUE / 64;
+
+    public ZabOptions(
+            long tickMs,
+            long initLimitMs,
+            long syncLimitMs,
+            long silenceMs,
+            int recentMax,
+            long counterMax,
+            boolean truncateOrphans) {
+        this(tickMs, initLimitMs, syncLimitMs, silenceMs, recentMax, counterMax, truncateOrphans, true);
+    }
 
     public ZabOptions(
             long tickMs, long initLimitMs, long syncLimitMs, int recentMax, long counterMax, boolean truncateOrphans) {

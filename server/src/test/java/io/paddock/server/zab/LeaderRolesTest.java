@@ -10,6 +10,8 @@ import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeaderRolesTest {
 
@@ -272,6 +274,30 @@ class LeaderRolesTest {
         assertThat(world.take()).containsExactly("41 SYNC 0.0");
     }
 
+    @ParameterizedTest(name = "of ours: {0}, tells what it has applied: {1}, a round trip of {2} ms")
+    @CsvSource({"true, true, 1, true", "true, true, 0, false", "true, false, 1, false", "false, false, 1, false"})
+    void onlyAFarFollowerThatUnderstandsItIsToldOfTheLeadersDisk(
+            boolean ours, boolean tells, long tripMs, boolean told) {
+        lead();
+        LearnerInfo info =
+                new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, ours, tells ? z("1.3") : LearnerInfo.UNTOLD);
+        role = role.onLinked(31, EnsembleRole.INBOUND, nowMs, world);
+        receive(31, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
+        receive(31, Zab.ackEpoch(z("1.3"), -1));
+        ack(31, "2.0");
+        for (int i = 0; i < Pings.SLOW_MIN; i++) {
+            tick(25);
+            nowMs += tripMs;
+            receive(31, QuorumPacket.of(PacketType.PING, z("2.0"), new byte[0]));
+        }
+        propose("2.1");
+        propose("2.2");
+        world.take();
+        synced("2.1");
+        leading().onSync(31, null, world);
+        assertThat(world.take()).isEqualTo(told ? List.of("31 LEADER_ACK 2.1", "31 SYNC 2.2") : List.of());
+    }
+
     @Test
     void aLeaderWithoutAQuorumResigns() {
         lead();
@@ -463,7 +489,7 @@ class LeaderRolesTest {
     }
 
     @Test
-    void aLearnerThatDoesNotGetThroughTheLogIsSentASnapshotTheNextTime() {
+    void aLearnerThatGetsNoFurtherByTheLogIsSentASnapshotTheNextTime() {
         lead();
         for (int i = 1; i <= 500; i++) {
             propose("2." + i);
@@ -473,6 +499,8 @@ class LeaderRolesTest {
         world.take();
         late(31, 3, "1.1");
         assertThat(world.take()).contains("31 LOG from 1.2 or SNAP 2.500");
+        late(30, 3, "1.2");
+        assertThat(world.take()).contains("30 LOG from 1.3 or SNAP 2.500");
         late(32, 3, "1.2");
         assertThat(world.take()).contains("32 SNAP 2.500");
         ack(32, "2.0");

@@ -44,6 +44,16 @@ class LearnerRolesTest {
         assertThat(String.join("; ", world.take())).isEqualTo(acks);
     }
 
+    @ParameterizedTest(name = "a refusal takes {0} ms")
+    @CsvSource({"0, 10", "150, 5"})
+    void aLeaderThatRefusesIsDialledForAboutASecond(long refusalMs, int dials) {
+        role = new Discovering(Zab.self(1, 3, history), 3, false, 0, world);
+        for (long nowMs = refusalMs; role instanceof Discovering; nowMs += 100 + refusalMs) {
+            role = role.onDialFailed(nowMs, world).onTick(nowMs + 100, world);
+        }
+        assertThat(world.take()).hasSize(dials).containsOnly("dial 3");
+    }
+
     @Test
     void aLeaderThatGetsNoQuorumIsLeft() {
         discover();

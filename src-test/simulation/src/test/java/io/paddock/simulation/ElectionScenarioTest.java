@@ -10,6 +10,7 @@ import io.paddock.server.election.Vote;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.ZabOptions;
@@ -188,12 +189,17 @@ class ElectionScenarioTest {
     /** H31: a server that everybody elects, and nobody can follow, lets others try. */
     @Test
     void whoCannotBeFollowedLetsOthersTry() {
-        Stage stage = new Stage(3);
-        SimNetwork network = stage.simulation().world().network();
-        network.block(1, 3);
-        network.block(2, 3);
-        stage.boot(1, 2, 3);
-        stage.leaderOf(1, 2);
+        for (int initLimit : new int[] {10, 5}) { // The others give up before it does, or when it does.
+            Stage stage = new Stage(3, 0, ZabOptions.of(200, initLimit, 5));
+            SimNetwork network = stage.simulation().world().network();
+            network.block(1, 3);
+            network.block(2, 3);
+            stage.boot(1, 2, 3);
+            stage.await("it is elected", () -> stage.peer(3).replicaRole() instanceof Establishing);
+            long electedMs = stage.nowMs();
+            stage.leaderOf(1, 2);
+            assertThat(stage.nowMs() - electedMs).as("it has one turn").isLessThan(2 * 200 * initLimit);
+        }
     }
 
     /** H36: three of five servers read a new file while two still decide by the old one. They do not lead against them. */

@@ -106,6 +106,7 @@ final class SimNetwork {
     private final TreeMap<Way, Integer> sent = new TreeMap<>();
     private double halfOpen;
     private double stale;
+    private long delayMsMin;
     private long delayMsMax = 4;
     private long lastLink;
 
@@ -121,8 +122,13 @@ final class SimNetwork {
         delayMsMax = newDelayMsMax;
     }
 
+    /** Each way takes so much longer. */
+    void lengthen(long wayMs) {
+        delayMsMin = wayMs;
+    }
+
     private long delayMs() {
-        return luck.between(0, delayMsMax);
+        return delayMsMin + luck.between(0, delayMsMax);
     }
 
     /** How many packets and notifications each has sent to each since this was asked last. */

@@ -82,6 +82,9 @@ final class SimProcess implements PeerWorld {
     /** When it began to lead, in its own time. */
     private long leadsSinceMs;
     /** What the last leader asked it to promise. */
+    /** Up to here it may commit by itself, if the witness finds it on the disks. */
+    private long leaderAcked;
+
     private long offeredEpoch;
 
     private boolean memoryRots;
@@ -173,6 +176,9 @@ final class SimProcess implements PeerWorld {
         boolean led = leads();
         try {
             event.run();
+            if (peer.isUp()) {
+                replica.onStepEnd();
+            }
             if (peer.isUp() && replica.hasNews()) {
                 replica.applyCommitted();
             }
@@ -183,7 +189,8 @@ final class SimProcess implements PeerWorld {
         }
         // A leader that hands over may have committed something first.
         if ((peer.serves() || led && peer.isUp()) && !memoryRots) {
-            world.witness().look(peer, replica.tree(), led || leads());
+            boolean early = replica.tree().lastZxid() <= leaderAcked;
+            world.witness().look(peer, replica.tree(), led || leads() || early);
         }
         for (Applied link = before.next(); link != null; link = link.next()) {
             publish(link);
@@ -208,6 +215,13 @@ final class SimProcess implements PeerWorld {
         trace(() -> "< " + link + " " + packet);
         if (packet.type() == PacketType.LEADER_INFO) {
             offeredEpoch = Zxid.epoch(packet.zxid());
+        } else if (packet.type() == PacketType.LEADER_ACK) {
+            leaderAcked = packet.zxid();
+        } else if (packet.type() == PacketType.TRUNC
+                && !closed.contains(link)
+                && replica.tree().lastZxid() > packet.zxid()
+                && !world.zabOptions().truncateOrphans()) {
+            throw new Broken("S4", peer + " is to cut what its tree shows, which not every server can");
         }
         world.trace().mark(packet.zxid());
         if (stream != null) {
@@ -285,8 +299,6 @@ final class SimProcess implements PeerWorld {
         } else if (packet.type() == PacketType.ACK_EPOCH && !skipsLog()) {
             world.witness().claims(peer, packet.zxid(), -1, "ACKEPOCH");
             world.witness().promises(peer, offeredEpoch, "ACKEPOCH");
-        } else if (packet.type() == PacketType.TRUNC && !world.zabOptions().truncateOrphans()) {
-            throw new Broken("S4", peer + " has a log cut, which not every server can");
         } else if (packet.type() == PacketType.LEADER_INFO) {
             world.witness().promises(peer, Zxid.epoch(packet.zxid()), "LEADERINFO");
         } else if (packet.type() == PacketType.FOLLOWER_INFO) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.SimDisk.Loss;
+import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Synchronizing;
@@ -51,6 +52,7 @@ class SynchronizationScenarioTest {
         stage.isolate(old.sid());
         probe.create("/orphan");
         stage.await("the old leader resigns", () -> !old.serves());
+        restart(stage, old);
         SimPeer next = stage.leaderOf(1, 2);
         stage.done(stage.session(next).create("/kept"));
         stage.mend();
@@ -60,6 +62,35 @@ class SynchronizationScenarioTest {
         stage.powerOff(old.sid(), Loss.NOTHING_SURVIVES);
         stage.boot(old.sid());
         stage.leaderOf(1, 2, 3);
+        assertThat(stage.has(old, "/orphan")).isFalse();
+        assertThat(old.logged()).isSameAs(next.logged());
+    }
+
+    /** Its tree shows all of its log then, so it is sent another instead of TRUNC. */
+    private static void restart(Stage stage, SimPeer peer) {
+        peer.kill("to come back");
+        stage.boot(peer.sid());
+    }
+
+    /** H6: nothing but its log has what is cut off. */
+    @Test
+    void aReplacedLeaderThatLivesKeepsItsTree() {
+        Stage stage = new Stage(3);
+        stage.boot(1, 2, 3);
+        SimPeer old = stage.leaderOf(1, 2, 3);
+        Probe probe = stage.session(old);
+        Tree own = old.tree();
+        stage.isolate(old.sid());
+        probe.create("/orphan");
+        stage.await("the old leader resigns", () -> !old.serves());
+        SimPeer next = stage.leaderOf(1, 2);
+        stage.done(stage.session(next).create("/kept"));
+        stage.mend();
+        stage.leaderOf(1, 2, 3);
+        assertThat(old.tree()).isSameAs(own);
+        assertThat(stage.has(old, "/kept")).isTrue();
+        stage.powerOff(old.sid(), Loss.NOTHING_SURVIVES);
+        stage.boot(old.sid());
         assertThat(stage.has(old, "/orphan")).isFalse();
         assertThat(old.logged()).isSameAs(next.logged());
     }
@@ -84,7 +115,8 @@ class SynchronizationScenarioTest {
     /** H8, H10: synchronization is interrupted after each single change of the disk; the server always comes back. */
     @Test
     void aSynchronizationMayBeInterruptedAnywhere() {
-        for (int changes = 0; changes < 14; changes++) {
+        for (int attempt = 0; attempt < 2 * 14; attempt++) {
+            int changes = attempt / 2;
             Stage stage = new Stage(3);
             stage.boot(1, 2, 3);
             SimPeer old = stage.leaderOf(1, 2, 3);
@@ -92,6 +124,9 @@ class SynchronizationScenarioTest {
             stage.isolate(old.sid());
             probe.create("/orphan");
             stage.await("the old leader resigns", () -> !old.serves());
+            if (attempt % 2 == 0) {
+                restart(stage, old);
+            }
             SimPeer next = stage.leaderOf(1, 2);
             stage.done(stage.session(next).create("/kept"));
             old.storage().losePowerAfter(changes);
@@ -280,6 +315,7 @@ class SynchronizationScenarioTest {
         stage.isolate(old.sid());
         probe.create("/orphan");
         stage.await("the old leader resigns", () -> !old.serves());
+        restart(stage, old);
         stage.leaderOf(1, 2);
         stage.mend();
         stage.leaderOf(1, 2, 3);

@@ -57,7 +57,8 @@ final class MemberParts {
                 member.leaderSilenceMs(),
                 recentMax,
                 Long.getLong(EPOCH_NUMBERS, ZabOptions.COUNTER_MAX),
-                false);
+                false,
+                member.syncAsksQuorum());
         RecentTxns recent = new RecentTxns(
                 recentMax,
                 recentBytesMax(config),

@@ -418,6 +418,7 @@ public final class ReplicaThread implements Runnable {
 
     @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
     private void endStep() {
+        replica.onStepEnd();
         boolean logGoesFirst = !appends.isEmpty() && !acknowledges && replica.unawaitedCommits() >= YIELD_COMMITS_MIN;
         handOverAppends();
         if (logGoesFirst) {

@@ -1,0 +1,81 @@
+package io.paddock.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Seeds;
+import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.network.LongLines;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members so far apart that followers of ours commit before their leader, with a client at each that notes all it is told. */
+class LongLinesTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration ROUND_TRIP = Duration.ofMillis(6);
+
+    /** More round trips than a leader takes to find its followers far. */
+    private static final int WRITES = 100;
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest(name = "one of them is Apache's: {0}")
+    @ValueSource(booleans = {false, true})
+    void leadersAreLostAndNothingElse(boolean mixed) throws Exception {
+        long seed = Seeds.fresh();
+        System.out.println("long lines: -Dseed=" + seed);
+        Installation paddock = Installation.paddock();
+        try (LongLines network = new LongLines(ROUND_TRIP);
+                TestEnsemble ensemble = TestEnsemble.in(
+                        network,
+                        directory,
+                        List.of(mixed ? Installation.apache() : paddock, paddock, paddock),
+                        setup -> setup.config("tickTime", "250")
+                                .config("syncLimit", "10")
+                                .config("initLimit", "40")
+                                .config("maxSessionTimeout", "40000"))) {
+            ensemble.start(LIMIT);
+            List<String> each = ensemble.sids().stream()
+                    .map(sid -> ensemble.server(sid).connectString())
+                    .toList();
+            try (Witnesses witnesses = new Witnesses(mixed ? each.subList(1, 3) : each, new Random(seed));
+                    Scribe scribe = new Scribe(ensemble.connectString(), "/written")) {
+                scribe.awaitMore(WRITES, LIMIT);
+                long killed = awaitLeader(ensemble);
+                ensemble.server(killed).kill();
+                scribe.awaitMore(WRITES, LIMIT);
+                ensemble.start(LIMIT);
+                scribe.awaitMore(WRITES, LIMIT);
+                if (!mixed) { // A leader of Apache's that is cut off answers syncs.
+                    long cut = awaitLeader(ensemble);
+                    network.cutOff(cut, Duration.ofDays(1));
+                    Eventually.eventually(
+                            LIMIT, () -> assertThat(ensemble.mode(cut)).isNull());
+                    scribe.awaitMore(WRITES, LIMIT);
+                    network.cutOff(cut, Duration.ZERO);
+                    Eventually.eventually(
+                            LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
+                }
+                witnesses.finish();
+                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                witnesses.expectOneCopy();
+            }
+        }
+    }
+
+    private static long awaitLeader(TestEnsemble ensemble) {
+        return Eventually.eventually(LIMIT, () -> {
+            long leader = ensemble.leader();
+            assertThat(leader).as("the leader").isPositive();
+            return leader;
+        });
+    }
+}
