@@ -5,11 +5,13 @@ import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Returns;
 import io.paddock.benchmarks.load.Swarm;
 import io.paddock.benchmarks.load.Work;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** The ways in which clients come. */
 final class Loads {
     private static final int PING_MS = 1_000;
+    private static final int WRITES_PER_SECOND = 500;
 
     private Loads() {}
 
@@ -37,6 +39,21 @@ final class Loads {
             try (Swarm idle = new Swarm(targets, sessions, PING_MS)) {
                 idle.awaitAnswers(sessions);
                 return busy.run(targets, nanos);
+            }
+        };
+    }
+
+    /** That load, while another client writes at a steady pace. */
+    static Traffic.Load besideWrites(Traffic.Load load) {
+        return (targets, nanos) -> {
+            try (Loader writer = Loader.connect(targets, 1)) {
+                CompletableFuture<Void> writes =
+                        Trial.meanwhile(() -> writer.pace(Requests.setData(), WRITES_PER_SECOND, nanos, () -> 0));
+                try {
+                    return load.run(targets, nanos);
+                } finally {
+                    writes.join();
+                }
             }
         };
     }

@@ -5,6 +5,7 @@ import io.paddock.benchmarks.load.Work;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** What the workloads send, over and over, to the tree of {@link TrafficServers}. */
 final class Requests {
@@ -52,6 +53,16 @@ final class Requests {
         Work writes = setData();
         SplittableRandom random = new SplittableRandom(SEED);
         return connection -> (random.nextInt(10) < 7 ? reads : writes).next(connection);
+    }
+
+    /** As many of each; a multiRead is of two znodes. */
+    static Work writesAndMultiReads() {
+        byte[] data = new byte[TrafficServers.DATA_BYTES];
+        return random(
+                PATHS.leaves(),
+                i -> i % 2 == 0
+                        ? Frames.setData(PATHS.leaf(i), data)
+                        : Frames.getDataOfAll(Stream.of(PATHS.leaf(i - 1), PATHS.leaf(i))));
     }
 
     /** New znodes, spread over the folders. */

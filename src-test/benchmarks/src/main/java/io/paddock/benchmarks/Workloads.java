@@ -24,6 +24,7 @@ final class Workloads {
         return Stream.of(
                         ofOneServer(servers, encrypted, audited),
                         ofThreeServers(ensembles, encryptedEnsembles),
+                        Outages.all(),
                         Scales.all())
                 .flatMap(List::stream)
                 .toList();
@@ -55,23 +56,34 @@ final class Workloads {
                 new Traffic(
                         leader.withoutFloors(),
                         "three-leader-sync-paced",
-                        Loads.openLoop(Requests::sync, 50, 500),
+                        Loads.openLoop(Requests::sync, 10, 500),
                         NONE),
                 new Traffic(
                         follower.withoutFloors(),
                         "three-follower-sync-paced",
-                        Loads.openLoop(Requests::sync, 50, 500),
+                        Loads.openLoop(Requests::sync, 10, 500),
                         NONE),
                 new Traffic(
                         all.withoutFloors(), "three-all-mixed-paced", Loads.openLoop(Requests::mixed, 50, 2_000), NONE),
+                new Traffic(
+                        follower.withoutFloors(),
+                        "three-follower-sync-beside-writes",
+                        Loads.besideWrites(Loads.closedLoop(Requests::sync, 1, 1)),
+                        NONE),
+                new Traffic(
+                        follower.withoutFloors(),
+                        "three-follower-multiRead",
+                        Requests::writesAndMultiReads,
+                        1,
+                        100,
+                        NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
-                new FollowerReturn(),
-                new Outage());
+                new FollowerReturn());
     }
 
     private static List<Workload> ofOneServer(

@@ -15,6 +15,7 @@ import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
@@ -48,6 +49,11 @@ public final class Frames {
 
     public static byte[] getData(String path) {
         return request(new GetData(Path.of(path), false));
+    }
+
+    public static byte[] getDataOfAll(Stream<String> paths) {
+        return request(new MultiRead(paths.<ClientRequest>map(path -> new GetData(Path.of(path), false))
+                .toList()));
     }
 
     public static byte[] exists(String path, boolean watch) {
