@@ -98,6 +98,13 @@ final class ClientOutput {
             return null;
         }
         movedNanos = tookSome ? System.nanoTime() : movedNanos;
+        if (untakenBytes > 0 && standsStill()) { // It may have got more than its share while it moved.
+            String problem = setUntaken(Math.min(untakenBytes, waitingBytes()));
+            if (problem != null) {
+                cutOff = true;
+                return problem;
+            }
+        }
         cutOff = !hasRoomForLongReply() && standsStill();
         return cutOff
                 ? "it has taken nothing of " + waitedBytes + " bytes for " + HOLD_SECONDS_MAX

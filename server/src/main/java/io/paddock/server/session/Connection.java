@@ -89,6 +89,9 @@ public final class Connection implements ClientConnection {
     /** What the replies of all overtaken reads are expected to take; 0 only if there is none. */
     int overtakenBytes;
 
+    /** An overtaken read has found no room, so none behind it will be answered. Of the replica. */
+    boolean lookedUpInVain;
+
     /** In flight. */
     int longWrites;
 

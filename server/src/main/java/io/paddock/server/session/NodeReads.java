@@ -25,7 +25,7 @@ import java.util.List;
 /** The reads of znodes, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
 final class NodeReads {
 
-    /** Beside its data, and for each child, ephemeral or entry of an ACL: generously. */
+    /** Beside its data, and for each child or entry of an ACL: generously. */
     private static final int PART_BYTES = 128;
 
     private final Tree tree;
@@ -51,6 +51,11 @@ final class NodeReads {
                 || request instanceof Sync;
     }
 
+    /** How many it names. */
+    static int znodesOf(ClientRequest request) {
+        return request instanceof MultiRead multi ? multi.ops().size() : 1;
+    }
+
     /** The watch that a request leaves which has ended so; null for none. */
     static WatchKind watchAfter(ClientRequest request, ErrorCode err) {
         if (request instanceof Exists exists) {
@@ -66,16 +71,11 @@ final class NodeReads {
     }
 
     /** Of the reply to any request, if it were served now; a guess but for data. */
-    long expectedBytes(Pending asker) {
-        if (asker.body instanceof MultiRead multi) {
-            return multi.ops().stream().mapToLong(this::expectedBytesOfOne).sum() + PART_BYTES;
-        } else if (asker.body instanceof GetEphemerals) {
-            return PART_BYTES * (1L + tree.ephemeralCountOf(asker.connection.sessionId));
+    long expectedBytes(ClientRequest request) {
+        if (request instanceof MultiRead multi) {
+            return PART_BYTES
+                    + multi.ops().stream().mapToLong(this::expectedBytes).sum();
         }
-        return expectedBytesOfOne(asker.body);
-    }
-
-    private long expectedBytesOfOne(ClientRequest request) {
         boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
         boolean varies = lists || request instanceof GetData || request instanceof GetAcl;
         int node = varies ? tree.find(request.path()) : Tree.NONE;

@@ -4,7 +4,9 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.CheckWatches;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.wire.WireOutput;
@@ -36,6 +38,9 @@ final class Overtaking {
 
     /** Of the long ones of all connections: the replica copies them while it has the gate. */
     private static final int LONG_REPLY_BYTES_MAX = 4 << 20;
+
+    /** They are looked for each time that there may be room. */
+    private static final int MULTI_READ_PARTS_MAX = 1_000;
 
     /** A reply may be so much longer than expected, and nobody counts it. */
     private static final int SLACK_BYTES = 512;
@@ -71,9 +76,16 @@ final class Overtaking {
         Connection connection = read.connection;
         return connection.newestWaitingWrite != null
                 && read.verdict == null
-                && (NodeReads.answers(read.body) || needsNoTree(read))
+                && (hasBoundedWork(read.body) || needsNoTree(read))
                 && connection.link.isWritable()
                 && connection.link.hasRoomForLongReply();
+    }
+
+    /** By the length of its reply. Not so getEphemerals, which walks all that the session has by then. */
+    private static boolean hasBoundedWork(ClientRequest request) {
+        return NodeReads.answers(request)
+                && !(request instanceof GetEphemerals)
+                && NodeReads.znodesOf(request) <= MULTI_READ_PARTS_MAX;
     }
 
     private static boolean needsNoTree(Pending read) {
@@ -86,7 +98,7 @@ final class Overtaking {
     /** It goes among the writes in flight, if there is room for its reply. Behind the gate. */
     boolean tryAdd(Pending read) {
         Connection connection = read.connection;
-        long bytes = nodes.expectedBytes(read);
+        long bytes = nodes.expectedBytes(read.body);
         if (read.body instanceof GetData && connection.longWrites > 0) {
             bytes = Math.max(bytes, connection.longestWriteBytes); // It may be that data.
         } else if (read.body instanceof MultiRead multi && connection.longWrites > 0) {
@@ -157,8 +169,9 @@ final class Overtaking {
     /** For the replica, behind the gate. */
     void lookUp(List<Pending> reads) {
         for (Pending read : reads) {
-            if (!read.taken) {
+            if (!read.taken && !read.connection.lookedUpInVain) {
                 read.found = tryFind(read);
+                read.connection.lookedUpInVain = read.found == null;
             }
         }
     }
@@ -168,9 +181,12 @@ final class Overtaking {
         if (needsNoTree(read)) {
             return new Found(tree.lastZxid(), ErrorCode.OK, null);
         }
-        boolean full = foundGrowth - passedGrowth > growthBytesMax;
-        if (full && growth(read, nodes.expectedBytes(read)) > 0) {
+        long room = growthBytesMax - (foundGrowth - passedGrowth);
+        boolean full = room < 0;
+        if (full && growth(read, nodes.expectedBytes(read.body)) > 0) {
             return null;
+        } else if (read.body instanceof MultiRead && !full && growth(read, nodes.expectedBytes(read.body)) > room) {
+            return null; // One znode may go beyond the room, but not a thousand.
         }
         scratch.clear();
         ErrorCode err = nodes.serve(read, scratch);

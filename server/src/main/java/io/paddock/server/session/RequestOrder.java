@@ -164,7 +164,7 @@ final class RequestOrder {
             due.add(read.connection);
             return false;
         }
-        budget.served(0, 0);
+        budget.served(0, NodeReads.znodesOf(read.body) - 1L);
         if (!overtaking.tryAdd(read)) {
             return false;
         }

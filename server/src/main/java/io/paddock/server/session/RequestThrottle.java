@@ -53,6 +53,10 @@ final class RequestThrottle {
         queue.add(pending);
     }
 
+    int inside() {
+        return inside;
+    }
+
     int queued() {
         return queue.size();
     }

@@ -72,21 +72,18 @@ class OvertakingTest {
         for (int i = 1; i <= 3; i++) {
             client.send(Client.create("/a/" + i, 1));
             client.send(new MultiRead(List.of(new GetChildren(Path.of("/a"), false))));
-            client.send(new GetEphemerals(Path.ROOT));
             client.send(new GetAllChildrenNumber(Path.of("/a")));
         }
         forceOnce();
         List<ServerReply> replies =
                 client.takenFrames().stream().map(Client.Frame::body).toList();
-        assertThat(replies).hasSize(12);
+        assertThat(replies).hasSize(9);
         for (int i = 1; i <= 3; i++) {
-            MultiResult children = ((ServerReply.MultiReadReply) replies.get(4 * i - 3))
+            MultiResult children = ((ServerReply.MultiReadReply) replies.get(3 * i - 2))
                     .results()
                     .get(0);
             assertThat(((ServerReply.ChildrenReply) children.body()).children()).hasSize(i);
-            assertThat(((ServerReply.EphemeralsReply) replies.get(4 * i - 2)).paths())
-                    .hasSize(i);
-            assertThat(replies.get(4 * i - 1)).isEqualTo(new ServerReply.CountReply(i));
+            assertThat(replies.get(3 * i - 1)).isEqualTo(new ServerReply.CountReply(i));
         }
     }
 
@@ -102,6 +99,21 @@ class OvertakingTest {
         assertThat(client.taken()).containsExactly("1:OK");
         assertThat(client.closed).isTrue();
         assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    @Test
+    void aMultiReadHasOnlyTheRoomThatOthersHaveLeft() {
+        client.ok(Client.create("/a"));
+        bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
+        bystander.endBurst();
+        client.send(1, setData("/", "before"));
+        for (int xid = 2; xid <= 3; xid++) {
+            client.send(xid, new MultiRead(Collections.nCopies(2, getData("/a"))));
+        }
+        client.send(4, setData("/", "behind"));
+        bench.settle();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK");
+        assertThat(client.closed).isTrue();
     }
 
     @Test
@@ -208,6 +220,9 @@ class OvertakingTest {
         assertOnlyTheFirstIsSubmitted(Client.create("/a"), getData("/long"), Client.create("/b"));
         assertOnlyTheFirstIsSubmitted(setData("/a", "x".repeat(LONG_BYTES)), getData("/a"), Client.create("/c"));
         assertOnlyTheFirstIsSubmitted(Client.create("/d"), new WhoAmI(), Client.create("/e"));
+        assertOnlyTheFirstIsSubmitted(Client.create("/h"), new GetEphemerals(Path.ROOT), Client.create("/i"));
+        MultiRead many = new MultiRead(Collections.nCopies(1_001, getData("/none")));
+        assertOnlyTheFirstIsSubmitted(Client.create("/j"), many, Client.create("/k"));
         assertOnlyTheFirstIsSubmitted(Client.create("/g"), getData("/g"), new CloseSession());
     }
 

@@ -85,6 +85,24 @@ class PipelineModelTest {
             check(exchanges(asked.get(who), sent.get(who)), sent.get(who));
         }
         assertThat(shards).allSatisfy(shard -> assertThat(shard.outstanding()).isZero());
+
+        for (int who = 0; who < clients.size(); who++) {
+            for (int i = 0; i < 30; i++) {
+                clients.get(who).send(request(random, "unheard"));
+            }
+            letTake(clients.get(who), shards.get(who % 2), random.nextBoolean());
+            clients.get(who).endBurst();
+            if (random.nextBoolean()) {
+                bench.deliver();
+                bench.sync();
+                bench.publish();
+            }
+            clients.get(who).disconnect();
+        }
+        bench.settle();
+        assertThat(shards)
+                .as("places that are still taken")
+                .allSatisfy(shard -> assertThat(shard.throttle.inside()).isZero());
     }
 
     private static ShardLimits limits(boolean eagerAclCheck, int throttleMax) {
