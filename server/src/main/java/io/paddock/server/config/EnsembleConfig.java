@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
  * @param catchUpBytesMax what may wait behind the synchronization of a learner; not positive: a quarter of the heap
  * @param oracle the file that lets one of two voters go on alone; null if there is none
  * @param syncAsksQuorum a leader answers a sync only when a quorum has shown that it still leads
+ * @param followersCommit a leader lets far followers commit before it does
  */
 public record EnsembleConfig(
         Ensemble ensemble,
@@ -50,11 +51,12 @@ public record EnsembleConfig(
         long catchUpBytesMax,
         ObserverConfig observers,
         Path oracle,
-        boolean syncAsksQuorum) {
+        boolean syncAsksQuorum,
+        boolean followersCommit) {
 
     private static final int BIND_RETRIES = 3;
 
-    /** With syncs that ask a quorum. */
+    /** With the defaults of the last two. */
     public EnsembleConfig(
             Ensemble ensemble,
             Ensemble proposed,
@@ -91,6 +93,7 @@ public record EnsembleConfig(
                 catchUpBytesMax,
                 observers,
                 oracle,
+                true,
                 true);
     }
 
@@ -122,7 +125,8 @@ public record EnsembleConfig(
                 settings.int64(Keys.CATCH_UP_BYTES),
                 ObserverConfig.read(settings),
                 oracle(settings, ensemble),
-                settings.flag(Keys.SYNC_ASKS_QUORUM));
+                settings.flag(Keys.SYNC_ASKS_QUORUM),
+                settings.flag(Keys.FOLLOWERS_COMMIT));
     }
 
     private static Path oracle(Settings settings, Ensemble ensemble) {
@@ -173,7 +177,8 @@ public record EnsembleConfig(
                 catchUpBytesMax,
                 observers,
                 oracle,
-                syncAsksQuorum);
+                syncAsksQuorum,
+                followersCommit);
     }
 
     /** Of each address of a member, in the order of its line; none of a server that is no member any more. */

@@ -65,6 +65,8 @@ final class Keys {
     static final Key PEER_KEEP_ALIVE = ensembleProperty(Form.FLAG, "tcpKeepAlive", "false");
     /** Not one of ZooKeeper's, whose leader never asks. */
     static final Key SYNC_ASKS_QUORUM = add("paddock.syncAsksQuorum", Scope.BARE, Form.FLAG, "true", true);
+    /** Not one of ZooKeeper's, whose followers always wait for a COMMIT. */
+    static final Key FOLLOWERS_COMMIT = add("paddock.followersCommit", Scope.BARE, Form.FLAG, "true", true);
     /** Not one of ZooKeeper's: how long the silence of a leader of ours is borne, at first. */
     static final Key LEADER_SILENCE = add("paddock.leaderSilenceMs", Scope.BARE, Form.LONG, "1000", true);
     /** Not one of ZooKeeper's: what may wait behind the synchronization of a learner. 0 = a quarter of the heap. */

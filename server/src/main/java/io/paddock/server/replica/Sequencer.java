@@ -55,6 +55,9 @@ final class Sequencer {
     /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for it. */
     private long portionEnd;
 
+    /** The first of the present portions was. Before that this leader may be cut off, which is why it hears no session. */
+    private boolean portionsAreCommitted;
+
     /** Of all that was proposed here. */
     private long proposedBytes;
 
@@ -173,15 +176,19 @@ final class Sequencer {
     }
 
     void afterCommits() {
-        if (portionEnd != 0 && (leading.committed() >= portionEnd || waitsOnlyForOthers())) {
+        if (portionEnd != 0 && (leading.committed() >= portionEnd || mayRunAhead())) {
             portionEnd = 0;
             expirePortion();
+            portionsAreCommitted = portionEnd != 0;
         }
     }
 
     /** A round trip for each portion would take seconds on a long line. */
-    private boolean waitsOnlyForOthers() {
-        return leading.durable() >= portionEnd && leading.outstanding() < OUTSTANDING_MAX && leading.hasRoom();
+    private boolean mayRunAhead() {
+        return portionsAreCommitted
+                && leading.durable() >= portionEnd
+                && leading.outstanding() < OUTSTANDING_MAX
+                && leading.hasRoom();
     }
 
     /** As of the last tick: only a tick knows whether the process has stood still. */

@@ -60,7 +60,13 @@ public final class HistoryFiles {
             return false;
         }
         spareCopies(beyond);
-        Place place = find(zxid, base.zxid());
+        Place place;
+        try {
+            place = find(zxid, base.zxid());
+        } catch (DamagedData damage) {
+            LOG.warn("The log cannot be cut, so the leader has to send everything: {}", damage.getMessage());
+            return false;
+        }
         if (place == null && base.zxid() != zxid) {
             return false;
         }

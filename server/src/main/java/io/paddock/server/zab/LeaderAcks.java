@@ -8,7 +8,8 @@ package io.paddock.server.zab;
  *   <li>That is the leader's own condition for a commit, found true at the other end of the link: two disks that are a quorum have the transaction,
  *       and neither server had promised a later epoch when it knew that of its own. Every later leader hears from one of them.
  *   <li>Nothing is said while the members change: then more have to agree, and the change has a commit of its own kind.
- *   <li>So a follower may answer before its leader has committed. A sync waits for all that was proposed, and sees it all the same.
+ *   <li>So a follower may answer before its leader has committed. A sync waits for all that was proposed, and sees it all the same. And a
+ *       voter that has lost its disk is given back all that was acknowledged here, not only what is committed.
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -31,7 +32,8 @@ final class LeaderAcks {
             return;
         }
         for (Learner learner : learners.all()) {
-            if (learner.commitsEarly() && learners.isQuorumWith(learner.link())) {
+            if (learners.commitsEarly(learner)) {
+                learners.onLeaderAcked(history.durable());
                 effects.send(learner.link(), QuorumPacket.of(PacketType.LEADER_ACK, history.durable()));
             }
         }

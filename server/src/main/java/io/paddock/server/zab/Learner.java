@@ -165,7 +165,7 @@ final class Learner {
     }
 
     /** Whether it can commit by {@link LeaderAcks}, and is far enough to gain by that. */
-    boolean commitsEarly() {
+    boolean couldCommitEarly() {
         return follower && applied != LearnerInfo.UNTOLD && phase == Phase.SERVING && pings.areSlow();
     }
 

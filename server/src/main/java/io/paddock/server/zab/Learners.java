@@ -30,6 +30,9 @@ final class Learners {
     private final LongPredicate isForwardedTo =
             sid -> follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0);
 
+    /** The last of the {@link LeaderAcks}; 0 without one. */
+    private long leaderAcked;
+
     Learners(Self self) {
         this.self = self;
     }
@@ -82,6 +85,14 @@ final class Learners {
     boolean isQuorumWith(long link) {
         return deciders(self.quorums())
                 .isQuorum(sid -> sid == self.sid() || follows(sid, learner -> learner.link() == link));
+    }
+
+    /** Whether it is sent {@link LeaderAcks}. It may be null. */
+    boolean commitsEarly(Learner learner) {
+        return learner != null
+                && self.options().followersCommit()
+                && learner.couldCommitEarly()
+                && isQuorumWith(learner.link());
     }
 
     /** @param lastZxid what followers are to acknowledge */
@@ -227,7 +238,21 @@ final class Learners {
                         PacketType.NEW_LEADER,
                         Zxid.of(epoch, 0),
                         self.configuration().text()));
-        learner.synchronizing(plan.end(), Math.max(plan.serveAfter(), changeAhead()), sent, nowMs);
+        long serveAfter = Math.max(plan.serveAfter(), Math.max(changeAhead(), forgotten(learner)));
+        learner.synchronizing(plan.end(), serveAfter, sent, nowMs);
+    }
+
+    /**
+     * What a voter that comes without data may have answered to clients, although it is not committed here; else 0. It must have that before
+     * it votes again (hazard H19).
+     */
+    private long forgotten(Learner learner) {
+        return !learner.follower() && self.quorums().isVoter(learner.sid()) ? leaderAcked : 0;
+    }
+
+    /** A follower may commit up to there. */
+    void onLeaderAcked(long zxid) {
+        leaderAcked = zxid;
     }
 
     /** One of ours loses only the end of its log that way, if its tree shows nothing of that: as a leader that was replaced while it lived. */

@@ -6,8 +6,8 @@ package io.paddock.server.zab;
  */
 final class Pings {
 
-    /** So many in a row must take a millisecond. The clock is no finer: by chance, one that takes half of it does so every second time. */
-    static final int SLOW_MIN = 8;
+    /** So many are timed before a line counts as long. */
+    static final int SAMPLES_MIN = 8;
 
     private long sent;
     private long answered;
@@ -16,7 +16,10 @@ final class Pings {
     private long timed;
 
     private long timedAtMs;
-    private int slow;
+    private int samples;
+
+    /** One was answered within the millisecond. Load makes others slow, and no line longer. */
+    private boolean near;
 
     void onSent() {
         sent++;
@@ -32,7 +35,8 @@ final class Pings {
 
     void onAnswered(long nowMs) {
         if (++answered == timed) {
-            slow = nowMs > timedAtMs ? Math.min(slow + 1, SLOW_MIN) : 0;
+            near |= nowMs == timedAtMs;
+            samples = Math.min(samples + 1, SAMPLES_MIN);
         }
     }
 
@@ -44,8 +48,8 @@ final class Pings {
         return answered;
     }
 
-    /** Whether a round trip costs more than a further packet does. Only speed depends on it. */
+    /** Whether a round trip costs more than a further packet does. No guarantee depends on it. */
     boolean areSlow() {
-        return slow == SLOW_MIN;
+        return !near && samples == SAMPLES_MIN;
     }
 }

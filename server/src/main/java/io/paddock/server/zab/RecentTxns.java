@@ -174,7 +174,7 @@ public final class RecentTxns {
         return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
     }
 
-    /** False if that server has been offered it and has got no further: what has failed may be a record that it does not take, or its heap, and would fail for ever. */
+    /** False if that server has been offered it and has got no further: what has failed may be a record that it does not take, and would fail for ever. */
     boolean tryOfferLog(long sid, long claim) {
         Long before = offeredLog.put(sid, claim);
         return before == null || claim > before;

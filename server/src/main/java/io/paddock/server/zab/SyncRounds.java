@@ -65,8 +65,7 @@ public final class SyncRounds {
     }
 
     private boolean tryAnswerEarly(Waiting sync, EnsembleEffects effects) {
-        Learner follower = learners.of(sync.link);
-        boolean early = follower != null && follower.commitsEarly() && !isCommitted(sync.barrier);
+        boolean early = !isCommitted(sync.barrier) && learners.commitsEarly(learners.of(sync.link));
         if (early) {
             effects.send(sync.link, QuorumPacket.of(PacketType.SYNC, sync.barrier));
         }

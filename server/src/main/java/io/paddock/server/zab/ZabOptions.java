@@ -13,6 +13,7 @@ package io.paddock.server.zab;
  * @param truncateOrphans cut off what a learner has too much instead of sending it everything. Only safe if all servers
  *     drop snapshots that go beyond the cut, which release 3.9 does not (hazard H6). Without it only those are cut that {@link LearnerInfo#applied ask for it}
  * @param syncAsksQuorum a leader answers a sync only when a quorum has shown that it still leads (hazard H26)
+ * @param followersCommit a leader lets far followers commit before it does ({@link LeaderAcks})
  */
 public record ZabOptions(
         long tickMs,
@@ -22,7 +23,8 @@ public record ZabOptions(
         int recentMax,
         long counterMax,
         boolean truncateOrphans,
-        boolean syncAsksQuorum) {
+        boolean syncAsksQuorum,
+        boolean followersCommit) {
 
     /** Far from the end of 32 bits, so that what is under way can still be finished. */
     public static final long COUNTER_MAX = 0xffff_0000L;
@@ -43,7 +45,7 @@ public record ZabOptions(
             int recentMax,
             long counterMax,
             boolean truncateOrphans) {
-        this(tickMs, initLimitMs, syncLimitMs, silenceMs, recentMax, counterMax, truncateOrphans, true);
+        this(tickMs, initLimitMs, syncLimitMs, silenceMs, recentMax, counterMax, truncateOrphans, true, true);
     }
 
     public ZabOptions(

@@ -62,6 +62,16 @@ class HistoryFilesTest {
     }
 
     @Test
+    void aCutBehindDamageIsRefused() throws Exception {
+        snapshot(0);
+        Records.write(disk, Records.small(), 1, 2, 3);
+        Records.write(disk, Records.small(), 4, 5);
+        disk.flip(Records.LOGS.resolve("log.1"), 40, 1);
+        assertThat(files.truncate(4)).isFalse();
+        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "log.4", "snapshot.0");
+    }
+
+    @Test
     void aReceivedSnapshotReplacesEverything() throws Exception {
         snapshot(0);
         Records.write(disk, Records.small(), 1, 2, 3);

@@ -285,7 +285,7 @@ class LeaderRolesTest {
         receive(31, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
         receive(31, Zab.ackEpoch(z("1.3"), -1));
         ack(31, "2.0");
-        for (int i = 0; i < Pings.SLOW_MIN; i++) {
+        for (int i = 0; i < Pings.SAMPLES_MIN; i++) {
             tick(25);
             nowMs += tripMs;
             receive(31, QuorumPacket.of(PacketType.PING, z("2.0"), new byte[0]));

@@ -2,6 +2,8 @@ package io.paddock.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
@@ -55,20 +57,31 @@ class LongLinesTest {
                 ensemble.start(LIMIT);
                 scribe.awaitMore(WRITES, LIMIT);
                 if (!mixed) { // A leader of Apache's that is cut off answers syncs.
-                    long cut = awaitLeader(ensemble);
-                    network.cutOff(cut, Duration.ofDays(1));
-                    Eventually.eventually(
-                            LIMIT, () -> assertThat(ensemble.mode(cut)).isNull());
-                    scribe.awaitMore(WRITES, LIMIT);
-                    network.cutOff(cut, Duration.ZERO);
-                    Eventually.eventually(
-                            LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
+                    theLeaderIsCutOff(ensemble, network, scribe);
                 }
                 witnesses.finish();
                 MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
                 witnesses.expectOneCopy();
             }
         }
+    }
+
+    /** It has logged a write that nobody else gets. That is gone when it is back, and behind a restart. */
+    private static void theLeaderIsCutOff(TestEnsemble ensemble, LongLines network, Scribe scribe) throws Exception {
+        long cut = awaitLeader(ensemble);
+        try (Client there = Client.open(ensemble.server(cut).connectString())) {
+            there.blocking().sync("/");
+            network.cutOff(cut, Duration.ofDays(1));
+            assertThat(there.create(NewNode.persistent("/orphan"))).failsWithin(LIMIT);
+            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isNull());
+            scribe.awaitMore(WRITES, LIMIT);
+            network.cutOff(cut, Duration.ZERO);
+            Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
+        }
+        assertThat(ensemble.server(cut).log()).contains("was never committed, and is cut off");
+        ensemble.server(cut).kill();
+        ensemble.start(LIMIT);
+        assertThat(Contents.of(ensemble, cut)).doesNotContainKey("/orphan");
     }
 
     private static long awaitLeader(TestEnsemble ensemble) {

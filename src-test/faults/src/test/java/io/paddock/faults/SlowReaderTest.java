@@ -134,7 +134,7 @@ class SlowReaderTest {
 
     /**
      * Pings until a session of the same timeout that says nothing has expired. The clock sets the pace, at most 2,000 pings for
-     * each call: a connection with 4,096 unanswered requests is read no further.
+     * each call: a connection with 4,096 unanswered pings is read no further.
      */
     private static void outlive(String path, int port, RawClient other, RawClient pinging) throws IOException {
         try (RawClient silent = RawClient.open(port)) {

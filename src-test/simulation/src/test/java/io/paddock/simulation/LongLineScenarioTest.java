@@ -76,6 +76,26 @@ class LongLineScenarioTest {
         }
     }
 
+    /** H19: the leader has committed less than was answered. */
+    @Test
+    void aFarFollowerThatLosesItsDiskGetsBackWhatItHadAnswered() {
+        begin(new Stage(3, 0, ZabOptions.of(2_000, 10, 5)));
+        SimPeer answering = follower(0);
+        SimPeer slow = follower(1);
+        Probe probe = stage.session(answering);
+        stage.pass(200);
+        slow.storage().hangUntil(stage.nowMs() + 4_000);
+        Probe.Request write = probe.create("/a");
+        stage.pass(WAY_MS + 20);
+        stage.simulation().world().network().cut(answering.sid(), leader.sid());
+        stage.done(write);
+        answering.wipe();
+        stage.mend();
+        stage.boot(answering.sid());
+        stage.await("it has data again", () -> !answering.isBlank());
+        assertThat(answering.durable().zxid).isGreaterThanOrEqualTo(write.zxid());
+    }
+
     @Test
     void aFarFollowerWaitsForBothDisks() {
         for (boolean leadersHangs : List.of(true, false)) {
@@ -120,7 +140,7 @@ class LongLineScenarioTest {
     @Test
     void aSyncAtTheLeaderSeesWhatAFarFollowerHasAnswered() {
         for (boolean asksQuorum : List.of(true, false)) {
-            begin(new Stage(3, 0, options(asksQuorum)));
+            begin(new Stage(3, 0, options(asksQuorum, true)));
             Probe reader = stage.session(leader);
             stage.done(stage.session(follower(0)).create("/a"));
             stage.done(reader.sync());
@@ -160,7 +180,7 @@ class LongLineScenarioTest {
 
     @Test
     void aLeaderThatNeedNotAskAnswersASyncAtOnce() {
-        begin(new Stage(3, 0, options(false)));
+        begin(new Stage(3, 0, options(false, true)));
         assertThat(msUntilDone(stage.session(leader).sync())).isZero();
     }
 
@@ -176,8 +196,35 @@ class LongLineScenarioTest {
         assertThat(stage.nowMs() - startMs).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
     }
 
-    private static ZabOptions options(boolean syncAsksQuorum) {
+    @Test
+    void aLeaderThatIsCutOffEndsOnePortionOfTheSessionsThatItCannotHear() {
+        begin(new Stage(3));
+        List<Probe> silent =
+                Stream.generate(() -> Probe.at(leader, 400)).limit(1_000).toList();
+        stage.await("all are open", () -> silent.stream().allMatch(Probe::isOpen));
+        stage.isolate(leader.sid());
+        long before = leader.logged().zxid;
+        stage.await("it resigns", () -> !leader.serves());
+        assertThat(leader.logged().zxid - before).isEqualTo(256);
+    }
+
+    @Test
+    void followersThatMayNotCommitWaitForTheirLeader() {
+        begin(new Stage(3, 0, options(true, false)));
+        stage.done(stage.session(follower(0)).create("/a"));
+        assertThat(stage.has(leader, "/a")).isTrue();
+    }
+
+    private static ZabOptions options(boolean syncAsksQuorum, boolean followersCommit) {
         return new ZabOptions(
-                200, 2_000, 1_000, ZabOptions.SILENCE_MS, 500, ZabOptions.COUNTER_MAX, false, syncAsksQuorum);
+                200,
+                2_000,
+                1_000,
+                ZabOptions.SILENCE_MS,
+                500,
+                ZabOptions.COUNTER_MAX,
+                false,
+                syncAsksQuorum,
+                followersCommit);
     }
 }

@@ -296,6 +296,8 @@ final class SimProcess implements PeerWorld {
             if (!restores()) {
                 ghosts.acknowledged(now);
             }
+        } else if (packet.type() == PacketType.LEADER_ACK) {
+            ghosts.acknowledged(world.witness().acks(peer, packet.zxid()));
         } else if (packet.type() == PacketType.ACK_EPOCH && !skipsLog()) {
             world.witness().claims(peer, packet.zxid(), -1, "ACKEPOCH");
             world.witness().promises(peer, offeredEpoch, "ACKEPOCH");

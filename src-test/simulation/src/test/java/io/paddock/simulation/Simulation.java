@@ -116,6 +116,13 @@ final class Simulation {
 
     /** An ensemble of a size, with faults and clients, that the seed chooses. */
     static Simulation of(long seed, Trace.Told told) {
+        Simulation simulation = near(seed, told);
+        Luck lines = new Luck(seed ^ 0x11e5);
+        simulation.world.network().lengthen(lines.chance(0.5) ? lines.between(1, 10) : 0);
+        return simulation;
+    }
+
+    private static Simulation near(long seed, Trace.Told told) {
         Luck choice = new Luck(seed + 1);
         int voters = new int[] {3, 3, 3, 5, 5, 4, 1, 2, 7}[choice.below(9)];
         Luck more = new Luck(seed ^ 0x0b5e);

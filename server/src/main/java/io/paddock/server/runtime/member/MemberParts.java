@@ -58,7 +58,8 @@ final class MemberParts {
                 recentMax,
                 Long.getLong(EPOCH_NUMBERS, ZabOptions.COUNTER_MAX),
                 false,
-                member.syncAsksQuorum());
+                member.syncAsksQuorum(),
+                member.followersCommit());
         RecentTxns recent = new RecentTxns(
                 recentMax,
                 recentBytesMax(config),

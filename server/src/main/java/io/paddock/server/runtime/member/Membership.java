@@ -342,6 +342,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void truncate(long zxid) {
+        LOG.info("What follows {} in the log was never committed, and is cut off", Zxid.toHex(zxid));
         boolean reload = replica.tree().lastZxid() > zxid;
         replicaThread.handOverAppends();
         changes.begin();

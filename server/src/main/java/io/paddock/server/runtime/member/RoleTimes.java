@@ -62,7 +62,7 @@ final class RoleTimes {
     }
 
     void sent(QuorumPacket packet) {
-        if (packet.code() == PacketType.DIFF.code()) {
+        if (packet.code() == PacketType.DIFF.code() || packet.code() == PacketType.TRUNC.code()) {
             sentDiff();
         }
     }
