@@ -95,11 +95,11 @@ final class Outages implements Workload {
             client.ask(WRITE);
             ensemble.cutOff(old, LONG);
             client.sendRepeatedly(WRITE, 1);
+            trial.time("until another opens a session", other::awaitServed);
             while (old.leads()) {
                 LockSupport.parkNanos(ASK_AGAIN.toNanos());
             }
         }
-        other.awaitServed();
         ensemble.cutOff(old, Duration.ZERO);
         trial.time("from the end of the outage until it serves", old::awaitServed);
     }
