@@ -60,7 +60,8 @@ final class Dialler {
         private final Outcome outcome;
         private final List<ChannelFuture> connecting = new ArrayList<>();
         private final Set<String> failures = new LinkedHashSet<>();
-        private final ScheduledFuture<?> timer;
+        private ScheduledFuture<?> timer;
+        private boolean answered;
         /** Names that are looked up, and addresses that have not answered. */
         private int pending;
 
@@ -73,8 +74,25 @@ final class Dialler {
             this.timeoutMs = timeoutMs;
             this.opening = opening;
             this.outcome = outcome;
-            timer = sockets.loop()
-                    .schedule(() -> fail("no answer within " + timeoutMs + " ms"), timeoutMs, TimeUnit.MILLISECONDS);
+            timer = failAfter(timeoutMs);
+        }
+
+        private ScheduledFuture<?> failAfter(int ms) {
+            return sockets.loop().schedule(() -> fail("no answer within " + ms + " ms"), ms, TimeUnit.MILLISECONDS);
+        }
+
+        /** Whether an address has taken the connection, and only TLS or a login is left to do. */
+        boolean isAnswered() {
+            return answered;
+        }
+
+        /** A short time to connect is no limit for these: they take several round trips more. */
+        private void onAnswered() {
+            if (!answered && !done && timeoutMs < PeerPortOptions.CNX_TIMEOUT_MS) {
+                timer.cancel(false);
+                timer = failAfter(PeerPortOptions.CNX_TIMEOUT_MS);
+            }
+            answered = true;
         }
 
         /** Gives up without a word. */
@@ -115,10 +133,13 @@ final class Dialler {
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
                     .connect(address);
             connecting.add(future);
-            future.addListener(answered -> {
-                if (!answered.isSuccess()) {
-                    failOne(describe(address, answered.cause()));
-                } else if (done || connected != null) {
+            future.addListener(result -> {
+                if (!result.isSuccess()) {
+                    failOne(describe(address, result.cause()));
+                    return;
+                }
+                onAnswered();
+                if (done || connected != null) {
                     future.channel().close();
                 } else if (sockets.tls() == null || !sockets.tls().dials()) {
                     open(future, endpoint.host());

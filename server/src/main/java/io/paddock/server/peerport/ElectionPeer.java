@@ -41,6 +41,9 @@ final class ElectionPeer {
     /** What a knock takes to be answered, at least; and how young a connection is that may have crossed one. */
     private static final int KNOCK_MS = 500;
 
+    /** The same for a dial that was answered: TLS and a login take some five round trips, and the next knock is as long on its way. */
+    private static final int OPENING_MS = 2_000;
+
     /** So long a peer may leave a question unanswered before another connection is tried (hazard H27). */
     private static final long SILENCE_MS_MAX = 10_000;
 
@@ -233,7 +236,8 @@ final class ElectionPeer {
     /** It has a smaller sid and wants to be dialled. */
     void onKnock(List<Endpoint> where) {
         long nowMs = port.nowMs();
-        if (connection != null && nowMs - connectedMs < KNOCK_MS || dialling != null && nowMs - dialledMs < KNOCK_MS) {
+        boolean dialIsYoung = dialling != null && nowMs - dialledMs < (dialling.isAnswered() ? OPENING_MS : KNOCK_MS);
+        if (connection != null && nowMs - connectedMs < KNOCK_MS || dialIsYoung) {
             return; // They have crossed.
         }
         announced = where;

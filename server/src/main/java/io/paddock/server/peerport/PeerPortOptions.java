@@ -9,7 +9,7 @@ import io.paddock.server.ensemble.Ensemble;
  * @param tickMs {@code tickTime}
  * @param initLimit ticks, as configured
  * @param syncLimit ticks, as configured
- * @param cnxTimeoutMs what a dial may take ({@code cnxTimeout}; the default if that is not positive)
+ * @param cnxTimeoutMs what connecting may take ({@code cnxTimeout}; the default if that is not positive); TLS and a login behind it have the default at least
  * @param quorumListenOnAllIps listen on the wildcard address ({@code quorumListenOnAllIPs})
  * @param tcpKeepAlive keep-alive on all connections between servers ({@code tcpKeepAlive})
  * @param packetBytesMax the longest data of a packet that is taken ({@code jute.maxbuffer} and {@code

@@ -11,6 +11,7 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
 import io.paddock.testsupport.TestEnsemble;
+import io.paddock.testsupport.network.LongLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,19 @@ class TlsEnsembleTest {
                 }
                 scribe.finish();
             }
+        }
+    }
+
+    @Test
+    void handshakesMayTakeLongerThanConnectingMay() throws Exception {
+        try (LongLines network = new LongLines(Duration.ofMillis(150));
+                TestEnsemble ensemble =
+                        TestEnsemble.in(network, directory, installations("paddock paddock paddock"), setup -> {
+                            encrypt(setup, "true", "false");
+                            setup.property("zookeeper.cnxTimeout", "200");
+                        })) {
+            ensemble.start(LIMIT);
+            assertThat(ensemble.leader()).isPositive();
         }
     }
 
