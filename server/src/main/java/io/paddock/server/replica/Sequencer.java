@@ -2,6 +2,7 @@ package io.paddock.server.replica;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.LoggedTxn;
@@ -38,6 +39,9 @@ final class Sequencer {
 
     private final Leading leading;
     private final boolean alone;
+    /** Where there may be followers. */
+    private final boolean enforcesQuotas;
+
     private final EnsembleEffects effects;
     private final StepTime time;
     private final ReplicaListener listener;
@@ -76,6 +80,7 @@ final class Sequencer {
             long timeMs) {
         this.leading = leading;
         this.alone = alone;
+        this.enforcesQuotas = !alone && prepareOptions.enforceQuota();
         this.effects = effects;
         this.time = time;
         this.timeMs = timeMs;
@@ -161,7 +166,23 @@ final class Sequencer {
     private void propose(LoggedTxn txn, WriteRequest request) {
         Proposal proposal = alone ? Proposal.forLogOnly(txn, request) : Proposal.of(txn, request);
         proposedBytes += proposal.isEncoded() ? proposal.bytes() : 0;
+        if (enforcesQuotas && changesQuota(txn.txn())) {
+            leading.commitsNextFirst(); // Limits are those of the tree.
+        }
         leading.onProposed(proposal, time.memberMs(), effects);
+    }
+
+    private static boolean changesQuota(Txn txn) {
+        if (txn instanceof Txn.Multi multi) {
+            return multi.parts().stream().anyMatch(Sequencer::changesQuota);
+        }
+        return (txn instanceof Txn.Create create && isOfQuota(create.path()))
+                || (txn instanceof Txn.SetData set && isOfQuota(set.path()))
+                || (txn instanceof Txn.Delete delete && isOfQuota(delete.path()));
+    }
+
+    private static boolean isOfQuota(Path path) {
+        return path.startsWith("/zookeeper/quota/");
     }
 
     void onTick() {

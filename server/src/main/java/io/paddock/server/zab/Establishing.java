@@ -211,7 +211,7 @@ public final class Establishing implements EnsembleRole {
             }
             tryEndDiscovery(nowMs, effects);
         } else {
-            learners.synchronize(learner, epoch, nowMs, effects);
+            learners.synchronize(learner, epoch, false, nowMs, effects);
         }
     }
 
@@ -244,7 +244,7 @@ public final class Establishing implements EnsembleRole {
         }
         for (Learner learner : learners.all()) {
             if (learner.phase() == Learner.Phase.PROMISED) {
-                learners.synchronize(learner, epoch, nowMs, effects);
+                learners.synchronize(learner, epoch, false, nowMs, effects);
             }
         }
     }

@@ -19,6 +19,7 @@ final class LeaderAcks {
     private final History history;
     private final Learners learners;
     private final Agreement agreement;
+    private long withheld;
 
     LeaderAcks(History history, Learners learners, Agreement agreement) {
         this.history = history;
@@ -26,9 +27,14 @@ final class LeaderAcks {
         this.agreement = agreement;
     }
 
+    /** No follower is to commit that, or what follows it, before this server has. */
+    void withholdUntil(long zxid) {
+        withheld = zxid;
+    }
+
     /** When all is committed that can be. */
     void onLogSynced(EnsembleEffects effects) {
-        if (history.durable() <= history.committed() || agreement.changes()) {
+        if (history.committed() < withheld || history.durable() <= history.committed() || agreement.changes()) {
             return;
         }
         for (Learner learner : learners.all()) {

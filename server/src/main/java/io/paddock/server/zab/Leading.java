@@ -149,6 +149,11 @@ public final class Leading implements EnsembleRole {
         self.configuration().onAppended(proposal, effects);
     }
 
+    /** The next proposal changes how later ones are judged only when it is applied here: nobody is to be told of it before it is committed here. */
+    public void commitsNextFirst() {
+        ownAcks.withholdUntil(nextZxid());
+    }
+
     private void forward(Proposal proposal, long nowMs, EnsembleEffects effects) {
         QuorumPacket packet = QuorumPacket.of(PacketType.PROPOSAL, proposal.zxid(), proposal.payload());
         for (Learner learner : learners.all()) {
@@ -235,7 +240,7 @@ public final class Leading implements EnsembleRole {
             }
             case ASKED -> {
                 learners.promised(learner, packet, epoch);
-                learners.synchronize(learner, epoch, nowMs, effects);
+                learners.synchronize(learner, epoch, true, nowMs, effects);
             }
             case SYNCHRONIZING -> {
                 Learners.acknowledged(learner, packet, epoch, nowMs);

@@ -203,10 +203,16 @@ final class Learners {
     /**
      * Sends all that the learner lacks, and NEWLEADER behind it. From here on it is sent everything that is proposed
      * (hazard H5: the plan, what is outstanding now, and the beginning of forwarding are one step).
+     *
+     * @param established whether there is a quorum without it. Else it is not sent TRUNC: who cannot cut has no vote until it is restored
      */
-    void synchronize(Learner learner, long epoch, long nowMs, EnsembleEffects effects) {
+    void synchronize(Learner learner, long epoch, boolean established, long nowMs, EnsembleEffects effects) {
         History history = self.history();
-        SyncPlan plan = SyncPlan.choose(learner.claim(), history.recent(), epoch, mayTruncate(learner));
+        SyncPlan plan = SyncPlan.choose(
+                learner.claim(),
+                history.recent(),
+                epoch,
+                self.options().truncateOrphans() || (established && keepsItsTree(learner)));
         long link = learner.link();
         Lack lack = history.recent().lackOf(learner.claim(), history.durable());
         if (lack != null
@@ -255,10 +261,9 @@ final class Learners {
         leaderAcked = zxid;
     }
 
-    /** One of ours loses only the end of its log that way, if its tree shows nothing of that: as a leader that was replaced while it lived. */
-    private boolean mayTruncate(Learner learner) {
-        return self.options().truncateOrphans()
-                || learner.applied() <= self.history().recent().lastBefore(learner.claim());
+    /** Whether a TRUNC would cut only the log of one of ours: as with a leader that was replaced while it lived. */
+    private boolean keepsItsTree(Learner learner) {
+        return learner.applied() <= self.history().recent().lastBefore(learner.claim());
     }
 
     /**

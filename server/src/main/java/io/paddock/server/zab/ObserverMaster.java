@@ -110,7 +110,7 @@ public final class ObserverMaster {
     private void advance(Learner observer, long nowMs, EnsembleEffects effects) {
         boolean ahead = observer.claim() > Math.max(history.committed(), Zxid.of(epoch, 0));
         if (observer.phase() == Learner.Phase.PROMISED && !ahead) {
-            observers.synchronize(observer, epoch, nowMs, effects);
+            observers.synchronize(observer, epoch, true, nowMs, effects);
         }
         observers.tryServe(observer, nowMs, effects);
     }

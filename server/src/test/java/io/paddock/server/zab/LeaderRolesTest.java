@@ -45,6 +45,27 @@ class LeaderRolesTest {
     }
 
     @Test
+    void whoMayBeNeededForTheFirstQuorumIsNotAskedToCut() {
+        establish();
+        join(21, 2, 1);
+        persisted(2, 1);
+        receive(21, Zab.ackEpoch(z("1.3"), 1));
+        persisted(2, 2);
+        joinWithAnOrphan(31);
+        assertThat(world.take()).contains("31 SNAP 2.0");
+        ack(21, "2.0");
+        joinWithAnOrphan(32);
+        assertThat(world.take()).contains("32 TRUNC 1.3");
+    }
+
+    private void joinWithAnOrphan(long link) {
+        LearnerInfo info = new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"));
+        role = role.onLinked(link, EnsembleRole.INBOUND, nowMs, world);
+        receive(link, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
+        receive(link, Zab.ackEpoch(z("1.4"), -1));
+    }
+
+    @Test
     void aPromiseThatDoesNotCountIsNotCounted() {
         establish();
         join(21, 2, 1);

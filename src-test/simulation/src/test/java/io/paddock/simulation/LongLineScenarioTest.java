@@ -138,6 +138,15 @@ class LongLineScenarioTest {
     }
 
     @Test
+    void aChangedQuotaIsInForceWhenItIsAnswered() {
+        begin(new Stage(3));
+        Probe probe = stage.session(follower(0));
+        stage.done(probe.create("/zookeeper/quota/a"));
+        assertThat(stage.has(leader, "/zookeeper/quota/a")).isTrue();
+        assertThat(msUntilDone(probe.create("/a"))).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
+    }
+
+    @Test
     void aSyncAtTheLeaderSeesWhatAFarFollowerHasAnswered() {
         for (boolean asksQuorum : List.of(true, false)) {
             begin(new Stage(3, 0, options(asksQuorum, true)));

@@ -120,7 +120,7 @@ final class SimProcess implements PeerWorld {
         PrepareOptions standard = PrepareOptions.DEFAULT;
         PrepareOptions prepare = new PrepareOptions(
                 standard.extendedTypes(),
-                standard.enforceQuota(),
+                true,
                 world.membersChange(),
                 standard.listEphemerals(),
                 standard.digest(),
