@@ -81,7 +81,9 @@ class LongLinesTest {
         assertThat(ensemble.server(cut).log()).contains("was never committed, and is cut off");
         ensemble.server(cut).kill();
         ensemble.start(LIMIT);
-        assertThat(Contents.of(ensemble, cut)).doesNotContainKey("/orphan");
+        try (Client there = Client.open(ensemble.server(cut).connectString())) {
+            assertThat(there.blocking().exists("/orphan")).isEmpty();
+        }
     }
 
     private static long awaitLeader(TestEnsemble ensemble) {
