@@ -81,10 +81,10 @@ final class SimProcess implements PeerWorld {
 
     /** When it began to lead, in its own time. */
     private long leadsSinceMs;
-    /** What the last leader asked it to promise. */
     /** Up to here it may commit by itself, if the witness finds it on the disks. */
     private long leaderAcked;
 
+    /** What the last leader asked it to promise. */
     private long offeredEpoch;
 
     private boolean memoryRots;
