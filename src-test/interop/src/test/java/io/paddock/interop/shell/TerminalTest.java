@@ -97,6 +97,25 @@ class TerminalTest {
     }
 
     @Test
+    void keysThatComeBetweenTwoQuestionsLeaveNoTraceInAListing() throws IOException {
+        List<String> paths =
+                IntStream.range(1_000, 1_250).mapToObj(i -> "/n" + i).toList();
+        run(paths.stream().map(path -> "create " + path).toArray(String[]::new));
+        try (Conversation shell = Conversation.openOn(12, server.connectString(), "-q ls -R /")) {
+            shell.await(MORE);
+            StringBuilder listed = new StringBuilder();
+            for (int page = 0; page < 20; page++) {
+                shell.press(" ");
+                for (int repeat = 0; repeat < 100; repeat++) {
+                    shell.press("z");
+                }
+                listed.append(shell.await(MORE));
+            }
+            assertThat(listed.toString().lines()).containsExactlyElementsOf(paths.subList(11, 231));
+        }
+    }
+
+    @Test
     void aWatchOfOneCommandEndsWithAKey() throws IOException {
         try (Conversation shell = Conversation.openOn(60, server.connectString(), "-q watch /")) {
             shell.await("any key ends it.\n");

@@ -68,6 +68,8 @@ public final class Invoker {
         } catch (InterruptedException e) {
             Failures.report(chosen, "Interrupted", "Interrupted; what was sent already may have happened.", null);
             return CANCELLED;
+        } finally {
+            screen.releaseKeys();
         }
         return FAILURE;
     }

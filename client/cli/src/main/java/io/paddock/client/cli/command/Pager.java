@@ -86,6 +86,7 @@ final class Pager implements Sink {
     }
 
     private void ask() {
+        screen.takeKeys();
         sink.out(QUESTION);
         sink.flush();
         try {

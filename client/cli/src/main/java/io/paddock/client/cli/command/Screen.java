@@ -41,7 +41,16 @@ public interface Screen {
     /** True if a person can press keys. */
     boolean isThere();
 
-    /** Waits so long for a key: its character, {@link #NO_KEY} or {@link #GONE}. */
+    /**
+     * From now on keys are for {@link #read} alone: the terminal neither shows them nor collects them to lines. To be called before
+     * a person is asked for one, who may be quicker than the next statement.
+     */
+    default void takeKeys() {}
+
+    /** The terminal is as it was before keys were taken, if they were. */
+    default void releaseKeys() {}
+
+    /** Takes the keys and waits so long for one: its character, {@link #NO_KEY} or {@link #GONE}. */
     int read(long waitMs) throws InterruptedException;
 
     /** True if its size is known; else somebody must first find out, which takes longer than most commands. */

@@ -36,6 +36,18 @@ public final class LateScreen implements Screen, AutoCloseable {
     }
 
     @Override
+    public void takeKeys() {
+        screen().takeKeys();
+    }
+
+    @Override
+    public void releaseKeys() {
+        if (console != null) {
+            console.screen().releaseKeys();
+        }
+    }
+
+    @Override
     public int read(long waitMs) throws InterruptedException {
         Screen opened = screen();
         if (cancellation.isAsked()) {

@@ -15,6 +15,9 @@ final class TerminalScreen implements Screen {
 
     private final Terminal terminal;
 
+    /** How the terminal was before its keys were taken; null while they are not. */
+    private Attributes before;
+
     TerminalScreen(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -25,8 +28,24 @@ final class TerminalScreen implements Screen {
     }
 
     @Override
+    public void takeKeys() {
+        if (before == null) {
+            before = terminal.enterRawMode();
+        }
+    }
+
+    @Override
+    public void releaseKeys() {
+        if (before != null) {
+            Attributes restored = before;
+            before = null;
+            terminal.setAttributes(restored);
+        }
+    }
+
+    @Override
     public int read(long waitMs) throws InterruptedException {
-        Attributes before = terminal.enterRawMode();
+        takeKeys();
         try {
             int key = terminal.reader().read(waitMs);
             if (Thread.interrupted()) {
@@ -38,8 +57,6 @@ final class TerminalScreen implements Screen {
             throw new InterruptedException();
         } catch (IOException e) {
             return GONE;
-        } finally {
-            terminal.setAttributes(before);
         }
     }
 

@@ -76,6 +76,7 @@ public final class WatchCommand implements Command {
         Watch watch = client.blocking()
                 .await(client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, event -> follow(output, left, event)));
         if (in.screen().isThere()) {
+            in.screen().takeKeys();
             output.hint("Following " + path + ": any key ends it.");
         }
         output.flush();

@@ -18,11 +18,20 @@ class PagerTest {
     /** What the screen says of itself. */
     private boolean isOpen = true;
 
+    /** Null until keys are taken. */
+    private String shownAtTaking;
+
     @Test
     void nobodyFindsOutHowLargeAScreenIsForAFewLines() {
         isOpen = false;
         assertThat(shown("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n")).doesNotContain(QUESTION);
         assertThat(shown("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n12\n13\n", 'q')).endsWith("\n12\n" + QUESTION);
+    }
+
+    @Test
+    void keysAreTakenBeforeTheQuestionIsShown() {
+        shown("1\n2\n3\n4\n", 'q');
+        assertThat(shownAtTaking).isNotNull().doesNotContain(QUESTION);
     }
 
     @Test
@@ -84,6 +93,11 @@ class PagerTest {
             @Override
             public boolean isThere() {
                 return true;
+            }
+
+            @Override
+            public void takeKeys() {
+                shownAtTaking = screen.toString(StandardCharsets.UTF_8);
             }
 
             @Override
