@@ -81,7 +81,8 @@ class ConnectionLifeTest {
             shell.type("connect");
             shell.await(EVENT + "SyncConnected type:None path:null zxid: -1\n");
             shell.type("ls /");
-            shell.await("(CONNECTED) 4] [zookeeper]\n");
+            shell.await("[zookeeper]\n");
+            shell.await("(CONNECTED) 5] ");
         }
     }
 

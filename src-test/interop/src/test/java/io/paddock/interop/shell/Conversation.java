@@ -83,11 +83,12 @@ final class Conversation implements AutoCloseable {
         return start(List.of("script", "-qfec", command, "/dev/null"), "\r");
     }
 
+    /** It waits for its session: else the first prompt and the order of the first lines would depend on how soon that comes. */
     private static String shell(String server) {
         return ShellKind.PADDOCK.command().stream()
                         .map(word -> "'" + word + "'")
                         .collect(Collectors.joining(" "))
-                + " -server " + server;
+                + " -waitforconnection -server " + server;
     }
 
     private static Conversation start(List<String> command, String enter) throws IOException {

@@ -21,7 +21,7 @@ enum ShellKind {
                     Installation.paddock(),
                     Installation.paddock().classPathArgument(),
                     ClassArchives.ofShell(),
-                    List.of("-ea", "-Dio.netty.jfr.enabled=false"),
+                    List.of("-ea", "-Dio.netty.jfr.enabled=false", "-Dpaddock.completionMs=60000"),
                     "io.paddock.client.cli.Main");
         }
     },

@@ -18,12 +18,12 @@ final class Typist implements AutoCloseable {
         this.echoes = echoes;
         assertThat(shell.await(prompt("CONNECTED"))).isEqualTo("""
                 Connecting to %s
-                Welcome to ZooKeeper!
-                JLine support is enabled
 
                 WATCHER::
 
                 WatchedEvent state:SyncConnected type:None path:null zxid: -1
+                Welcome to ZooKeeper!
+                JLine support is enabled
                 """.formatted(server));
     }
 

@@ -26,7 +26,7 @@ public final class Cancellation {
         return cancellation;
     }
 
-    void onInterrupt() {
+    private void onInterrupt() {
         if (asked) {
             Runtime.getRuntime().exit(CODE);
         }

@@ -28,8 +28,8 @@ import org.jline.reader.ParsedLine;
  */
 final class ShellCompleter implements Completer {
 
-    /** Nobody waits longer for a suggestion. */
-    private static final long PATIENCE_MS = 1_000;
+    /** Nobody waits longer for a suggestion, who has not said so. */
+    private static final long PATIENCE_MS = Long.getLong("paddock.completionMs", 1_000);
 
     private final CommandTable commands;
     private final Connection connection;

@@ -40,7 +40,17 @@ public final class TerminalConsole implements AutoCloseable {
      * @param raw whether results and errors are to be those of a pipe
      */
     public static TerminalConsole open(boolean errorTerminal, boolean raw) throws IOException {
-        Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build();
+        return open(TerminalBuilder.builder(), errorTerminal, raw);
+    }
+
+    /** The same for a process that handles Ctrl-C already, and goes on to: JLine would give signals their defaults back. */
+    static TerminalConsole openKeepingSignals() throws IOException {
+        return open(TerminalBuilder.builder().nativeSignals(false), true, false);
+    }
+
+    private static TerminalConsole open(TerminalBuilder builder, boolean errorTerminal, boolean raw)
+            throws IOException {
+        Terminal terminal = builder.system(true).dumb(true).build();
         if (terminal.getWidth() <= 0 || terminal.getHeight() <= 0) {
             // Some that are made by programs do not say; the line editor would show three dots.
             terminal.setSize(new Size(80, 24));
@@ -57,7 +67,7 @@ public final class TerminalConsole implements AutoCloseable {
     }
 
     /** Calls this at every Ctrl-C from now on, except while a line is being read. */
-    void onInterrupt(Runnable action) {
+    private void onInterrupt(Runnable action) {
         terminal.handle(Terminal.Signal.INT, signal -> action.run());
     }
 
