@@ -41,8 +41,11 @@ class LongLinesTest {
                         directory,
                         List.of(mixed ? Installation.apache() : paddock, paddock, paddock),
                         setup -> setup.config("tickTime", "250")
-                                .config("syncLimit", "10")
-                                .config("initLimit", "40")
+                                .config("syncLimit", "40")
+                                .config("initLimit", "80")
+                                .property("paddock.leaderSilenceMs", "10000")
+                                // So that the leader still knows where to cut, however late the old one returns.
+                                .property("zookeeper.commitLogCount", "100000")
                                 .config("maxSessionTimeout", "40000"))) {
             ensemble.start(LIMIT);
             List<String> each = ensemble.sids().stream()

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsSettings;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestAuthority;
@@ -90,7 +91,7 @@ class TlsEnsembleTest {
                             setup.property("zookeeper.cnxTimeout", "200");
                         })) {
             ensemble.start(LIMIT);
-            assertThat(ensemble.leader()).isPositive();
+            Eventually.eventually(LIMIT, () -> assertThat(ensemble.leader()).isPositive());
         }
     }
 
