@@ -15,6 +15,8 @@ final class TrafficEnsembles implements AutoCloseable {
     enum Entrance {
         LEADER,
         FOLLOWER,
+        /** For a load of the first, and its {@link Neighbours}. */
+        FOLLOWER_THEN_LEADER,
         ALL
     }
 
@@ -42,6 +44,10 @@ final class TrafficEnsembles implements AutoCloseable {
                 return switch (entrance) {
                     case LEADER -> List.of(Target.plain(ensemble.leader().port()));
                     case FOLLOWER -> List.of(Target.plain(ensemble.follower().port()));
+                    case FOLLOWER_THEN_LEADER ->
+                        List.of(
+                                Target.plain(ensemble.follower().port()),
+                                Target.plain(ensemble.leader().port()));
                     case ALL -> ensemble.targets();
                 };
             }

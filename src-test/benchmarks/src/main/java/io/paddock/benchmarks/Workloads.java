@@ -35,6 +35,10 @@ final class Workloads {
         Servers leader = ensembles.through(TrafficEnsembles.Entrance.LEADER);
         Servers follower = ensembles.through(TrafficEnsembles.Entrance.FOLLOWER);
         Servers all = ensembles.through(TrafficEnsembles.Entrance.ALL);
+        Servers apart = ensembles
+                .through(TrafficEnsembles.Entrance.FOLLOWER_THEN_LEADER)
+                .withoutFloors();
+        Traffic.Load loneWriter = Loads.closedLoop(Requests::setData, 1, 1);
         Aims threefold = new Aims(Aim.ratioAtLeast(3), null, null);
         return List.of(
                 new Traffic(leader, "three-leader-setData", Requests::setData, 50, 16, threefold),
@@ -77,10 +81,27 @@ final class Workloads {
                         1,
                         100,
                         NONE),
+                new Traffic(
+                        leader.withoutFloors(),
+                        "three-leader-sync-beside-writes",
+                        Loads.besideWrites(Loads.closedLoop(Requests::sync, 1, 1)),
+                        NONE),
+                new Traffic(
+                        leader.withoutFloors(),
+                        "three-leader-back-beside-writes",
+                        Loads.besideWrites(Loads.returns()),
+                        NONE),
+                new Traffic(
+                        follower.withoutFloors(),
+                        "three-follower-back-beside-writes",
+                        Loads.besideWrites(Loads.returns()),
+                        NONE),
+                new Traffic(apart, "three-beside-watchers", Neighbours.besideWatchers(loneWriter), NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
+                new Traffic(apart, "three-beside-lister", Neighbours.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
                 new FollowerReturn());
@@ -133,6 +154,11 @@ final class Workloads {
                         servers.withoutFloors(),
                         "beside-slow-reader",
                         SlowReader.beside(Loads.closedLoop(Requests::mixed, 50, 16)),
+                        NONE),
+                new Traffic(
+                        servers.withoutFloors(),
+                        "beside-watchers",
+                        Neighbours.besideWatchers(Loads.closedLoop(Requests::setData, 1, 1)),
                         NONE),
                 // These four leave a larger tree behind.
                 new Traffic(
