@@ -98,6 +98,19 @@ final class RequestOrder {
         }
     }
 
+    /** The replica has answered that. Its connection is still there. */
+    @SuppressWarnings("ReferenceEquality") // It is that very request.
+    void onAnswer(Pending write, Answer answer) {
+        Connection connection = write.connection;
+        // The end of a local session has no number.
+        boolean numbered = answer.outcome() != null && write.type != OpCode.SYNC && write.type != OpCode.CLOSE_SESSION;
+        if (numbered && connection.inFlight.peek() != write) {
+            answerSyncsAsOf(connection, answer.zxid());
+        }
+        write.answer = answer;
+        answerInFlight(connection);
+    }
+
     /**
      * Answers the syncs at the head that stand before a write which is being applied, also if the replica has not: the leader has numbered that write after
      * it had them, and a quorum has agreed. That is all that they wait for.
@@ -250,7 +263,7 @@ final class RequestOrder {
     }
 
     /** Answers the oldest writes, up to the first that has no answer yet. */
-    void answerInFlight(Connection connection) {
+    private void answerInFlight(Connection connection) {
         Pending pending = connection.inFlight.peek();
         while (pending != null && pending.answer != null) {
             connection.inFlight.remove();

@@ -36,9 +36,6 @@ import java.util.function.Consumer;
  */
 public final class SessionShard {
 
-    /** A link keeps the requests that it answers in memory. With more bytes of them than this it waits for no shard. */
-    private static final int HEAVY_LINK_BYTES = 64 << 10;
-
     /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
     private static final int LINKS_BEFORE_GATE = 4;
 
@@ -57,6 +54,7 @@ public final class SessionShard {
     private final boolean gathersWrites;
 
     private final WatchTable<Connection> watches;
+    private final Concerns concerns;
     final Outbox outbox = new Outbox();
     final Backlog backlog;
     final RequestThrottle throttle;
@@ -85,9 +83,6 @@ public final class SessionShard {
 
     private int passages;
 
-    /** Whether it may have watches. Raised inside the gate, so the replica knows before it changes the tree again; or before the stream is followed on. */
-    private volatile boolean watched;
-
     public SessionShard(
             Tree tree,
             ReadGate gate,
@@ -107,6 +102,7 @@ public final class SessionShard {
         this.limitListener = limits.listener();
         this.gathersWrites = options.gathersWrites();
         this.watches = new WatchTable<>(hashSeed);
+        this.concerns = new Concerns(watches);
         this.signsOfLife = new SignsOfLife(clock, due);
         this.backlog = new Backlog(options);
         this.throttle = new RequestThrottle(limits.throttle(), limitListener);
@@ -173,7 +169,9 @@ public final class SessionShard {
         forgetUnanswered(connection);
         watches.removeAll(connection);
         if (connection.sessionId != 0) {
-            bySession.remove(connection.sessionId, connection);
+            if (bySession.remove(connection.sessionId, connection)) {
+                concerns.onSessionLeft(connection.sessionId);
+            }
             signsOfLife.onGone(connection);
         }
     }
@@ -319,18 +317,7 @@ public final class SessionShard {
      * made the link.
      */
     public boolean isConcernedBy(Applied link) {
-        if (!link.opened().isEmpty() || !link.closedSessions().isEmpty()) {
-            return true;
-        }
-        long bytes = 0;
-        for (Answer answer : link.answers()) {
-            Pending pending = (Pending) answer.origin();
-            bytes += pending.frameBytes;
-            if (pending.connection.shard == this || bytes > HEAVY_LINK_BYTES) {
-                return true;
-            }
-        }
-        return watched && !link.changes().isEmpty();
+        return concerns.include(link, this);
     }
 
     /** The replica has extended the stream. */
@@ -388,7 +375,7 @@ public final class SessionShard {
             }
             serveLongReaders();
         } finally {
-            noteWatches();
+            concerns.publish();
             gate.leave();
         }
     }
@@ -402,13 +389,6 @@ public final class SessionShard {
     private boolean hasLongReadDue(Connection connection) {
         Pending next = connection.due();
         return next != null && reads.mayBeLong(next);
-    }
-
-    private void noteWatches() {
-        boolean any = watches.watchCount() > 0;
-        if (watched != any) {
-            watched = any;
-        }
     }
 
     private void open(Connection connection) {
@@ -430,7 +410,7 @@ public final class SessionShard {
         @Override
         public void onReadsBefore(Answer answer) {
             order.answerReadsBefore((Pending) answer.origin(), answer.outcome() == null);
-            noteWatches(); // Before the next link is looked for: the replica has linked that, or will see this.
+            concerns.publish(); // Before the next link is looked for: the replica has linked that, or will see this.
         }
 
         @Override
@@ -440,12 +420,11 @@ public final class SessionShard {
             if (connection.shard != SessionShard.this || pending.taken) {
                 return;
             }
-            pending.answer = answer;
             throttle.left(1); // Also if its reply has to wait behind a read that its client has no room for.
             if (connection.gone) {
                 limitListener.replyStale();
             } else {
-                order.answerInFlight(connection);
+                order.onAnswer(pending, answer);
                 if (gathersWrites && connection.unanswered() == 0 && !connection.gone) {
                     gathering.answered(connection, clock.nanos());
                 }
@@ -474,7 +453,9 @@ public final class SessionShard {
                 return;
             }
             handshakes.open(connection, session, cursor.lastZxid());
-            bySession.put(session.sessionId(), connection);
+            if (bySession.put(session.sessionId(), connection) == null) {
+                concerns.onSessionCame(session.sessionId());
+            }
             backlog.read(connection);
             takeHeld(connection);
         }

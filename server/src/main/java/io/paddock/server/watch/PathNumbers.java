@@ -18,7 +18,11 @@ final class PathNumbers {
     private static final int POSITION_BITS = 14;
     private static final int MIN_SLOTS = 16;
 
+    /** With 3,000 paths the filter takes one other in six for one of them. */
+    private static final int FILTER_BITS = 14;
+
     private final PathHash hash;
+    private final CountingFilter filter = new CountingFilter(FILTER_BITS);
     private final PathText text;
     /** Zero, or the hash in the high half and number + 1 in the low half. */
     private long[] slots = new long[MIN_SLOTS];
@@ -65,6 +69,11 @@ final class PathNumbers {
         return NONE;
     }
 
+    /** False if that path has no number. For any thread, as the {@link CountingFilter} is. */
+    boolean mayHave(byte[] utf8, int length) {
+        return filter.mayHave(hash.of(utf8, 0, length));
+    }
+
     /** The number of the path, a new one if it had none. */
     int intern(Path path) {
         byte[] utf8 = path.utf8();
@@ -76,7 +85,9 @@ final class PathNumbers {
             int place = text.append(utf8); // May move paths and so read the index: insert afterwards.
             number = takeNumber();
             places[number] = place;
-            insert(slots, slotOf(hash.of(utf8, 0, utf8.length), number));
+            int h = hash.of(utf8, 0, utf8.length);
+            insert(slots, slotOf(h, number));
+            filter.add(h);
             size++;
         }
         return number;
@@ -90,6 +101,7 @@ final class PathNumbers {
             at = after(at);
         }
         closeGap(at);
+        filter.remove((int) (slot >>> 32));
         size--;
         text.remove(places[number]);
         places[number] = firstFree;

@@ -138,6 +138,21 @@ public final class WatchTable<W> {
         return deliver(notify);
     }
 
+    /**
+     * False if no event of that node finds a watch. Another thread may ask that, and nothing else: it knows of all watches that were added before a
+     * volatile write of the owner that it has read.
+     */
+    public boolean mayFire(Path path) {
+        PathNumbers watched = paths;
+        byte[] utf8 = path.utf8();
+        for (int slash = recursivePairs == 0 ? -1 : path.lastSlash(); slash >= 0; slash--) {
+            if (utf8[slash] == '/' && watched.mayHave(utf8, Math.max(slash, 1))) {
+                return true;
+            }
+        }
+        return watched.mayHave(utf8, utf8.length);
+    }
+
     /** Watches of all kinds, as the metric {@code watch_count} has them: pairs in the data plus pairs in the child registry. */
     public int watchCount() {
         return dataPairs + childPairs;
@@ -265,8 +280,8 @@ public final class WatchTable<W> {
 
     private void setOfWatcher(int p, int w, int before, int after) {
         byWatcher.put(w, p, after);
+        count(after, 1); // First: another thread must not find no recursive watch while one stays.
         count(before, -1);
-        count(after, 1);
         if (byWatcher.isEmpty(w)) {
             watchers.release(w);
         }

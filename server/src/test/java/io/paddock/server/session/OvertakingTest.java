@@ -144,6 +144,22 @@ class OvertakingTest {
     }
 
     @Test
+    void aLateSyncIsNotAnsweredWithALaterZxidThanTheWriteBehindIt() {
+        client.send(1, new Sync(Path.ROOT));
+        client.send(2, setData("/", "new"));
+        client.endBurst();
+        Submission sync = bench.submitted.remove(0);
+        forceOnce();
+        bench.connected().ok(setData("/", "newer"));
+        bench.submitted.add(sync);
+        bench.settle();
+
+        assertThat(client.next().header().zxid())
+                .isEqualTo(client.next().header().zxid());
+        assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    @Test
     void lastingWatchesBeginAndEndAtTheirPlace() {
         client.send(1, Client.create("/a"));
         client.send(2, new AddWatch(Path.of("/a"), AddWatchMode.PERSISTENT));

@@ -5,8 +5,11 @@ import static io.paddock.server.session.Client.setData;
 import static io.paddock.server.session.Client.watchData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
-import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.GetChildren;
 import io.paddock.server.replica.Applied;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,8 +73,51 @@ class WakingTest {
     }
 
     @Test
-    void theEndOfASessionConcernsEveryShard() {
-        assertThat(other.isConcernedBy(carriedOut(new CloseSession()))).isTrue();
+    void aChangeThatFindsNoWatchIsNothingToWatchers() {
+        writer.ok(Client.create("/b"));
+        bystander.ok(watchData("/a"));
+
+        assertThat(other.isConcernedBy(carriedOut(setData("/b", "new")))).isFalse();
+    }
+
+    @Test
+    void aNewChildConcernsWhoWatchesItsParent() {
+        bystander.ok(new GetChildren(Path.of("/a"), true));
+
+        assertThat(other.isConcernedBy(carriedOut(Client.create("/a/b")))).isTrue();
+    }
+
+    @Test
+    void aChangeConcernsWhoWatchesAboveIt() {
+        writer.ok(Client.create("/a/b"));
+        writer.ok(Client.create("/a/b/c"));
+        writer.ok(Client.create("/d"));
+        bystander.ok(new AddWatch(Path.of("/a"), AddWatchMode.PERSISTENT_RECURSIVE));
+
+        assertThat(other.isConcernedBy(carriedOut(setData("/a/b/c", "new")))).isTrue();
+        assertThat(other.isConcernedBy(carriedOut(setData("/d", "new")))).isFalse();
+    }
+
+    @Test
+    void aNewSessionConcernsOnlyTheShardOfItsClient() {
+        bench.client().knock(0, 10_000, 0, new byte[16]).endBurst();
+        bench.deliver();
+        Applied link = bench.sync();
+
+        assertThat(link.opened()).hasSize(1);
+        assertThat(bench.shard.isConcernedBy(link)).isTrue();
+        assertThat(other.isConcernedBy(link)).isFalse();
+    }
+
+    @Test
+    void theEndOfASessionConcernsOnlyTheShardThatHasIt() {
+        other.closeSession(other.connectionOf(bystander.session));
+        bench.deliver();
+        Applied link = bench.sync();
+
+        assertThat(link.answers()).isEmpty();
+        assertThat(other.isConcernedBy(link)).isTrue();
+        assertThat(bench.shard.isConcernedBy(link)).isFalse();
     }
 
     @Test
