@@ -49,10 +49,10 @@ final class Forwarded {
 
     QuorumPacket write(WriteRequest request) {
         writes.add(new Waiting(request, null));
-        return packet(request);
+        return packet(request, -1);
     }
 
-    private QuorumPacket packet(WriteRequest request) {
+    private QuorumPacket packet(WriteRequest request, long zxid) {
         scratch.clear();
         ForwardedRequest.writeHeader(
                 scratch, request.sessionId(), request.cxid(), request.type().code());
@@ -63,7 +63,7 @@ final class Forwarded {
         if (scratch.array().length > SCRATCH_BYTES_KEPT) {
             scratch.release();
         }
-        return new QuorumPacket(PacketType.REQUEST.code(), -1, data, request.identities());
+        return new QuorumPacket(PacketType.REQUEST.code(), zxid, data, request.identities());
     }
 
     QuorumPacket resume(Resumption resumption) {
@@ -72,9 +72,9 @@ final class Forwarded {
         return QuorumPacket.of(PacketType.REVALIDATE, -1, question);
     }
 
-    QuorumPacket sync(WriteRequest request) {
+    QuorumPacket sync(WriteRequest request, boolean toOurs) {
         syncs.add(request.origin());
-        return packet(request);
+        return packet(request, toOurs ? ForwardedRequest.SESSION_SYNC : -1);
     }
 
     /** The leader answers in the order of the questions, whoever has asked. */

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 
 /**
  * One server: its participation in the ensemble, its copy of the state, and the sessions that it knows. Stepped by events; a step
- * ends with {@link #applyCommitted}, behind the gate: that is the only place where the tree changes. A server that is alone is its
+ * ends with {@link #applyCommitted}, behind the gate, or {@linkplain #mayApplyLater leaves it to a later one}: that is the only place where the tree changes. A server that is alone is its
  * own ensemble, which it leads from the start.
  *
  * <p>Owned by the replica thread. Times are given: monotonic milliseconds, and the wall clock for transactions.
@@ -50,6 +50,9 @@ public final class Replica {
     private static final long AHEAD_MS_MAX = 24 * 3_600_000L;
     /** What a snapshot has of a znode besides path and data, about. */
     private static final long ZNODE_BYTES = 80;
+
+    /** Some ten thousand short transactions, which are applied in as many microseconds. */
+    private static final long LATER_BYTES_MAX = 2 << 20;
 
     private final AclRules acls;
     private final PrepareOptions prepareOptions;
@@ -64,6 +67,9 @@ public final class Replica {
     private SessionIds sessionIds;
 
     private boolean knowsSessions;
+
+    /** Nothing was applied since the role has begun. */
+    private boolean roleIsNew;
 
     private boolean stopping;
     /** Whether clients may read although there is no quorum. */
@@ -476,6 +482,18 @@ public final class Replica {
         return history.hasUnapplied() || stream.hasAnswers();
     }
 
+    /**
+     * Whether the news may wait for a later step, while what this one has sent is on its way. To the replica that is one long step. Not if anything
+     * is judged by the tree that it does not show yet: a role that has just begun, or a quota. Nor if much has gathered: then the writers have to be slowed down.
+     */
+    public boolean mayApplyLater() {
+        return serves()
+                && !stopping
+                && !roleIsNew
+                && history.unappliedBytes() < LATER_BYTES_MAX
+                && !(role() instanceof Leading leading && leading.needsApplied() > tree.lastZxid());
+    }
+
     /** The transactions that this step is going to apply, if this is a follower whose clients wait for no answer; else 0. */
     public int unawaitedCommits() {
         return serving.followsUnawaited() ? history.unapplied().size() : 0;
@@ -489,6 +507,7 @@ public final class Replica {
             }
             apply(history.takeUnapplied());
         }
+        roleIsNew = false;
         history.snapshotBytes(snapshotBytes());
         Applied step = stream.end(tree);
         serving.onApplied(tree.lastZxid());
@@ -592,6 +611,7 @@ public final class Replica {
             world.alone(this::applyCommitted);
         }
         serving = servingAs(to);
+        roleIsNew = true;
         if (stopping) {
             serving.onStopping();
         }
@@ -610,6 +630,7 @@ public final class Replica {
         } else if (role instanceof InSync learner) {
             Serving asLearner = new ServingAsLearner(
                     new Forwarded(learner.link()),
+                    learner.leaderIsOurs(),
                     tree.sessions(),
                     learner.heard(),
                     learner instanceof Following following ? following.observers() : null,

@@ -4,7 +4,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 
 /**
- * A client that has come back to its session. It is told so when its server shows everything that was decided before: of a write
+ * A client that has come back to its session. It is told so when its server shows everything that was decided for it before: of a write
  * whose answer was lost with the old connection the first read shows the effect, or there never is one. Locks depend on that:
  * they look whether they have made their node already.
  *

@@ -113,8 +113,9 @@ final class ServingAsLeader implements Serving {
         }
         Resumption resumption = new Resumption(connection, id, timeoutMs);
         if (sequencer.sessions().resume(id, timeoutMs, connection, time.nowMs())) {
-            leading.onSync(SyncRounds.HERE, resumption, effects);
+            leading.onSessionSync(id, SyncRounds.HERE, resumption, effects);
         } else {
+            leading.onSessionRefused(id);
             stream.opened(resumption.refuse());
         }
     }
@@ -142,7 +143,7 @@ final class ServingAsLeader implements Serving {
         if (holds(() -> sync(request))) {
             return;
         }
-        leading.onSync(SyncRounds.HERE, request.origin(), effects);
+        leading.onSessionSync(request.sessionId(), SyncRounds.HERE, request.origin(), effects);
     }
 
     @Override
@@ -218,6 +219,9 @@ final class ServingAsLeader implements Serving {
             boolean valid = sequencer
                     .sessions()
                     .resume(question.sessionId(), question.timeoutMs(), new SessionOwner.AtLearner(link), time.nowMs());
+            if (!valid) {
+                leading.onSessionRefused(question.sessionId());
+            }
             byte[] answer = new Revalidation.Answer(question.sessionId(), valid).toBytes();
             effects.send(link, QuorumPacket.of(PacketType.REVALIDATE, packet.zxid(), answer));
         };
@@ -227,7 +231,9 @@ final class ServingAsLeader implements Serving {
     private Runnable forwarded(long link, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.read(packet.data());
         OpCode type = OpCode.of(request.opCode());
-        if (type == OpCode.SYNC) {
+        if (type == OpCode.SYNC && packet.zxid() == ForwardedRequest.SESSION_SYNC) {
+            return () -> leading.onSessionSync(request.sessionId(), link, null, effects);
+        } else if (type == OpCode.SYNC) {
             return () -> leading.onSync(link, null, effects);
         } else if (type == OpCode.CREATE_SESSION) {
             int timeoutMs = request.readBody().int32();

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 final class ServingAsLearner implements Serving {
 
     private final Forwarded forwarded;
+    private final boolean leaderIsOurs;
     private final Map<Long, Integer> sessions;
     private final HeardSessions heard;
 
@@ -45,12 +46,14 @@ final class ServingAsLearner implements Serving {
     /** @param sessions a view of those in the tree, with their timeouts in ms. That tree stays the peer's while it serves */
     ServingAsLearner(
             Forwarded forwarded,
+            boolean leaderIsOurs,
             Map<Long, Integer> sessions,
             HeardSessions heard,
             ObserverMaster observers,
             AppliedStream stream,
             EnsembleEffects effects) {
         this.forwarded = forwarded;
+        this.leaderIsOurs = leaderIsOurs;
         this.sessions = sessions;
         this.heard = heard;
         this.observers = observers;
@@ -69,7 +72,8 @@ final class ServingAsLearner implements Serving {
         owners.put(id, new WeakReference<>(connection)::get);
         Resumption resumption = new Resumption(connection, id, timeoutMs);
         send(forwarded.resume(resumption));
-        // The leader says at once whether the session lives; what it has decided by then comes before this is answered.
+        // The leader says at once whether the session lives; what it has decided for it by then comes before this is
+        // answered.
         sync(new WriteRequest(resumption, id, 0, OpCode.SYNC, new Sync(Path.ROOT), List.of()));
     }
 
@@ -89,7 +93,7 @@ final class ServingAsLearner implements Serving {
 
     @Override
     public void sync(WriteRequest request) {
-        send(forwarded.sync(request));
+        send(forwarded.sync(request, leaderIsOurs));
     }
 
     private boolean mayWrite(long sessionId, SessionOwner asking) {

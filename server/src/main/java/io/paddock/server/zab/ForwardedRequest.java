@@ -13,6 +13,12 @@ import java.util.Arrays;
  */
 public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] bytes, int bodyFrom) {
 
+    /**
+     * Instead of the zxid -1, in a sync to a leader of ours: the answer may come before the commits of what other sessions have asked for by this
+     * learner.
+     */
+    public static final long SESSION_SYNC = -2;
+
     private static final int HEADER_BYTES = 16;
 
     public ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body) {

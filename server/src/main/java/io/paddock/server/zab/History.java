@@ -30,8 +30,10 @@ public final class History {
     private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
     /** Of their payloads, as far as they have any: a server that is alone encodes late. */
     private long outstandingBytes;
-    /** Committed, and not in the tree yet: that changes at the end of a step only. */
+    /** Committed, and not in the tree yet: that changes at the end of a step only, this or a later one. */
     private final ArrayDeque<Proposal> unapplied = new ArrayDeque<>();
+
+    private long unappliedBytes;
 
     /** The newest epoch that this peer has promised to serve. On disk. Never goes back. */
     private long acceptedEpoch;
@@ -41,7 +43,7 @@ public final class History {
     private long end;
     /** End of what is known to be on disk. */
     private long durable;
-    /** The tree shows everything up to here when the step ends. */
+    /** The tree shows everything up to here when nothing is unapplied. */
     private long committed;
     /** What was asked of the disk besides appending, and not answered yet. */
     private int asked;
@@ -201,6 +203,12 @@ public final class History {
         committed = proposal.zxid();
         recent.add(proposal);
         unapplied.add(proposal);
+        unappliedBytes += sentBytes(proposal);
+    }
+
+    /** Of their payloads, as far as they have any. */
+    public long unappliedBytes() {
+        return unappliedBytes;
     }
 
     public boolean hasUnapplied() {
@@ -214,7 +222,9 @@ public final class History {
 
     /** The oldest that the tree does not show yet, which it shows from here on; null if there is none. */
     public Proposal takeUnapplied() {
-        return unapplied.poll();
+        Proposal oldest = unapplied.poll();
+        unappliedBytes -= oldest == null ? 0 : sentBytes(oldest);
+        return oldest;
     }
 
     /** The history ends at that zxid from now on. */

@@ -8,7 +8,7 @@ package io.paddock.server.zab;
  *   <li>That is the leader's own condition for a commit, found true at the other end of the link: two disks that are a quorum have the transaction,
  *       and neither server had promised a later epoch when it knew that of its own. Every later leader hears from one of them.
  *   <li>Nothing is said while the members change: then more have to agree, and the change has a commit of its own kind.
- *   <li>So a follower may answer before its leader has committed. A sync waits for all that was proposed, and sees it all the same. And a
+ *   <li>So a follower may answer before its leader has committed. A sync waits for all that was acknowledged here, and sees it all the same. And a
  *       voter that has lost its disk is given back all that was acknowledged here, not only what is committed.
  * </ol>
  *
@@ -30,6 +30,10 @@ final class LeaderAcks {
     /** No follower is to commit that, or what follows it, before this server has. */
     void withholdUntil(long zxid) {
         withheld = zxid;
+    }
+
+    long withheld() {
+        return withheld;
     }
 
     /** When all is committed that can be. */

@@ -142,6 +142,7 @@ public final class Leading implements EnsembleRole {
             diskMovedMs = nowMs;
         }
         lastZxid = proposal.zxid();
+        syncs.onProposed(proposal.txn().header().sessionId(), lastZxid);
         if (!learners.all().isEmpty()) {
             forward(proposal, nowMs, effects);
         }
@@ -152,6 +153,11 @@ public final class Leading implements EnsembleRole {
     /** The next proposal changes how later ones are judged only when it is applied here: nobody is to be told of it before it is committed here. */
     public void commitsNextFirst() {
         ownAcks.withholdUntil(nextZxid());
+    }
+
+    /** The last proposal of which that was said; 0 without one. */
+    public long needsApplied() {
+        return ownAcks.withheld();
     }
 
     private void forward(Proposal proposal, long nowMs, EnsembleEffects effects) {
@@ -165,13 +171,23 @@ public final class Leading implements EnsembleRole {
     }
 
     /**
-     * A client of this server, or of a learner, wants to see everything that is acknowledged by now.
+     * A client of this server, or of a learner, wants to see everything that is proposed by now.
      *
      * @param link where SYNC goes; {@link SyncRounds#HERE} for a client of this server
      * @param origin of a client of this server; else null
      */
     public void onSync(long link, WriteRequest.Origin origin, EnsembleEffects effects) {
-        syncs.add(link, origin, lastZxid, effects);
+        syncs.add(link, origin, lastZxid, lastZxid, effects);
+    }
+
+    /** The same for one that needs only what anybody was told by now, and what its session has asked for. */
+    public void onSessionSync(long sessionId, long link, WriteRequest.Origin origin, EnsembleEffects effects) {
+        syncs.add(link, origin, syncs.barrierOf(sessionId), lastZxid, effects);
+    }
+
+    /** A client is told that its session has ended. Every later sync shows that. */
+    public void onSessionRefused(long sessionId) {
+        syncs.onRefused(sessionId);
     }
 
     /** No more events come in this step. */

@@ -54,6 +54,9 @@ final class Learner {
     private final long acceptedMs;
     private final Pings pings = new Pings();
 
+    /** What the last of its syncs waits for. */
+    private long syncBarrier;
+
     Learner(long link, long nowMs) {
         this.link = link;
         this.acceptedMs = nowMs;
@@ -199,6 +202,12 @@ final class Learner {
 
     long acceptedMs() {
         return acceptedMs;
+    }
+
+    /** The barrier of its next sync, which needs that one: it takes each SYNC for the answer to its oldest. */
+    long raiseBarrier(long needed) {
+        syncBarrier = Math.max(syncBarrier, needed);
+        return syncBarrier;
     }
 
     Pings pings() {

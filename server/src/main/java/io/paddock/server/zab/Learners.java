@@ -256,6 +256,11 @@ final class Learners {
         return !learner.follower() && self.quorums().isVoter(learner.sid()) ? leaderAcked : 0;
     }
 
+    /** How far a follower may have committed by itself; 0 if none may have. */
+    long leaderAcked() {
+        return leaderAcked;
+    }
+
     /** A follower may commit up to there. */
     void onLeaderAcked(long zxid) {
         leaderAcked = zxid;

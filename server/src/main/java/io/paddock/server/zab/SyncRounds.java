@@ -4,14 +4,20 @@ import io.paddock.common.Zxid;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
 
 /**
- * Syncs that wait for two things: that everything proposed before them is committed, and that this leader still was the
+ * Syncs that wait for two things: that their barrier is committed, and that this leader still was the
  * leader after they came. The second takes a round of PINGs: when a quorum has answered one that was sent after the sync
  * came, no other leader had committed anything before (hazard H26). Syncs that come during a round share the next one. That
  * begins when this one ends; where followers are far, with the end of the step.
+ *
+ * <p>The barrier is what the asker may know of: all that anybody can have been told, and what its own session has asked for. What others
+ * have only asked for is none of its business, so it does not wait for their disks. Only a learner that needs it, as those of other makes do to keep
+ * their queue in order, waits for all that was proposed. The barriers of one link never go back.
  *
  * <p>A follower that passes a sync on says what its answer to a PING would: it still followed after the client had asked. Where it and the
  * leader are a quorum, as among three, its syncs need no round. One of them may then overtake an older one of its link. A SYNC answers the
@@ -25,7 +31,7 @@ public final class SyncRounds {
     /** Instead of a link: a client of the leader itself. */
     public static final long HERE = -1;
 
-    private record Waiting(long link, WriteRequest.Origin origin, long barrier) {}
+    private record Waiting(long link, WriteRequest.Origin origin, long barrier, long number) {}
 
     /** @param needed which PING each follower must have answered, by link */
     private record Round(List<Waiting> syncs, TreeMap<Long, Long> needed) {}
@@ -36,8 +42,16 @@ public final class SyncRounds {
     private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
     private final List<Waiting> nextRound = new ArrayList<>();
-    /** In the order in which they were confirmed. */
-    private final ArrayDeque<Waiting> confirmed = new ArrayDeque<>();
+    private final PriorityQueue<Waiting> confirmed =
+            new PriorityQueue<>(Comparator.comparingLong(Waiting::barrier).thenComparingLong(Waiting::number));
+
+    private final LastProposals lastProposals = new LastProposals();
+
+    /** The last proposal that has shown before its commit, by the end of a session. */
+    private long shown;
+
+    private long added;
+    private long lastProposed;
 
     private ClientSide clients = ClientSide.NOBODY;
 
@@ -50,8 +64,25 @@ public final class SyncRounds {
         clients = newClients;
     }
 
-    void add(long link, WriteRequest.Origin origin, long lastProposed, EnsembleEffects effects) {
-        Waiting sync = new Waiting(link, origin, lastProposed);
+    void onProposed(long sessionId, long zxid) {
+        lastProposals.add(sessionId, zxid);
+    }
+
+    /** Somebody is told that the session has ended, which may not be committed yet. */
+    void onRefused(long sessionId) {
+        shown = Math.max(shown, lastProposals.of(sessionId));
+    }
+
+    /** What a sync of that session has to wait for, beside all that is committed. */
+    long barrierOf(long sessionId) {
+        return Math.max(lastProposals.of(sessionId), Math.max(learners.leaderAcked(), shown));
+    }
+
+    /** @param lastZxid of the leader, which its PINGs tell */
+    void add(long link, WriteRequest.Origin origin, long barrier, long lastZxid, EnsembleEffects effects) {
+        lastProposed = lastZxid;
+        Learner asker = link == HERE ? null : learners.of(link);
+        Waiting sync = new Waiting(link, origin, asker == null ? barrier : asker.raiseBarrier(barrier), added++);
         if (link != HERE && learners.isQuorumWith(link)) {
             if (!tryAnswerEarly(sync, effects)) {
                 confirmed.add(sync);
@@ -99,7 +130,7 @@ public final class SyncRounds {
 
     private void begin(EnsembleEffects effects) {
         Round round = new Round(List.copyOf(nextRound), new TreeMap<>());
-        learners.pingFollowers(nextRound.get(nextRound.size() - 1).barrier, effects);
+        learners.pingFollowers(lastProposed, effects);
         nextRound.clear();
         enlist(round);
         rounds.add(round);

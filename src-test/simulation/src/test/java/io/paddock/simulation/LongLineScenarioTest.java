@@ -158,22 +158,20 @@ class LongLineScenarioTest {
     }
 
     @Test
-    void aSyncAtAFarFollowerWaitsThereForWhatWasProposed() {
+    void aSyncAtAFarFollowerWaitsThereForWhatAnotherMayHaveCommitted() {
         begin(new Stage(3));
-        Probe writer = stage.session(leader);
+        Probe writer = stage.session(follower(1));
         Probe reader = stage.session(follower(0));
 
-        Probe.Request quick = reader.sync();
-        stage.pass(WAY_MS - 1);
-        writer.create("/a");
-        assertThat(WAY_MS - 1 + msUntilDone(quick)).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
-        assertThat(stage.has(follower(0), "/a")).isTrue();
+        Probe.Request write = writer.create("/a");
+        stage.pass(WAY_MS / 2);
+        assertThat(msUntilDone(reader.sync())).isLessThanOrEqualTo(ROUND_TRIP_MS_MAX);
+        assertThat(write.answered() && stage.has(follower(0), "/a")).isTrue();
 
         follower(0).storage().hangUntil(stage.nowMs() + 500);
-        Probe.Request slow = reader.sync();
-        stage.pass(WAY_MS - 1);
         writer.create("/b");
-        stage.done(slow);
+        stage.pass(WAY_MS / 2);
+        stage.done(reader.sync());
         assertThat(stage.has(follower(0), "/b")).isTrue();
     }
 

@@ -18,6 +18,7 @@ final class Scenarios {
             ElectionScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
+            WaitingScenarioTest.class,
             LongLineScenarioTest.class,
             MembersScenarioTest.class,
             ObserverScenarioTest.class,

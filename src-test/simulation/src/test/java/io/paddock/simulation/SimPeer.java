@@ -31,6 +31,7 @@ final class SimPeer implements Party {
     private final SimWorld world;
     private final Luck luck;
     private final SimStorage storage;
+    private final LongReaders longReaders;
     private final SimClock clock;
     private final GhostLog ghosts;
 
@@ -62,6 +63,7 @@ final class SimPeer implements Party {
         this.ghosts = new GhostLog(world.witness());
         this.ensemble = world.ensemble().peer(sid) != null ? world.ensemble() : Members.joining(world.ensemble(), sid);
         this.proposed = ensemble;
+        this.longReaders = new LongReaders(this, world.agenda());
         this.storage = new SimStorage(this, world, luck.fork());
         this.clock = new SimClock(world.agenda(), luck.between(0, 1_000_000));
     }
@@ -168,6 +170,10 @@ final class SimPeer implements Party {
 
     long label() {
         return ghosts.label();
+    }
+
+    LongReaders longReaders() {
+        return longReaders;
     }
 
     SimStorage storage() {

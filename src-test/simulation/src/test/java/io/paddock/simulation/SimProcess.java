@@ -180,7 +180,7 @@ final class SimProcess implements PeerWorld {
                 replica.onStepEnd();
             }
             if (peer.isUp() && replica.hasNews()) {
-                replica.applyCommitted();
+                applyUnlessRead();
             }
         } catch (LeftHistory left) {
             storage.distrust(left.zxid(), left.getMessage());
@@ -194,6 +194,14 @@ final class SimProcess implements PeerWorld {
         }
         for (Applied link = before.next(); link != null; link = link.next()) {
             publish(link);
+        }
+    }
+
+    private void applyUnlessRead() {
+        if (!replica.mayApplyLater() || !peer.longReaders().areInside()) {
+            replica.applyCommitted();
+        } else if (leads() || history.committed() <= leaderAcked) {
+            world.witness().commit(peer, world.witness().node(history.committed()));
         }
     }
 

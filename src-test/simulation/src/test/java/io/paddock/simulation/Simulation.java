@@ -119,6 +119,10 @@ final class Simulation {
         Simulation simulation = near(seed, told);
         Luck lines = new Luck(seed ^ 0x11e5);
         simulation.world.network().lengthen(lines.chance(0.5) ? lines.between(1, 10) : 0);
+        Luck readers = new Luck(seed ^ 0x4ead);
+        if (readers.chance(0.3)) {
+            simulation.peers.values().forEach(peer -> peer.longReaders().comeBy(readers.fork()));
+        }
         return simulation;
     }
 

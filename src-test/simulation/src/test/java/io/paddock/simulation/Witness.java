@@ -272,7 +272,7 @@ final class Witness {
         }
     }
 
-    private void commit(SimPeer leader, GhostNode node) {
+    void commit(SimPeer leader, GhostNode node) {
         if (node.isPrefixOf(committed)) {
             return;
         }

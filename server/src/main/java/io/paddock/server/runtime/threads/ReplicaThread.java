@@ -24,6 +24,9 @@ import java.util.function.Function;
  * The thread that owns the replica. A round takes everything that is in its mailbox, hands the new proposals to the log in
  * one batch, applies what was committed in one passage of the gate, and wakes the client loops once.
  *
+ * <p>A member does not wait at the gate at once: the other servers would wait for its readers, one of whom may list a million children. Its rounds go on, and
+ * what is committed meanwhile is applied when the readers have left.
+ *
  * <p>On a server that is alone, a thread that brings a little work and finds the replica idle takes the step itself, as a guest: to wake
  * this thread would cost more than the step. Whoever holds {@link #turn} is "the replica thread" to all that it owns. No step waits for the
  * log, so a disk that hangs keeps nobody from a turn.
@@ -54,6 +57,12 @@ public final class ReplicaThread implements Runnable {
 
     /** What a member of an ensemble waits for is less than what a client waits for. */
     private static final long MEMBER_TICK_MS_MAX = 20;
+
+    /**
+     * Of this thread, so half of {@code tickTime} at most. The loops at the door cannot tell whom they hear, and only a replica that stands still
+     * forgives their sessions the silence.
+     */
+    private static final int LATER_TICKS_MAX = 10;
 
     private final WaitStrategy waiting;
     private final Mailbox<Object> mailbox;
@@ -243,7 +252,7 @@ public final class ReplicaThread implements Runnable {
         meter.beginAnew();
     }
 
-    /** At the end of each step, when its commits are applied. To be called before the start. */
+    /** At the end of each step, when its commits are applied or {@linkplain Replica#mayApplyLater may wait}. To be called before the start. */
     public void afterStep(Runnable action) {
         afterStep = action;
     }
@@ -325,8 +334,12 @@ public final class ReplicaThread implements Runnable {
     private void rounds() {
         mailbox.own();
         nextTickNanos = System.nanoTime();
-        while (round()) {
-            mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
+        try {
+            while (round()) {
+                mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
+            }
+        } finally {
+            gate.releaseDoor();
         }
     }
 
@@ -425,22 +438,33 @@ public final class ReplicaThread implements Runnable {
             Thread.yield(); // The leader waits for the log thread, which may have been woken on this processor.
         }
         if (replica.hasNews()) {
-            long startNanos = System.nanoTime();
-            Applied applied = applyCommitted();
-            onApplied.run();
-            meter.applied(applied, replica, System.nanoTime() - startNanos);
+            applyUnlessRead();
         }
         afterStep.run();
         betweenSteps = true;
     }
 
-    private Applied applyCommitted() {
-        long stamp = gate.enterAlone();
+    private void applyUnlessRead() {
+        long startNanos = System.nanoTime();
+        boolean goesOn =
+                !hasGuests && gate.doorHeldNanos(startNanos) / LATER_TICKS_MAX < tickNanos && replica.mayApplyLater();
+        long stamp = goesOn ? gate.tryEnterAlone(this::comeAgain) : gate.enterAlone();
+        if (stamp == 0) {
+            return;
+        }
+        Applied applied;
         try {
-            return replica.applyCommitted();
+            applied = replica.applyCommitted();
         } finally {
             gate.leaveAlone(stamp);
         }
+        onApplied.run();
+        meter.applied(applied, replica, System.nanoTime() - startNanos);
+    }
+
+    /** For another round. Any thread. */
+    private void comeAgain() {
+        post(() -> {});
     }
 
     /** Answers how many submissions it held. */

@@ -11,13 +11,19 @@ import java.util.concurrent.locks.StampedLock;
  *
  * <p>A loop passes by one atomic step while the replica is not there. When the replica waits, it holds the door as well:
  * loops that come later queue there, so it gets in when those inside have left, however many others keep coming. The
- * lock alone would let them pass, since it is never free while loops hand it on to each other. Not reentrant.
+ * lock alone would let them pass, since it is never free while loops hand it on to each other. The replica may do other work
+ * meanwhile, and is called when somebody has left. Not reentrant.
  */
 public final class TreeGate implements ReadGate {
 
     private final StampedLock lock = new StampedLock();
     private final ReentrantLock door = new ReentrantLock();
     private volatile boolean doorHeld;
+    private long doorHeldSinceNanos;
+
+    /** Null unless the replica holds the door and is busy elsewhere. */
+    private volatile Runnable callWriter;
+
     private final ThreadLocal<long[]> stamps = ThreadLocal.withInitial(() -> new long[1]);
     private final LongAdder readerWaits = new LongAdder();
     private final LongAdder readerWaitNanos = new LongAdder();
@@ -43,24 +49,63 @@ public final class TreeGate implements ReadGate {
     @Override
     public void leave() {
         lock.unlockRead(stamps.get()[0]);
+        Runnable call = callWriter;
+        if (call != null) {
+            call.run();
+        }
     }
 
     /** For the replica thread: nobody else is inside until {@link #leaveAlone}. */
     long enterAlone() {
         long stamp = lock.tryWriteLock();
         if (stamp == 0) {
-            long start = System.nanoTime();
-            door.lock();
-            doorHeld = true;
-            try {
-                stamp = lock.writeLock();
-            } finally {
-                doorHeld = false;
-                door.unlock();
-            }
-            writerWaitNanos.add(System.nanoTime() - start);
+            holdDoor();
+            stamp = lock.writeLock();
+        }
+        releaseDoor();
+        return stamp;
+    }
+
+    /**
+     * The same, or 0 if somebody is inside. Then the door is held until this thread enters or calls {@link #releaseDoor}.
+     *
+     * @param call run by each who leaves meanwhile
+     */
+    long tryEnterAlone(Runnable call) {
+        long stamp = lock.tryWriteLock();
+        if (stamp == 0) {
+            holdDoor();
+            callWriter = call;
+            stamp = lock.tryWriteLock(); // The last one may have left without a call.
+        }
+        if (stamp != 0) {
+            releaseDoor();
         }
         return stamp;
+    }
+
+    @SuppressWarnings("LockNotBeforeTry") // It is held across the steps of its thread.
+    private void holdDoor() {
+        if (!doorHeld) {
+            doorHeldSinceNanos = System.nanoTime();
+            door.lock();
+            doorHeld = true;
+        }
+    }
+
+    /** 0 while it is not held. For the replica thread. */
+    long doorHeldNanos(long nowNanos) {
+        return doorHeld ? nowNanos - doorHeldSinceNanos : 0;
+    }
+
+    /** Does nothing if this thread does not hold it. */
+    void releaseDoor() {
+        if (doorHeld && door.isHeldByCurrentThread()) {
+            callWriter = null;
+            doorHeld = false;
+            writerWaitNanos.add(System.nanoTime() - doorHeldSinceNanos);
+            door.unlock();
+        }
     }
 
     void leaveAlone(long stamp) {

@@ -9,6 +9,9 @@ import io.paddock.server.peerport.PeerEvents;
 import io.paddock.server.peerport.PeerLoop;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.peerport.PeerPortOptions;
+import io.paddock.server.replica.ClientConnection;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.Submission;
 import io.paddock.server.storage.ReceivedSnapshot;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +138,31 @@ class DrivenReplicaThreadTest {
         neverStarted.replicaThread.stop();
         other.close();
         assertThat(other.isClosed()).isTrue();
+    }
+
+    @Test
+    void itGoesOnWhileAReaderIsInsideAndAppliesWhenThatLeaves() throws Exception {
+        Semaphore applied = new Semaphore(0);
+        rig.start(applied::release);
+        List<Submission> open = List.of(new Submission.OpenSession(new ClientConnection() {}, 10_000));
+        rig.submissions().submit(open);
+        applied.acquire();
+
+        rig.gate.enter();
+        try {
+            rig.submissions().submit(open);
+            while (!rig.replicaThread.ask(Replica::hasNews).get()) {
+                expectServed();
+            }
+            expectServed();
+            assertThat(rig.tree.sessions()).hasSize(1);
+        } finally {
+            rig.gate.leave();
+        }
+
+        applied.acquire();
+        assertThat(rig.tree.sessions()).hasSize(2);
+        rig.stop();
     }
 
     /** Who greets as a server that cannot be gets its connection closed, by the loop. */

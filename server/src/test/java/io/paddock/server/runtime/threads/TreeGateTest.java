@@ -122,6 +122,41 @@ class TreeGateTest {
     }
 
     @Test
+    void aWriterThatDoesNotWaitKeepsItsPlaceAndIsCalled() throws InterruptedException {
+        Reader inside = new Reader("inside");
+        await(inside.inside);
+        CountDownLatch called = new CountDownLatch(1);
+        assertThat(gate.tryEnterAlone(called::countDown)).isZero();
+        Reader behind = new Reader("behind");
+        behind.go.countDown();
+        untilItWaitsOrEnds(behind.thread);
+
+        inside.go.countDown();
+        await(called);
+        long stamp = gate.tryEnterAlone(called::countDown);
+        seen.add("writer");
+        gate.leaveAlone(stamp);
+
+        behind.thread.join();
+        assertThat(seen).containsExactly("inside", "writer", "behind");
+    }
+
+    @Test
+    void aWriterThatGivesUpLetsReadersPass() {
+        Reader inside = new Reader("inside");
+        await(inside.inside);
+        assertThat(gate.tryEnterAlone(() -> {})).isZero();
+        Reader behind = new Reader("behind");
+
+        gate.releaseDoor();
+
+        await(behind.inside);
+        behind.go.countDown();
+        inside.go.countDown();
+        assertThat(seen).containsExactly("inside", "behind");
+    }
+
+    @Test
     void waitsAreCounted() throws InterruptedException {
         assertThat(gate.readerWaits()).isZero();
         long stamp = gate.enterAlone();

@@ -1,0 +1,39 @@
+package io.paddock.simulation;
+
+/** Clients of one peer that stay in its gate for a while, so that it goes on without applying what is committed. */
+final class LongReaders {
+
+    private static final double CHANCE = 0.05;
+    private static final long STAY_MS_MAX = 40;
+
+    private final SimPeer peer;
+    private final Agenda agenda;
+
+    /** Null unless they come by themselves. */
+    private Luck luck;
+
+    private long untilMs;
+
+    LongReaders(SimPeer peer, Agenda agenda) {
+        this.peer = peer;
+        this.agenda = agenda;
+    }
+
+    void comeBy(Luck ownLuck) {
+        luck = ownLuck;
+    }
+
+    /** The one that leaves calls the replica. */
+    void stay(long ms) {
+        untilMs = agenda.nowMs() + ms;
+        peer.afterwards(ms, () -> peer.deliver(() -> {}));
+    }
+
+    /** Asked by a replica that could go on without them leaving. */
+    boolean areInside() {
+        if (luck != null && agenda.nowMs() > untilMs && luck.chance(CHANCE)) {
+            stay(luck.between(1, STAY_MS_MAX));
+        }
+        return agenda.nowMs() < untilMs;
+    }
+}
