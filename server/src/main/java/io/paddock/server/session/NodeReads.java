@@ -22,7 +22,7 @@ import io.paddock.server.watch.WatchKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The reads of znodes, but for their watches. Changes nothing: for whoever is behind the gate, a loop or the replica. */
+/** The reads of znodes, but for their watches. Changes no tree: for whoever is behind the gate, a loop or the replica. */
 final class NodeReads {
 
     /** Beside its data, and for each child or entry of an ACL: generously. */
@@ -31,8 +31,10 @@ final class NodeReads {
     private final Tree tree;
     private final AclRules acls;
     private final int multiReadBytesMax;
+    private final Listings listings;
 
-    NodeReads(Tree tree, AclRules acls, int multiReadBytesMax) {
+    NodeReads(Tree tree, AclRules acls, int multiReadBytesMax, int listingBytesMax) {
+        this.listings = new Listings(tree, listingBytesMax);
         this.multiReadBytesMax = multiReadBytesMax;
         this.tree = tree;
         this.acls = acls;
@@ -138,7 +140,7 @@ final class NodeReads {
         int node = tree.find(path);
         ErrorCode err = access(asker, node);
         if (err == ErrorCode.OK) {
-            tree.writeChildren(node, out);
+            listings.write(node, out);
             if (stat) {
                 tree.writeStat(node, out);
             }

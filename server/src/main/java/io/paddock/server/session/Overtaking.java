@@ -67,7 +67,7 @@ final class Overtaking {
     /** @param growthBytesMax what replies may take together beyond what was expected of them; also the most for one multiRead */
     Overtaking(Tree tree, AclRules acls, int growthBytesMax) {
         this.tree = tree;
-        this.nodes = new NodeReads(tree, acls, growthBytesMax);
+        this.nodes = new NodeReads(tree, acls, growthBytesMax, 0);
         this.growthBytesMax = growthBytesMax;
     }
 

@@ -82,7 +82,12 @@ public final class Tree {
 
     /** Whether that number, which may be {@link #NONE}, still is that of the znode which that transaction has created. */
     public boolean isStill(int n, long czxid) {
-        return n != NONE && znodes.packed(n) != null && czxid(n) == czxid;
+        return isInUse(n) && czxid(n) == czxid;
+    }
+
+    /** Whether a number that a znode had is that of any now. */
+    public boolean isInUse(int n) {
+        return n != NONE && znodes.packed(n) != null;
     }
 
     public long czxid(int n) {
@@ -209,6 +214,11 @@ public final class Tree {
             byte[] packed = znodes.packed(child);
             out.buffer(packed, Znode.nameFrom(packed), Znode.nameLength(packed));
         }
+    }
+
+    /** The one that was added last; {@link #NONE} without any. */
+    public int lastChild(int n) {
+        return znodes.lastChild(n);
     }
 
     /** Calls with the number of each child, in order of creation. The tree must not change meanwhile. */
@@ -450,6 +460,16 @@ public final class Tree {
     /** In order of creation: a copy. */
     public Collection<Path> ttlNodes() {
         return paths(owned.ttlNodes());
+    }
+
+    /** In order of creation: a copy. See {@link #isInUse}. */
+    public int[] containerNumbers() {
+        return owned.containers();
+    }
+
+    /** In order of creation: a copy. See {@link #isInUse}. */
+    public int[] ttlNumbers() {
+        return owned.ttlNodes();
     }
 
     /** In order of creation, by number. The tree must not change meanwhile. */

@@ -89,6 +89,11 @@ final class Znodes {
         return family == NONE ? NONE : families.get(family, FIRST);
     }
 
+    int lastChild(int n) {
+        int first = firstChild(n);
+        return first == NONE ? NONE : nodes.get(first, PREVIOUS);
+    }
+
     int nextSibling(int n) {
         return nodes.get(n, NEXT);
     }
