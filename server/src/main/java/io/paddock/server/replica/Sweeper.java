@@ -10,8 +10,10 @@ import io.paddock.server.txn.ProposedTree;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.Spliterators;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Asks for the deletion of containers that are empty and of TTL nodes whose time has passed (server semantics, section
@@ -21,9 +23,13 @@ import java.util.function.IntConsumer;
 final class Sweeper {
 
     private static final List<AuthId> NOBODY = List.of();
+    private static final PrimitiveIterator.OfInt NONE = Spliterators.iterator(Spliterators.emptyIntSpliterator());
 
     /** Whatever the limit of a minute allows: no PING leaves during a step. */
     static final int CANDIDATES_PER_TICK = 1_000;
+
+    /** Znodes that are looked at in one tick: about a millisecond, in which nothing is written. */
+    static final int LOOKS_PER_TICK = 50_000;
 
     /** By number: a path of each of a million would hold up the writer. */
     private record Candidate(int node, long czxid) {}
@@ -32,6 +38,10 @@ final class Sweeper {
     private final ProposedTree proposed;
     private final ReplicaOptions options;
     private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
+
+    /** The containers and TTL nodes that there were when this check began, as far as they have not been looked at. */
+    private PrimitiveIterator.OfInt unseen = NONE;
+
     private long nextLookMs = Long.MIN_VALUE;
     private long nextDeletionMs;
 
@@ -45,11 +55,14 @@ final class Sweeper {
         if (nextLookMs == Long.MIN_VALUE) {
             nextLookMs = nowMs + options.sweepIntervalMs();
         }
-        if (candidates.isEmpty() && nowMs >= nextLookMs) {
+        if (candidates.isEmpty() && !unseen.hasNext() && nowMs >= nextLookMs) {
             nextLookMs = nowMs + options.sweepIntervalMs();
             nextDeletionMs = nowMs;
-            look(wallMs);
+            int[] ttlNodes = options.sweepTtlNodes() ? tree.ttlNumbers() : new int[0];
+            unseen = IntStream.concat(IntStream.of(tree.containerNumbers()), IntStream.of(ttlNodes))
+                    .iterator();
         }
+        look(wallMs);
         long pauseMs = 60_000L / Math.max(1, options.sweepsPerMinuteMax());
         for (int i = 0; i < CANDIDATES_PER_TICK && !candidates.isEmpty() && nowMs >= nextDeletionMs; i++) {
             Path path = pathIfStillDue(candidates.remove(), wallMs);
@@ -62,14 +75,14 @@ final class Sweeper {
     }
 
     private void look(long wallMs) {
-        IntConsumer judge = node -> {
-            if (isDue(node, wallMs)) {
+        for (int i = 0; i < LOOKS_PER_TICK && unseen.hasNext(); i++) {
+            int node = unseen.nextInt();
+            if (tree.isInUse(node) && isDue(node, wallMs)) {
                 candidates.add(new Candidate(node, tree.czxid(node)));
             }
-        };
-        tree.forEachContainer(judge);
-        if (options.sweepTtlNodes()) {
-            tree.forEachTtlNode(judge);
+        }
+        if (!unseen.hasNext()) {
+            unseen = NONE; // It has the numbers.
         }
     }
 

@@ -189,6 +189,25 @@ class SweeperTest {
     }
 
     @Test
+    void aCheckOfVeryManyGoesOnInTheNextTickWithThoseThatAreStillThere() {
+        for (int i = 0; i < Sweeper.LOOKS_PER_TICK; i++) {
+            bench.write(ASKER, session, connection, create("/c" + i, CreateMode.CONTAINER));
+        }
+        bench.sync();
+        write(ttl("/deleted", 1));
+        write(ttl("/over", 1));
+
+        bench.pass(INTERVAL_MS);
+        assertThat(sweeps()).isZero();
+        write(new Delete(Path.of("/deleted"), -1));
+        bench.pass(1);
+        bench.sync();
+
+        assertThat(sweeps()).isOne();
+        assertThat(bench.exists("/over")).isFalse();
+    }
+
+    @Test
     void deletionsOfOneCheckAreSpreadByTheLimitOfAMinute() {
         ReplicaBench slow = new ReplicaBench(new Tree(1), new ReplicaOptions(1, 1000, INTERVAL_MS, 60, 0, true));
         long id = slow.open(connection, Integer.MAX_VALUE / 2);
