@@ -28,6 +28,11 @@ final class Linger {
     /** 0 if the next force does not wait. */
     private long waitNanos;
 
+    private long waitsFromNanos;
+
+    /** Whether nothing has been appended since the last force. */
+    private boolean empty;
+
     private int expected;
     private int returned;
     private boolean waited;
@@ -36,14 +41,19 @@ final class Linger {
 
     /** So many transactions, which were handed over at that time, are in the next batch. */
     void onAppended(int txns, long postedNanos) {
-        if (postedNanos - forcedAtNanos >= 0) {
+        long sinceNanos = postedNanos - forcedAtNanos;
+        if (sinceNanos >= 0) {
             returned += txns;
+            if (empty && sinceNanos < forceNanos / 2) {
+                waitsFromNanos = postedNanos; // Until now the wait has cost nobody anything.
+            }
         }
+        empty = false;
     }
 
     /** How long that batch may still wait for more; not at all unless it is positive. */
     long nanosLeft(long nowNanos) {
-        long left = returned < expected ? forcedAtNanos + waitNanos - nowNanos : 0;
+        long left = returned < expected ? waitsFromNanos + waitNanos - nowNanos : 0;
         waited |= left > 0;
         return left;
     }
@@ -60,6 +70,8 @@ final class Linger {
         waitNanos = waits ? Math.min(usualNanos / FORCE_PARTS, WAIT_NANOS_MAX) : 0;
         forceNanos = tookNanos;
         forcedAtNanos = nowNanos;
+        waitsFromNanos = nowNanos;
+        empty = true;
         expected = txns;
         returned = 0;
         waited = false;

@@ -25,6 +25,23 @@ class LingerTest {
     }
 
     @Test
+    void withNobodyWaitingTheTimeCountsFromTheFirstThatComesBackSoon() {
+        force(25, FORCE_NANOS);
+        force(25, FORCE_NANOS);
+        linger.onAppended(1, nowNanos + FORCE_NANOS / 4);
+        linger.onAppended(1, nowNanos + FORCE_NANOS / 3);
+        assertThat(linger.nanosLeft(nowNanos + FORCE_NANOS / 3)).isEqualTo(FORCE_NANOS / 4);
+    }
+
+    @Test
+    void whoComesLongAfterTheLastForceDoesNotWait() {
+        force(25, FORCE_NANOS);
+        force(25, FORCE_NANOS);
+        linger.onAppended(1, nowNanos + FORCE_NANOS / 2);
+        assertThat(linger.nanosLeft(nowNanos + FORCE_NANOS / 2)).isNegative();
+    }
+
+    @Test
     void aLoneClientNeverWaits() {
         for (int i = 0; i < 10; i++) {
             assertThat(waitsWith(1)).isFalse();
