@@ -58,6 +58,7 @@ final class BenchedServer implements AutoCloseable {
     private final Path directory;
     private final Options options;
     private final Map<String, String> config = new LinkedHashMap<>();
+    private final List<String> properties = new ArrayList<>();
     private final int port;
     private final Thread reaper = new Thread(this::end, "benchmark-reaper");
     private Process process;
@@ -94,6 +95,12 @@ final class BenchedServer implements AutoCloseable {
         return this;
     }
 
+    /** A system property. */
+    BenchedServer property(String key, String value) {
+        properties.add("-D" + key + "=" + value);
+        return this;
+    }
+
     /** Where snapshots and logs are. */
     Path dataDirectory() {
         return Path.of(config.get("dataDir")).resolve("version-2");
@@ -127,6 +134,7 @@ final class BenchedServer implements AutoCloseable {
         List<String> jvm = new ArrayList<>();
         jvm.add("-Xmx" + options.heap());
         jvm.addAll(options.jvm());
+        jvm.addAll(properties);
         jvm.add("-Xlog:gc:file=" + directory.resolve("gc.log"));
         if (contender == Contender.APACHE || contender.isFloor()) {
             jvm.add("-Dlogback.configurationFile=" + logging); // Paddock's script finds the shipped one.

@@ -3,23 +3,20 @@ package io.paddock.benchmarks;
 import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Target;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 
 /** Clients that have nothing to do with a load, and should cost it nothing. The load has the first of the targets. */
 final class Neighbours {
     private static final String QUEUE = "/queue";
 
     /** Their list just fits into a reply that clients take by default. */
-    private static final int CHILDREN = 40_000;
+    private static final int QUEUE_CHILDREN = 40_000;
 
-    private static final int CHILDREN_PER_MULTI = 1_000;
     private static final int WATCHERS_PER_SERVER = 64;
 
     private Neighbours() {}
@@ -31,7 +28,7 @@ final class Neighbours {
             Target listed = targets.get(targets.size() - 1);
             try (FrameSocket lister = FrameSocket.withSession(listed.port())) {
                 if (filled.add(listed)) {
-                    fill(lister);
+                    LongLists.fill(lister, QUEUE, QUEUE_CHILDREN);
                 }
                 AtomicBoolean over = new AtomicBoolean();
                 CompletableFuture<Void> lists = Trial.meanwhile(() -> {
@@ -48,15 +45,6 @@ final class Neighbours {
                 }
             }
         };
-    }
-
-    private static void fill(FrameSocket client) throws IOException {
-        client.ask(Frames.create(QUEUE, new byte[0]));
-        for (int first = 0; first < CHILDREN; first += CHILDREN_PER_MULTI) {
-            client.ask(Frames.createAll(
-                    IntStream.range(first, first + CHILDREN_PER_MULTI).mapToObj(i -> QUEUE + "/qn-%010d".formatted(i)),
-                    new byte[0]));
-        }
     }
 
     /** That load, while clients of all targets watch a znode that does not change. */

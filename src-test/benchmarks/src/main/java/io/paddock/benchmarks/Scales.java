@@ -44,6 +44,7 @@ final class Scales {
                 new Scale("multi", MULTI_PARTS, Scales::multi),
                 new Scale("quotas", 10_000, Scales::quotas)));
         all.addAll(WatchScales.all(connectionsMax));
+        all.addAll(QuietScales.all(connectionsMax));
         all.addAll(EnsembleScales.all());
         all.addAll(HeapScales.all());
         return all;
@@ -174,11 +175,11 @@ final class Scales {
     }
 
     /** A multi that fails has no error in the header of its reply. */
-    private static void requireLast(BenchedServer server, Paths paths) throws IOException {
+    static void requireLast(BenchedServer server, Paths paths) throws IOException {
         ask(server, Frames.exists(paths.leaf(paths.leaves() - 1), false));
     }
 
-    private static void createFolders(BenchedServer server, Paths paths) throws IOException {
+    static void createFolders(BenchedServer server, Paths paths) throws IOException {
         try (Loader loader = Loader.connect(server.port(), 1)) {
             loader.finish(
                     Work.counted(
@@ -187,8 +188,7 @@ final class Scales {
         }
     }
 
-    private static void inMultis(BenchedServer server, Paths paths, Function<Stream<String>, byte[]> multi)
-            throws IOException {
+    static void inMultis(BenchedServer server, Paths paths, Function<Stream<String>, byte[]> multi) throws IOException {
         Work work = Work.counted(
                 paths.leaves() / PER_MULTI,
                 i -> multi.apply(

@@ -34,7 +34,7 @@ record Trial(Contender contender, Options options, int size, Readings readings) 
 
     BenchedServer startServer() throws IOException {
         return new BenchedServer(contender, options)
-                .config("4lw.commands.whitelist", "srvr,ruok,wchs,wchc,wchp")
+                .config("4lw.commands.whitelist", "srvr,ruok,cons,wchs,wchc,wchp")
                 .start();
     }
 

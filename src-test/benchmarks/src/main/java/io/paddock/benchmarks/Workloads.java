@@ -52,6 +52,7 @@ final class Workloads {
                         new Aims(null, Aim.ratioAtMost(0.5), null)),
                 new Traffic(follower, "three-follower-setData", Requests::setData, 50, 1, threefold),
                 new Traffic(all, "three-all-setData", Requests::setData, 50, 1, threefold),
+                new Traffic(all, "three-all-setData", Requests::setData, 12, 1, NONE),
                 new Traffic(all, "three-all-mixed", Requests::mixed, 50, 1, threefold),
                 new Traffic(follower.withoutFloors(), "three-follower-mixed", Requests::mixed, 1, 100, NONE),
                 new Traffic(leader.withoutFloors(), "three-leader-sync", Requests::sync, 1, 1, NONE),
@@ -101,6 +102,11 @@ final class Workloads {
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
+                new Traffic(
+                        follower.withoutFloors(),
+                        "three-follower-list5K-" + LongData.CONNECTIONS + "x1",
+                        LongLists.reads(),
+                        NONE),
                 new Traffic(apart, "three-beside-lister", Neighbours.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
@@ -160,7 +166,7 @@ final class Workloads {
                         "beside-watchers",
                         Neighbours.besideWatchers(Loads.closedLoop(Requests::setData, 1, 1)),
                         NONE),
-                // These four leave a larger tree behind.
+                // These five leave a larger tree behind.
                 new Traffic(
                         servers,
                         "set1KB",
@@ -169,6 +175,7 @@ final class Workloads {
                         16,
                         new Aims(Aim.ratioAtLeast(4), null, null)),
                 new Traffic(servers.withoutFloors(), "get100KB-" + LongData.CONNECTIONS + "x1", LongData.reads(), NONE),
+                new Traffic(servers.withoutFloors(), "list5K-" + LongData.CONNECTIONS + "x1", LongLists.reads(), NONE),
                 new Traffic(servers, "set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(

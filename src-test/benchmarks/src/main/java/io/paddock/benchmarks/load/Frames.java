@@ -103,6 +103,13 @@ public final class Frames {
     }
 
     /** One multi. */
+    public static byte[] createContainers(Stream<String> paths) {
+        return request(new Multi(paths.<ClientRequest>map(path ->
+                        new Create(OpCode.CREATE_CONTAINER, Path.of(path), new byte[0], Acl.OPEN, CreateMode.CONTAINER))
+                .toList()));
+    }
+
+    /** One multi. */
     public static byte[] createSequentialEphemerals(String prefix, int count) {
         Create create =
                 new Create(OpCode.CREATE, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
