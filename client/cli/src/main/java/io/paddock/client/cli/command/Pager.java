@@ -110,7 +110,10 @@ final class Pager implements Sink {
         switch (key) {
             case ' ', 'f' -> linesLeft = page();
             case '\r', '\n', 'j' -> linesLeft = 1;
-            case 'a', 'G' -> linesLeft = Long.MAX_VALUE;
+            case 'a', 'G' -> {
+                linesLeft = Long.MAX_VALUE;
+                screen.releaseKeys(); // No question follows, and Ctrl-S is to hold the output.
+            }
             case 'q', 'Q', CONTROL_D, Screen.GONE -> ended = true;
             case CONTROL_C -> cancel();
             default -> {
