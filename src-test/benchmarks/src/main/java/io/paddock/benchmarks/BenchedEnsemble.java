@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** Three voters of one contender, each a {@link BenchedServer}. Owned by the workload, which closes it. */
+/** Three voters of one contender, or as many as {@code paddock.voters} says, each a {@link BenchedServer}. Owned by the workload, which closes it. */
 final class BenchedEnsemble implements AutoCloseable {
-    private static final int MEMBERS = 3;
+    private static final int MEMBERS = Integer.getInteger("paddock.voters", 3);
 
     private final List<BenchedServer> members = new ArrayList<>();
     private final LongLines lines;
