@@ -91,7 +91,7 @@ final class UnreadKeys {
         server(
                 "maxGetChildrenResponseCacheSize",
                 "400",
-                "how many encoded replies are kept; here each is read from the tree");
+                "how many encoded lists of children are kept; here they are bounded by their bytes");
         server("test.allowDiscontinuousProposals", "false", "for tests of ZooKeeper");
         server("testingonly.initialZxid", null, "for tests of ZooKeeper");
         server(

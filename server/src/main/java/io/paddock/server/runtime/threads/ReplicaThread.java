@@ -59,10 +59,10 @@ public final class ReplicaThread implements Runnable {
     private static final long MEMBER_TICK_MS_MAX = 20;
 
     /**
-     * Of this thread, so half of {@code tickTime} at most. The loops at the door cannot tell whom they hear, and only a replica that stands still
-     * forgives their sessions the silence.
+     * For so small a part of {@code tickTime} commits may wait for readers while the rounds go on. The loops at the door cannot tell whom they hear, and only a
+     * replica that stands still forgives their sessions the silence.
      */
-    private static final int LATER_TICKS_MAX = 10;
+    private static final int LATER_PARTS_OF_TICK = 10;
 
     private final WaitStrategy waiting;
     private final Mailbox<Object> mailbox;
@@ -76,6 +76,7 @@ public final class ReplicaThread implements Runnable {
     private final Counters counters;
     private final RoundMeter meter;
     private final long tickNanos;
+    private long laterNanosMax = Long.MAX_VALUE;
 
     /** Held for a step. */
     private final ReentrantLock turn = new ReentrantLock();
@@ -135,7 +136,7 @@ public final class ReplicaThread implements Runnable {
     public static ReplicaThread of(
             int tickMs, TreeGate gate, Counters counters, FailureHandler onFailure, PeerLoop loop) {
         long aloneNanos = tickNanos(tickMs);
-        return loop == null
+        ReplicaThread made = loop == null
                 ? new ReplicaThread(gate, aloneNanos, counters, onFailure)
                 : new ReplicaThread(
                         gate,
@@ -143,6 +144,8 @@ public final class ReplicaThread implements Runnable {
                         counters,
                         onFailure,
                         loop);
+        made.laterNanosMax = TimeUnit.MILLISECONDS.toNanos(tickMs) / LATER_PARTS_OF_TICK;
+        return made;
     }
 
     /** One that sleeps when there is nothing to do. */
@@ -446,8 +449,7 @@ public final class ReplicaThread implements Runnable {
 
     private void applyUnlessRead() {
         long startNanos = System.nanoTime();
-        boolean goesOn =
-                !hasGuests && gate.doorHeldNanos(startNanos) / LATER_TICKS_MAX < tickNanos && replica.mayApplyLater();
+        boolean goesOn = !hasGuests && gate.doorHeldNanos(startNanos) < laterNanosMax && replica.mayApplyLater();
         long stamp = goesOn ? gate.tryEnterAlone(this::comeAgain) : gate.enterAlone();
         if (stamp == 0) {
             return;
