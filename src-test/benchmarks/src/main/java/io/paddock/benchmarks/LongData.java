@@ -24,6 +24,14 @@ final class LongData {
         return Requests.random(PATHS.folders(), LongData::setData);
     }
 
+    /** Four reads of leaves for each such write. */
+    static Work setDataAndShortReads() {
+        Work writes = setData();
+        Work reads = Requests.getData();
+        int[] sent = new int[1];
+        return connection -> (sent[0]++ % 5 == 0 ? writes : reads).next(connection);
+    }
+
     private static byte[] setData(int folder) {
         return Frames.setData(PATHS.folder(folder), new byte[BYTES]);
     }

@@ -5,30 +5,54 @@ import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Target;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Znodes with many children, as registries of services and queues are. */
 final class LongLists {
     private static final String REGISTRY = "/registry";
+    private static final String PARTS = "/parts";
+    private static final int TABLES = 300;
     private static final int REGISTERED = 5_000;
     private static final int CHILDREN_PER_MULTI = 1_000;
 
     private LongLists() {}
 
-    /** A few clients list the same znode, with its stat. A server gets the children in its first round, which is not counted. */
+    /** A few clients list the same znode, with its stat. */
     static Traffic.Load reads() {
-        Set<Target> filled = new HashSet<>();
         byte[] list = Frames.getChildrenWithStat(REGISTRY);
-        Traffic.Load reads = Loads.closedLoop(() -> connection -> list, LongData.CONNECTIONS, 1);
+        return on(List.of(REGISTRY), REGISTERED, Loads.closedLoop(() -> connection -> list, LongData.CONNECTIONS, 1));
+    }
+
+    /** A few clients list many znodes, one after the other. */
+    static Traffic.Load rounds() {
+        List<String> tables =
+                IntStream.range(0, TABLES).mapToObj(i -> "/table-" + i).toList();
+        List<byte[]> lists = tables.stream().map(Frames::getChildrenWithStat).toList();
+        return on(tables, CHILDREN_PER_MULTI, Loads.closedLoop(() -> Requests.inTurn(lists), LongData.CONNECTIONS, 1));
+    }
+
+    /** One handle that threads share: some of them write, as many list the same znode. */
+    static Traffic.Load betweenWrites() {
+        List<byte[]> frames = List.of(
+                Frames.setData(Paths.TOP, new byte[TrafficServers.DATA_BYTES]), Frames.getChildrenWithStat(PARTS));
+        return on(List.of(PARTS), REGISTERED, Loads.closedLoop(() -> Requests.inTurn(frames), 1, 100));
+    }
+
+    /** A server gets those znodes in its first round, which is not counted. */
+    private static Traffic.Load on(List<String> parents, int children, Traffic.Load load) {
+        Set<Target> filled = new HashSet<>();
         return (targets, nanos) -> {
             if (filled.add(targets.get(0))) {
                 try (FrameSocket client = FrameSocket.withSession(targets.get(0).port())) {
-                    fill(client, REGISTRY, REGISTERED);
+                    for (String parent : parents) {
+                        fill(client, parent, children);
+                    }
                     client.ask(Frames.closeSession());
                 }
             }
-            return reads.run(targets, nanos);
+            return load.run(targets, nanos);
         };
     }
 

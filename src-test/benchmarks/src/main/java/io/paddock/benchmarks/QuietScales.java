@@ -19,12 +19,18 @@ final class QuietScales {
     private static final long PACED_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int SYSTEM_ZNODES_MAX = 10;
+
+    /** Begins the last line of {@code srvr}. */
+    private static final String NODE_COUNT = "Node count: ";
+
     private QuietScales() {}
 
     static List<Workload> all(int connectionsMax) {
         return List.of(
                 new Scale("idle", connectionsMax, QuietScales::idle),
-                new Scale("containers", 1_000_000, QuietScales::containers));
+                new Scale("containers", 1_000_000, QuietScales::containers),
+                new Scale("sweep", 500_000, QuietScales::sweep));
     }
 
     /** Sessions that only ping; then an operator lists them each second. */
@@ -62,6 +68,32 @@ final class QuietScales {
             Scales.requireLast(server, paths);
             pace(trial, "writes", server, Frames.setData(Paths.TOP, new byte[TrafficServers.DATA_BYTES]));
         }
+    }
+
+    /** All are due after a restart, and the operator allows any pace. The time includes the second until the first check. */
+    private static void sweep(Trial trial) throws IOException {
+        Paths paths = new Paths(trial.size(), 1_000);
+        try (BenchedServer server = trial.startServer()) {
+            Scales.createFolders(server, paths);
+            Scales.inMultis(server, paths, Frames::createContainers);
+            Scales.requireLast(server, paths);
+            server.kill();
+            server.property("znode.container.checkIntervalMs", "1000")
+                    .property("znode.container.maxPerMinute", "100000000")
+                    .property("znode.container.maxNeverUsedIntervalMs", "1")
+                    .start();
+            trial.time("until all are gone", server, () -> {
+                while (znodes(server) > paths.folders() + SYSTEM_ZNODES_MAX) {
+                    LockSupport.parkNanos(POLL_NANOS / 20);
+                }
+            });
+        }
+    }
+
+    private static int znodes(BenchedServer server) throws IOException {
+        String status = server.word("srvr");
+        return Integer.parseInt(status.substring(status.indexOf(NODE_COUNT) + NODE_COUNT.length())
+                .strip());
     }
 
     /** The first half warms up. */

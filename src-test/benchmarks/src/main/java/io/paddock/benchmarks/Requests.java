@@ -2,6 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Work;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -75,6 +76,12 @@ final class Requests {
             String folder = PATHS.folder(number % PATHS.folders());
             return Frames.create(folder + "/new-" + round + "-" + number, data);
         };
+    }
+
+    /** These frames, round and round. */
+    static Work inTurn(List<byte[]> frames) {
+        int[] sent = new int[1];
+        return connection -> frames.get(sent[0]++ % frames.size());
     }
 
     /** One of so many frames, at random. */

@@ -75,6 +75,7 @@ final class Scales {
             trial.noteHeap(server);
             trial.time("list", server, () -> ask(server, Frames.getChildren(paths.folder(0))));
             trial.time("delete", server, () -> inMultis(server, paths, Frames::deleteAll));
+            trial.note("live heap without them, MB", server.liveHeapBytes() / 1e6);
         }
     }
 

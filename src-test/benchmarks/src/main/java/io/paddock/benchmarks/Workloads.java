@@ -22,7 +22,10 @@ final class Workloads {
             TrafficEnsembles ensembles,
             TrafficEnsembles encryptedEnsembles) {
         return Stream.of(
+                        Applications.on(servers.withoutFloors(), ""),
                         ofOneServer(servers, encrypted, audited),
+                        Applications.on(
+                                ensembles.through(TrafficEnsembles.Entrance.ALL).withoutFloors(), "three-all-"),
                         ofThreeServers(ensembles, encryptedEnsembles),
                         Outages.all(),
                         Scales.all())
@@ -110,7 +113,8 @@ final class Workloads {
                 new Traffic(apart, "three-beside-lister", Neighbours.besideLister(loneWriter), NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 16, NONE),
                 new Traffic(tlsLeader, "three-tls-setData", Requests::setData, 50, 1, NONE),
-                new FollowerReturn());
+                new FollowerReturn(),
+                new QuietEnsemble());
     }
 
     private static List<Workload> ofOneServer(
@@ -166,7 +170,7 @@ final class Workloads {
                         "beside-watchers",
                         Neighbours.besideWatchers(Loads.closedLoop(Requests::setData, 1, 1)),
                         NONE),
-                // These five leave a larger tree behind.
+                // These leave a larger tree behind.
                 new Traffic(
                         servers,
                         "set1KB",
@@ -176,6 +180,9 @@ final class Workloads {
                         new Aims(Aim.ratioAtLeast(4), null, null)),
                 new Traffic(servers.withoutFloors(), "get100KB-" + LongData.CONNECTIONS + "x1", LongData.reads(), NONE),
                 new Traffic(servers.withoutFloors(), "list5K-" + LongData.CONNECTIONS + "x1", LongLists.reads(), NONE),
+                new Traffic(servers.withoutFloors(), "list1K-of-300", LongLists.rounds(), NONE),
+                new Traffic(servers.withoutFloors(), "shared-lists-1x100", LongLists.betweenWrites(), NONE),
+                new Traffic(servers.withoutFloors(), "shared-set100KB", LongData::setDataAndShortReads, 1, 100, NONE),
                 new Traffic(servers, "set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(

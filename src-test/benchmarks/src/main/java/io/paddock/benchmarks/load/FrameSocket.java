@@ -72,6 +72,11 @@ public final class FrameSocket implements AutoCloseable {
         return frame;
     }
 
+    /** Whether another whole frame has been read from the socket, which then does not tell of it. */
+    boolean holdsMore() {
+        return in.position() >= wanted();
+    }
+
     private int wanted() {
         return Integer.BYTES + (in.position() < Integer.BYTES ? 0 : in.getInt(0));
     }

@@ -6,6 +6,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.Create;
@@ -20,7 +21,9 @@ import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Whole frames, each with its length in front and the xid 0, which the sender replaces. */
@@ -77,7 +80,35 @@ public final class Frames {
     }
 
     public static byte[] setData(String path, byte[] data) {
-        return request(new SetData(Path.of(path), data, -1));
+        return setData(path, data, -1);
+    }
+
+    public static byte[] setData(String path, byte[] data, int version) {
+        return request(new SetData(Path.of(path), data, version));
+    }
+
+    public static byte[] watchData(String path) {
+        return request(new GetData(Path.of(path), true));
+    }
+
+    public static byte[] delete(String path) {
+        return request(new Delete(Path.of(path), -1));
+    }
+
+    public static byte[] createSequentialEphemeral(String prefix) {
+        return request(
+                new Create(OpCode.CREATE2, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL));
+    }
+
+    /** One multi of all four kinds of operations; what it creates is an ephemeral. */
+    public static byte[] replacePart(
+            String checked, String created, String written, List<String> deleted, byte[] data) {
+        List<ClientRequest> ops = new ArrayList<>();
+        ops.add(new CheckVersion(Path.of(checked), 0));
+        ops.add(new Create(OpCode.CREATE, Path.of(created), data, Acl.OPEN, CreateMode.EPHEMERAL));
+        ops.add(new SetData(Path.of(written), data, -1));
+        deleted.forEach(path -> ops.add(new Delete(Path.of(path), -1)));
+        return request(new Multi(ops));
     }
 
     public static byte[] create(String path, byte[] data) {
@@ -114,6 +145,12 @@ public final class Frames {
         Create create =
                 new Create(OpCode.CREATE, Path.of(prefix), new byte[0], Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
         return request(new Multi(Collections.nCopies(count, create)));
+    }
+
+    /** One multi. */
+    public static byte[] setDataOfAll(Stream<String> paths, byte[] data) {
+        return request(new Multi(paths.<ClientRequest>map(path -> new SetData(Path.of(path), data, -1))
+                .toList()));
     }
 
     /** One multi. */

@@ -1,0 +1,42 @@
+package io.paddock.benchmarks;
+
+import io.paddock.benchmarks.load.Dialogue;
+import io.paddock.benchmarks.load.Frames;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.wire.WireInput;
+import java.io.IOException;
+
+/** Reads a znode and writes it if it still has that version; begins anew if another was quicker. */
+final class CounterRecipe implements Dialogue {
+    private final String counter;
+    private final byte[] read;
+    private boolean writing;
+
+    /** @param counter a znode that is there */
+    CounterRecipe(String counter) {
+        this.counter = counter;
+        read = Frames.getData(counter);
+    }
+
+    @Override
+    public byte[] begin() {
+        writing = false;
+        return read;
+    }
+
+    @Override
+    public byte[] next(ReplyHeader header, WireInput body) throws IOException {
+        if (header.err() == ErrorCode.BAD_VERSION.code()) {
+            return begin();
+        }
+        Dialogue.requireSuccess(header);
+        if (writing) {
+            return DONE;
+        }
+        writing = true;
+        byte[] data = body.buffer();
+        return Frames.setData(counter, data, Stat.read(body).version());
+    }
+}
