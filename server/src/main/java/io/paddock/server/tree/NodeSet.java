@@ -8,6 +8,8 @@ final class NodeSet {
 
     private static final int HOLE = -1;
     private static final int SCANNED_MAX = 8;
+    private static final int SHRUNK_MIN = 64;
+    private static final int SPARSE_SHARE = 8;
 
     private int[] members = new int[4];
 
@@ -51,6 +53,14 @@ final class NodeSet {
         if (--size == 0) {
             end = 0;
         }
+        if (members.length > SHRUNK_MIN && size < members.length / SPARSE_SHARE) {
+            rebuild(members.length / 2);
+        }
+    }
+
+    /** Members and holes that it has room for. */
+    int capacity() {
+        return members.length;
     }
 
     /** In order of insertion: a copy. */

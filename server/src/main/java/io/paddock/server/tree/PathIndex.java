@@ -4,10 +4,11 @@ import io.paddock.common.Path;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Finds znodes by path: an open-addressing hash table of 8-byte slots, each holding 32 bits of the hash and the number of
- * the znode, whose names are compared in place. It is cut into 256 segments that grow one by one, so that no single
+ * the znode, whose names are compared in place. It is cut into 256 segments that grow and shrink one by one, so that no single
  * creation waits for the whole index to move. Deletion moves what follows back, so there are no tombstones.
  *
  * <p>The hash depends on a seed that clients do not know: they choose the paths and must not be able to choose the
@@ -18,6 +19,10 @@ final class PathIndex {
 
     private static final int SEGMENTS = 256;
     private static final int SEGMENT_SLOTS_MIN = 8;
+
+    /** A segment is halved when less than one of so many slots is used: far from where it would grow again. */
+    private static final int SPARSE_SHARE = 8;
+
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     /** Native order, since nobody but this process sees the hashes. */
@@ -94,7 +99,7 @@ final class PathIndex {
         int segment = segment(hash);
         long[] slots = segments[segment];
         if (++used[segment] > slots.length - slots.length / 4) {
-            slots = grown(slots);
+            slots = moved(slots, 2 * slots.length);
             segments[segment] = slots;
         }
         put(slots, (long) tag(hash) << 32 | n + 1);
@@ -167,17 +172,24 @@ final class PathIndex {
             }
         }
         slots[hole] = 0;
-        used[segment]--;
+        if (--used[segment] < slots.length / SPARSE_SHARE && slots.length > SEGMENT_SLOTS_MIN) {
+            segments[segment] = moved(slots, slots.length / 2);
+        }
     }
 
-    private static long[] grown(long[] slots) {
-        long[] grown = new long[2 * slots.length];
+    /** Of all segments. */
+    long slots() {
+        return Arrays.stream(segments).mapToLong(slots -> slots.length).sum();
+    }
+
+    private static long[] moved(long[] slots, int length) {
+        long[] moved = new long[length];
         for (long slot : slots) {
             if (slot != 0) {
-                put(grown, slot);
+                put(moved, slot);
             }
         }
-        return grown;
+        return moved;
     }
 
     private static void put(long[] slots, long slot) {

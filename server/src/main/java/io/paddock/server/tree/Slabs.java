@@ -1,13 +1,14 @@
 package io.paddock.server.tree;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Records of five ints, and if wanted a byte array each, under small numbers. They lie in chunks, so that the store
  * grows without copying, and a change copies no more than one chunk while a capture holds it.
  *
- * <p>Freed numbers are given out again, the last one first, so numbers depend only on the operations. Chunks are never
- * given back. Owned by the replica thread; a {@link #frozen} one is immutable.
+ * <p>A number is taken from the lowest chunk that has room, the one freed last first. So numbers depend only on the operations, new siblings lie
+ * together, and the chunks of a tree that has shrunk run empty. Of these only one is kept. Owned by the replica thread; a {@link #frozen} one is immutable.
  */
 final class Slabs {
 
@@ -25,6 +26,14 @@ final class Slabs {
         /** A bit for each blob that the chunk of which this is a copy has too. */
         final long[] inherited = new long[CHUNK / Long.SIZE];
 
+        /** Places from here on have never been given out. */
+        int end;
+
+        /** Head of the list of freed places, linked by column 0; -1 = none. */
+        int free = -1;
+
+        int used;
+
         Chunk(int generation, int[] ints, byte[][] blobs) {
             this.generation = generation;
             this.ints = ints;
@@ -34,19 +43,30 @@ final class Slabs {
         Chunk copy(int newGeneration) {
             Chunk copy = new Chunk(newGeneration, ints.clone(), blobs == null ? null : blobs.clone());
             Arrays.fill(copy.inherited, -1L);
+            copy.end = end;
+            copy.free = free;
+            copy.used = used;
             return copy;
         }
     }
+
+    /** In the place of one that was given back: its numbers may still be asked for their blobs. Never written. */
+    private static final Chunk GONE = new Chunk(0, new int[CHUNK * COLUMNS], new byte[CHUNK][]);
 
     private final Generations generations;
     private final boolean withBlobs;
     private Chunk[] chunks;
 
-    /** Numbers from here on have never been given out. */
-    private int end;
+    /** Of {@link #chunks}, those that are gone included. */
+    private int count;
 
-    /** Head of the list of freed numbers, linked by column 0; -1 = none. */
-    private int free = -1;
+    private final BitSet full = new BitSet();
+
+    /** The lowest chunk that is not full; it may be gone, or be the next to be added. */
+    private int lowest;
+
+    /** The chunk that is empty and is kept, for a tree that grows and shrinks across a border; -1 = none. */
+    private int spare = -1;
 
     /** Of all blobs. */
     private long blobBytes;
@@ -63,7 +83,7 @@ final class Slabs {
 
     /** The records as they are now. They stay so as long as the image of this moment is open. */
     Slabs frozen() {
-        return new Slabs(null, withBlobs, Arrays.copyOf(chunks, end + MASK >>> SHIFT));
+        return new Slabs(null, withBlobs, Arrays.copyOf(chunks, count));
     }
 
     long blobBytes() {
@@ -72,7 +92,8 @@ final class Slabs {
 
     /** Of a frozen one: from now on it shares its blobs, but not its references to them. */
     void allowForgetting() {
-        Arrays.setAll(chunks, at -> new Chunk(0, chunks[at].ints, chunks[at].blobs.clone()));
+        Arrays.setAll(
+                chunks, at -> chunks[at] == GONE ? GONE : new Chunk(0, chunks[at].ints, chunks[at].blobs.clone()));
     }
 
     /** Only behind {@link #allowForgetting}. */
@@ -131,33 +152,65 @@ final class Slabs {
 
     /** The number of a record whose columns hold anything. */
     int allocate() {
-        if (free >= 0) {
-            int n = free;
-            free = get(n, 0);
-            return n;
-        }
-        if ((end & MASK) == 0) {
+        if (lowest == count || chunks[lowest] == GONE) {
             addChunk();
+        } else if (lowest == spare) {
+            spare = -1;
         }
-        return end++;
+        int first = lowest << SHIFT;
+        Chunk chunk = writable(first);
+        int place = chunk.free;
+        if (place < 0) {
+            place = chunk.end++;
+        } else {
+            chunk.free = chunk.ints[place * COLUMNS];
+        }
+        if (++chunk.used == CHUNK) {
+            full.set(lowest);
+            lowest = full.nextClearBit(lowest);
+        }
+        return first + place;
     }
 
     void free(int n) {
         Chunk chunk = writable(n);
-        chunk.ints[(n & MASK) * COLUMNS] = free;
+        chunk.ints[(n & MASK) * COLUMNS] = chunk.free;
         if (withBlobs) {
             giveUp(chunk, n);
             chunk.blobs[n & MASK] = null;
         }
-        free = n;
+        chunk.free = n & MASK;
+        int at = n >>> SHIFT;
+        if (chunk.used-- == CHUNK) {
+            full.clear(at);
+            lowest = Math.min(lowest, at);
+        } else if (chunk.used == 0) {
+            onEmpty(at);
+        }
+    }
+
+    private void onEmpty(int at) {
+        if (spare >= 0) {
+            chunks[Math.max(spare, at)] = GONE;
+        }
+        spare = spare < 0 ? at : Math.min(spare, at);
+    }
+
+    /** Records that it keeps room for. */
+    int capacity() {
+        return CHUNK
+                * (int) Arrays.stream(chunks, 0, count)
+                        .filter(chunk -> chunk != GONE)
+                        .count();
     }
 
     private void addChunk() {
-        int at = end >>> SHIFT;
-        if (at == chunks.length) {
-            chunks = Arrays.copyOf(chunks, 2 * at);
+        if (lowest == chunks.length) {
+            chunks = Arrays.copyOf(chunks, 2 * lowest);
         }
-        chunks[at] = new Chunk(generations.current(), new int[CHUNK * COLUMNS], withBlobs ? new byte[CHUNK][] : null);
+        chunks[lowest] =
+                new Chunk(generations.current(), new int[CHUNK * COLUMNS], withBlobs ? new byte[CHUNK][] : null);
+        count = Math.max(count, lowest + 1);
     }
 
     private Chunk writable(int n) {

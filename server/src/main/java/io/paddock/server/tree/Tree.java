@@ -216,6 +216,11 @@ public final class Tree {
         }
     }
 
+    /** What {@link #writeChildren} writes, without a walk. */
+    public long childrenBytes(int n) {
+        return Integer.BYTES * (1L + znodes.childCount(n)) + znodes.childNameBytes(n);
+    }
+
     /** The one that was added last; {@link #NONE} without any. */
     public int lastChild(int n) {
         return znodes.lastChild(n);

@@ -37,6 +37,9 @@ final class Znodes {
     /** By family: the znodes below it, at any depth. No image needs that, so it is in no slab, and a frozen one lacks it. */
     private int[] descendants = new int[16];
 
+    /** The same for the bytes of the names of its children, unsigned. */
+    private int[] nameBytes = new int[16];
+
     Znodes(Generations generations) {
         this(new Slabs(generations, true), new Slabs(generations, false));
     }
@@ -106,6 +109,11 @@ final class Znodes {
     int descendants(int n) {
         int family = nodes.get(n, FAMILY);
         return family == NONE ? 0 : descendants[family];
+    }
+
+    long childNameBytes(int n) {
+        int family = nodes.get(n, FAMILY);
+        return family == NONE ? 0 : Integer.toUnsignedLong(nameBytes[family]);
     }
 
     int cversion(int n) {
@@ -248,6 +256,9 @@ final class Znodes {
     }
 
     private void countInAncestors(int n, int change) {
+        if (n != ROOT) {
+            nameBytes[nodes.get(parent(n), FAMILY)] += change * Znode.nameLength(packed(n));
+        }
         for (int at = n; at != ROOT; ) {
             at = parent(at);
             descendants[nodes.get(at, FAMILY)] += change;
@@ -301,6 +312,7 @@ final class Znodes {
         int family = families.allocate();
         if (family == descendants.length) {
             descendants = Arrays.copyOf(descendants, family + family / 2);
+            nameBytes = Arrays.copyOf(nameBytes, descendants.length);
         }
         int[] row = families.writableInts(family);
         int at = Slabs.firstColumn(family);

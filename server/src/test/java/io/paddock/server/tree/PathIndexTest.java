@@ -34,6 +34,9 @@ class PathIndexTest {
             gone.add(victim);
         }
         expect(tree, present, gone);
+        assertThat(tree.index().slots())
+                .as("most segments have their first size again")
+                .isLessThan(3_000);
     }
 
     @Test

@@ -199,6 +199,9 @@ class TreeAgainstModelTest {
                     .hasSize(model.childCount(path))
                     .allSatisfy(name ->
                             assertThat(model.nodes).containsKey(path.equals("/") ? "/" + name : path + "/" + name));
+            WireOutput names = new WireOutput();
+            tree.writeChildren(n, names);
+            assertThat(tree.childrenBytes(n)).isEqualTo(names.size());
             String below = path.equals("/") ? "/" : path + "/";
             assertThat(tree.descendants(n)).isEqualTo((int) model.nodes.keySet().stream()
                     .filter(other -> !other.equals(path) && other.startsWith(below))
