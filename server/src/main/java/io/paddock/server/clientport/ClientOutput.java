@@ -29,6 +29,11 @@ final class ClientOutput {
     /** When that began to wait, or was last seen to move. */
     private long movedNanos;
 
+    private boolean flushed = true;
+
+    /** Of all that is sent until the next flush: it does not wait behind its own beginning. */
+    private boolean behindOther;
+
     private boolean cutOff;
     /** What was written here; the socket gets the same, one for one, unless {@link #socket} counts what it gets. */
     private long writes;
@@ -51,10 +56,13 @@ final class ClientOutput {
      * reply of any length may be sent to a client that has taken what was before.
      */
     String send(byte[] bytes, int from, int length) {
-        if (cutOff) {
+        if (cutOff || length == 0) {
             return null;
         }
-        boolean behindOther = !context.channel().isWritable();
+        if (flushed) {
+            flushed = false;
+            behindOther = !context.channel().isWritable();
+        }
         ByteBuf buffer = context.alloc().directBuffer(length);
         buffer.writeBytes(bytes, from, length);
         context.write(buffer, context.voidPromise());
@@ -68,6 +76,7 @@ final class ClientOutput {
     }
 
     void flush() {
+        flushed = true;
         context.flush();
         if (!context.channel().isWritable()) {
             setWaited(waitingBytes());

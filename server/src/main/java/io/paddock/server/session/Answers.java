@@ -4,6 +4,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.Sync;
@@ -61,6 +62,10 @@ final class Answers {
 
     /** The same for an overtaken read, with what the replica has found for it; null if the tree is to be asked. */
     boolean read(Pending pending, Overtaking.Found found) {
+        if (found != null && found.isLong()) {
+            readLong(pending, found);
+            return true;
+        }
         WireOutput out = outbox.of(pending.connection);
         boolean nothingMissed = pending.body instanceof SetWatches set
                 && pending.verdict == null
@@ -80,13 +85,27 @@ final class Answers {
         } else if (pending.body instanceof SetWatches set && set.changesSince() >= 0) {
             out.int32(nothingMissed ? 1 : 0);
         } else if (pending.type != OpCode.PING) {
-            Path path = pending.body instanceof Exists exists ? exists.path() : RequestPath.of(pending.body);
-            if (path != null) {
-                meter.read(path, out.size() - start);
-            }
+            meterRead(pending, out.size() - start);
         }
         finish(pending, out, start, zxid);
         return true;
+    }
+
+    private void readLong(Pending pending, Overtaking.Found found) {
+        WireOutput out = outbox.of(pending.connection);
+        int bytes = ReplyHeader.BYTES + found.body().length;
+        out.setInt32(Replies.begin(out, pending.xid, found.zxid(), 0), bytes);
+        outbox.insert(pending.connection, found.body());
+        reads.watchAfter(pending, found.err());
+        meterRead(pending, Integer.BYTES + bytes);
+        onAnswered(pending, bytes, found.zxid());
+    }
+
+    private void meterRead(Pending pending, int bytes) {
+        Path path = pending.body instanceof Exists exists ? exists.path() : RequestPath.of(pending.body);
+        if (path != null) {
+            meter.read(path, bytes);
+        }
     }
 
     private ErrorCode serve(Pending pending, WireOutput out) {
@@ -109,10 +128,13 @@ final class Answers {
 
     private void finish(Pending pending, WireOutput out, int start, long zxid) {
         Replies.end(out, start);
+        onAnswered(pending, out.size() - start - Integer.BYTES, zxid);
+    }
+
+    private void onAnswered(Pending pending, int bytes, long zxid) {
         long nowNanos = clock.nanos();
         long latencyMs = (nowNanos - pending.receivedNanos) / 1_000_000;
         pending.connection.stats.answered(pending.type, pending.xid, zxid, clock.nowMs(nowNanos), latencyMs);
-        int bytes = out.size() - start - Integer.BYTES;
         meter.answered(pending.type, latencyMs, bytes);
         meter.served(pending, bytes, nowNanos);
         frameLimit.onReply(pending, bytes);

@@ -37,6 +37,9 @@ public final class Connection implements ClientConnection {
     /** Given by the {@link Outbox}, which takes a long one back; may be null while there is nothing to send. */
     WireOutput out;
 
+    /** Of the {@link Outbox}; null for none. */
+    List<Outbox.Insert> inserts;
+
     final ArrayDeque<Pending> inFlight = new ArrayDeque<>();
     final ArrayDeque<Pending> waiting = new ArrayDeque<>();
     /** Frames that came behind the connect request, or behind a step of a login, until that is answered. */
@@ -92,11 +95,8 @@ public final class Connection implements ClientConnection {
     /** An overtaken read has found no room, so none behind it will be answered. Of the replica. */
     boolean lookedUpInVain;
 
-    /** In flight. */
-    int longWrites;
-
-    /** None of these is longer. */
-    int longestWriteBytes;
+    /** Null until it has sent a write that may count there. */
+    DataInFlight dataInFlight;
 
     // Of Gathering.
 

@@ -12,12 +12,12 @@ import java.util.Map;
  * a tenth of the time of a walk over the children, for which commits wait too. A list is kept when it is asked for a second time, so a queue
  * that changes between any two requests pays nothing.
  *
- * <p>For one thread, behind the gate, and one tree.
+ * <p>For one thread at a time, behind the gate, and one tree.
  */
 final class Listings {
 
     static final int CHILDREN_MIN = 64;
-    static final int LISTS_MAX = 256;
+    static final int LISTS_MAX = 1_024;
 
     /**
      * Tells the children of a znode from all that one with this number has had. New ones stand last and have a later zxid than all that were ever listed;

@@ -22,19 +22,25 @@ import io.paddock.server.watch.WatchKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The reads of znodes, but for their watches. Changes no tree: for whoever is behind the gate, a loop or the replica. */
+/** The reads of znodes, but for their watches. Changes no tree: for one loop and the replica, which are never behind the gate together. */
 final class NodeReads {
 
-    /** Beside its data, and for each child or entry of an ACL: generously. */
-    private static final int PART_BYTES = 128;
+    /** Beside its data or the names of children, and for each entry of an ACL: generously. */
+    static final int PART_BYTES = 128;
+
+    /** For each loop: sixteen of the longest lists that clients take by default. */
+    private static final int LISTING_BYTES_MAX = 16 << 20;
+
+    /** Of the longest multiRead, which goes by the heap. */
+    private static final int LISTING_SHARE = 8;
 
     private final Tree tree;
     private final AclRules acls;
     private final int multiReadBytesMax;
     private final Listings listings;
 
-    NodeReads(Tree tree, AclRules acls, int multiReadBytesMax, int listingBytesMax) {
-        this.listings = new Listings(tree, listingBytesMax);
+    NodeReads(Tree tree, AclRules acls, int multiReadBytesMax) {
+        this.listings = new Listings(tree, Math.min(LISTING_BYTES_MAX, multiReadBytesMax / LISTING_SHARE));
         this.multiReadBytesMax = multiReadBytesMax;
         this.tree = tree;
         this.acls = acls;
@@ -72,7 +78,7 @@ final class NodeReads {
         return ofChildren ? WatchKind.CHILD : null;
     }
 
-    /** Of the reply to any request, if it were served now; a guess but for data. */
+    /** Of the reply to any request, if it were served now; a guess but for data and names. */
     long expectedBytes(ClientRequest request) {
         if (request instanceof MultiRead multi) {
             return PART_BYTES
@@ -87,7 +93,9 @@ final class NodeReads {
             return (long) PART_BYTES + tree.dataLength(node);
         }
         return PART_BYTES
-                * (1L + (lists ? tree.childCount(node) : tree.acl(node).size()));
+                + (lists
+                        ? tree.childrenBytes(node)
+                        : (long) PART_BYTES * tree.acl(node).size());
     }
 
     /** Writes the body of the reply, unless it answers an error. Null: the reply would be longer than any may be. */

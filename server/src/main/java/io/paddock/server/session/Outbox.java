@@ -27,6 +27,10 @@ final class Outbox {
 
     private long spareBytes;
 
+    /** Bytes that are sent from where they are, before those from that place on of a connection's array. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Insert(int at, byte[] bytes) {}
+
     private final List<Connection> withOutput = new ArrayList<>();
     private final List<Connection> leaving = new ArrayList<>();
 
@@ -40,6 +44,14 @@ final class Outbox {
             }
         }
         return connection.out;
+    }
+
+    /** As if these bytes, which must not change, were written to {@link #of}: megabytes of them would need a new array for each flush. */
+    void insert(Connection connection, byte[] bytes) {
+        if (connection.inserts == null) {
+            connection.inserts = new ArrayList<>();
+        }
+        connection.inserts.add(new Insert(of(connection).size(), bytes));
     }
 
     /** Connections that the next flush sends to. */
@@ -85,7 +97,16 @@ final class Outbox {
             return; // Sent by a flush that has failed at a later one: the server ends, and has connections to close.
         }
         connection.hasOutput = false;
-        connection.link.send(out.array(), 0, out.size());
+        int sent = 0;
+        if (connection.inserts != null) {
+            for (Insert insert : connection.inserts) {
+                connection.link.send(out.array(), sent, insert.at - sent);
+                connection.link.send(insert.bytes, 0, insert.bytes.length);
+                sent = insert.at;
+            }
+            connection.inserts = null;
+        }
+        connection.link.send(out.array(), sent, out.size() - sent);
         connection.link.flush();
         out.clear();
         if (out.array().length > OWN_BYTES_MAX) {

@@ -10,8 +10,8 @@ import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,22 +28,26 @@ final class Overtaking {
     /**
      * What a read has found when the tree had that zxid.
      *
-     * @param body null if it needs no tree, but only its place
+     * @param body null if it needs no tree, but only its place; others may have the same array
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Found(long zxid, ErrorCode err, byte[] body) {}
+    record Found(long zxid, ErrorCode err, byte[] body) {
+        boolean isLong() {
+            return err == ErrorCode.OK && body != null && body.length > Reads.LONG_BYTES;
+        }
+    }
 
-    /** Of the overtaken reads of one connection. Their replies cannot wait for a client that is slow to take them. */
-    static final int REPLY_BYTES_MAX = 1 << 20;
+    /** Of the overtaken reads of one connection, however small the heap is. Their replies cannot wait for a client that is slow to take them. */
+    static final int REPLY_BYTES_MIN = 1 << 20;
 
-    /** Of the long ones of all connections: the replica copies them while it has the gate. */
-    private static final int LONG_REPLY_BYTES_MAX = 4 << 20;
+    /** Of the long ones of all connections: the replica copies them while it has the gate. One connection may have half of it. */
+    private static final int LONG_REPLY_BYTES_MAX = 16 << 20;
 
     /** They are looked for each time that there may be room. */
     private static final int MULTI_READ_PARTS_MAX = 1_000;
 
     /** A reply may be so much longer than expected, and nobody counts it. */
-    private static final int SLACK_BYTES = 512;
+    private static final int SLACK_BYTES = DataInFlight.COUNTED_BYTES_MIN;
 
     /** Of the room for growth: a small heap expects less, too. */
     private static final int EXPECTED_SHARE = 4;
@@ -51,6 +55,8 @@ final class Overtaking {
     private final Tree tree;
     private final NodeReads nodes;
     private final int growthBytesMax;
+    private final int longBytesMax;
+    private final int connectionBytesMax;
 
     /** What the long replies are expected to take that are not answered. */
     private long expectedLongBytes;
@@ -58,17 +64,22 @@ final class Overtaking {
     /** Of the replica. */
     private final WireOutput scratch = new WireOutput();
 
+    /** Of the replica. */
+    private byte[] lastLongBody = {};
+
     /** By how much all replies that were ever looked up were longer than expected. Of the replica. */
     private long foundGrowth;
 
     /** The same of those among them that the loop has come to. */
     private volatile long passedGrowth;
 
-    /** @param growthBytesMax what replies may take together beyond what was expected of them; also the most for one multiRead */
-    Overtaking(Tree tree, AclRules acls, int growthBytesMax) {
+    /** @param growthBytesMax what replies may take together beyond what was expected of them */
+    Overtaking(Tree tree, NodeReads nodes, int growthBytesMax) {
         this.tree = tree;
-        this.nodes = new NodeReads(tree, acls, growthBytesMax, 0);
+        this.nodes = nodes;
         this.growthBytesMax = growthBytesMax;
+        this.longBytesMax = Math.min(LONG_REPLY_BYTES_MAX, growthBytesMax / EXPECTED_SHARE);
+        this.connectionBytesMax = Math.max(REPLY_BYTES_MIN, longBytesMax / 2);
     }
 
     /** Whether this read, the first that waits, keeps a write waiting and need not; if there is room for its reply, which only the tree tells. */
@@ -98,15 +109,9 @@ final class Overtaking {
     /** It goes among the writes in flight, if there is room for its reply. Behind the gate. */
     boolean tryAdd(Pending read) {
         Connection connection = read.connection;
-        long bytes = nodes.expectedBytes(read.body);
-        if (read.body instanceof GetData && connection.longWrites > 0) {
-            bytes = Math.max(bytes, connection.longestWriteBytes); // It may be that data.
-        } else if (read.body instanceof MultiRead multi && connection.longWrites > 0) {
-            bytes += (long) Math.min(multi.ops().size(), connection.longWrites) * connection.longestWriteBytes;
-        }
+        long bytes = expectedBytes(read.body, connection.dataInFlight);
         long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
-        if (connection.overtakenBytes + bytes > REPLY_BYTES_MAX
-                || expectedLongBytes + longBytes > Math.min(LONG_REPLY_BYTES_MAX, growthBytesMax / EXPECTED_SHARE)) {
+        if (connection.overtakenBytes + bytes > connectionBytesMax || expectedLongBytes + longBytes > longBytesMax) {
             return false;
         }
         expectedLongBytes += longBytes;
@@ -117,6 +122,20 @@ final class Overtaking {
         return true;
     }
 
+    /** A read may find what its own connection is writing. */
+    private long expectedBytes(ClientRequest read, DataInFlight written) {
+        if (written != null && read instanceof MultiRead multi) {
+            return NodeReads.PART_BYTES
+                    + multi.ops().stream()
+                            .mapToLong(op -> expectedBytes(op, written))
+                            .sum();
+        }
+        long asItIs = nodes.expectedBytes(read);
+        return written != null && read instanceof GetData
+                ? Math.max(asItIs, NodeReads.PART_BYTES + written.bytesAt(read.path()))
+                : asItIs;
+    }
+
     /** Whether this write, the first that waits, may go now. The end of a local session is no transaction: nothing would be looked up. */
     static boolean mayGo(Pending write) {
         return write.type != OpCode.CLOSE_SESSION || write.connection.overtakenBytes == 0;
@@ -125,9 +144,11 @@ final class Overtaking {
     /** Before the replica gets it. */
     static void onSubmitted(Pending write) {
         Connection connection = write.connection;
-        if (write.frameBytes > SLACK_BYTES) {
-            connection.longestWriteBytes =
-                    Math.max(write.frameBytes, connection.longWrites++ == 0 ? 0 : connection.longestWriteBytes);
+        if (DataInFlight.mayCount(write.frameBytes)) {
+            if (connection.dataInFlight == null) {
+                connection.dataInFlight = new DataInFlight();
+            }
+            connection.dataInFlight.add(write.body);
         }
         if (write.type != OpCode.SYNC && !connection.unclaimedReads.isEmpty()) {
             write.readsBefore = List.copyOf(connection.unclaimedReads);
@@ -136,8 +157,8 @@ final class Overtaking {
     }
 
     static void onAnswered(Pending write) {
-        if (write.frameBytes > SLACK_BYTES) {
-            write.connection.longWrites--;
+        if (DataInFlight.mayCount(write.frameBytes)) {
+            write.connection.dataInFlight.remove(write.body);
         }
     }
 
@@ -191,13 +212,23 @@ final class Overtaking {
         scratch.clear();
         ErrorCode err = nodes.serve(read, scratch);
         long growth = growth(read, scratch.size());
-        Found found =
-                err == null || (full && growth > 0) ? null : new Found(tree.lastZxid(), err, scratch.toByteArray());
+        Found found = err == null || (full && growth > 0) ? null : new Found(tree.lastZxid(), err, takeBody());
         foundGrowth += found == null ? 0 : growth;
-        if (scratch.size() > REPLY_BYTES_MAX) {
+        if (scratch.size() > REPLY_BYTES_MIN) {
             scratch.release();
         }
         return found;
+    }
+
+    /** Who asks again and again for what does not change gets the same array. */
+    private byte[] takeBody() {
+        if (scratch.size() <= Reads.LONG_BYTES || scratch.size() > REPLY_BYTES_MIN) {
+            return scratch.toByteArray();
+        }
+        if (!Arrays.equals(lastLongBody, 0, lastLongBody.length, scratch.array(), 0, scratch.size())) {
+            lastLongBody = scratch.toByteArray();
+        }
+        return lastLongBody;
     }
 
     /** The cursor has come to where these were looked up. */

@@ -36,12 +36,6 @@ final class Reads {
     static final int LONG_BYTES = 16 << 10;
     private static final int LONG_CHILDREN = 512;
 
-    /** For each loop: four of the longest lists that clients take by default. */
-    private static final int LISTING_BYTES_MAX = 4 << 20;
-
-    /** Of the longest multiRead, which goes by the heap. */
-    private static final int LISTING_SHARE = 16;
-
     private final Tree tree;
     private final AclRules acls;
     private final NodeReads nodes;
@@ -58,11 +52,10 @@ final class Reads {
             Authenticator authenticator,
             WatchTable<Connection> watches,
             RecentChanges recent,
-            int multiReadBytesMax) {
+            NodeReads nodes) {
         this.tree = tree;
         this.acls = acls;
-        this.nodes = new NodeReads(
-                tree, acls, multiReadBytesMax, Math.min(LISTING_BYTES_MAX, multiReadBytesMax / LISTING_SHARE));
+        this.nodes = nodes;
         this.authenticator = authenticator;
         this.watches = watches;
         this.recent = recent;

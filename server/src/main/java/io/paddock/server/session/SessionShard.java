@@ -110,8 +110,9 @@ public final class SessionShard {
         this.intake = new Intake(authenticator, options, clock, backlog, this::enqueue);
         this.events = new Events(watches, acls, outbox, meter, limitListener);
         this.cursor = new StreamCursor(start, gate, clock, events, new Told());
-        this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), limits.multiReadBytesMax());
-        this.overtaking = new Overtaking(tree, acls, limits.multiReadBytesMax());
+        NodeReads nodes = new NodeReads(tree, acls, limits.multiReadBytesMax());
+        this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), nodes);
+        this.overtaking = new Overtaking(tree, nodes, limits.multiReadBytesMax());
         this.order = new RequestOrder(
                 this,
                 new Answers(tree, reads, outbox, limits, clock, meter),

@@ -102,6 +102,20 @@ class UntakenOutputTest {
     }
 
     @Test
+    void whatIsFlushedTogetherDoesNotWaitBehindItself() {
+        ClientPortBench.ClientChannel channel = port.connected();
+        channel.room = 0;
+        FrameHandler handler = channel.pipeline().get(FrameHandler.class);
+        for (int i = 0; i < 10; i++) {
+            handler.send(new byte[ClientPortBench.UNTAKEN_BYTES_MAX], 0, ClientPortBench.UNTAKEN_BYTES_MAX);
+        }
+        handler.flush();
+        channel.runPendingTasks();
+        assertThat(channel.isOpen()).isTrue();
+        assertThat(port.untaken.bytes()).isZero();
+    }
+
+    @Test
     void aClientThatTakesWhatItIsSentMayStayBehind() {
         ClientPortBench.ClientChannel channel = port.connected();
         channel.room = 0;

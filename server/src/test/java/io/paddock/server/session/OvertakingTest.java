@@ -191,6 +191,51 @@ class OvertakingTest {
     }
 
     @Test
+    void listsTakeTheRoomThatTheirNamesNeed() {
+        client.ok(Client.create("/a"));
+        for (int i = 0; i < 600; i++) {
+            client.ok(Client.create("/a/" + i));
+        }
+        for (int i = 0; i < 100; i++) {
+            client.send(setData("/", "next"));
+            client.send(new GetChildren(Path.of("/a"), false));
+        }
+        forceOnce();
+        assertThat(client.taken()).hasSize(200);
+    }
+
+    @Test
+    void longWritesDoNotCountAgainstReadsOfOtherZnodes() {
+        client.ok(Client.create("/long"));
+        for (int i = 0; i < 5; i++) {
+            client.send(setData("/long", "x".repeat(LONG_BYTES)));
+            client.send(getData("/"));
+        }
+        forceOnce();
+        assertThat(client.taken()).hasSize(10);
+    }
+
+    @Test
+    void longRepliesStandWholeBetweenEventsAndShortOnes() {
+        String first = "x".repeat(17_000);
+        String second = "x".repeat(16_999) + "y";
+        client.ok(Client.create("/a"));
+        client.send(setData("/a", first));
+        client.send(getData("/a"));
+        client.send(watchData("/a"));
+        client.send(setData("/a", second));
+        client.send(getData("/a"));
+        client.send(delete("/a"));
+        forceOnce();
+        List<Client.Frame> frames = client.takenFrames();
+        assertThat(frames).hasSize(7);
+        assertThat(List.of(frames.get(1), frames.get(2), frames.get(5)))
+                .extracting(OvertakingTest::data)
+                .containsExactly(first, first, second);
+        assertThat(frames.get(3).header().xid()).as("the event").isEqualTo(-1);
+    }
+
+    @Test
     void aReadDoesNotWaitForTheForceOfTheWriteThatHasPassedIt() {
         client.send(1, Client.create("/a"));
         client.endBurst();
@@ -320,7 +365,7 @@ class OvertakingTest {
         client.writable = false;
         bench.settle();
         int sent = client.taken().size();
-        assertThat(sent).isBetween(2, 2 * (Overtaking.REPLY_BYTES_MAX / 16_000 + 2));
+        assertThat(sent).isBetween(2, 2 * (Overtaking.REPLY_BYTES_MIN / 16_000 + 2));
         client.writable = true;
         bench.shard.onWritable(client.connection);
         bench.settle();
