@@ -44,14 +44,19 @@ public final class Retention {
         this.logDirectory = logDirectory;
     }
 
-    /** The files that {@link #purge} would remove: snapshots, then logs. Reads the snapshots that are to stay. */
+    /** The files that {@link #purge} would remove: snapshots, then logs. Reads the snapshots that are to stay, unless nothing would go if all were whole. */
     public List<Path> removable(int keep) throws IOException {
         if (keep < KEEP_MIN) {
             throw new IllegalArgumentException("count should be greater than or equal to " + KEEP_MIN);
         }
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
-        if (snapshots.isEmpty() || needlessFrom(snapshots.get(0).zxid()).isEmpty()) {
-            return List.of(); // Whichever stay: so none is read.
+        List<Long> zxids = snapshots.stream()
+                .map(SnapshotFile::zxid)
+                .distinct()
+                .limit(keep)
+                .toList();
+        if (zxids.isEmpty() || needlessFrom(zxids.get(zxids.size() - 1)).isEmpty()) {
+            return List.of(); // So none is read.
         }
         long oldestKept = oldestKept(snapshots, keep);
         return oldestKept < 0 ? List.of() : needlessFrom(oldestKept);

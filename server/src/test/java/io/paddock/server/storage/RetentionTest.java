@@ -35,6 +35,15 @@ class RetentionTest {
     }
 
     @Test
+    void noSnapshotIsReadWholeWhereNothingCanGo() throws IOException {
+        snapshots(0x20, 0x30, 0x40);
+        logs("log.1f", "log.2f", "log.3f");
+        long before = disk.bytesRead();
+        assertThat(purge(3)).isEmpty();
+        assertThat(disk.bytesRead() - before).isLessThan(disk.size(SNAPSHOTS.resolve("snapshot.20")));
+    }
+
+    @Test
     void aSnapshotThatCannotBeReadDoesNotCount() throws IOException {
         snapshots(0x10, 0x20, 0x30, 0x40, 0x50);
         disk.flip(SNAPSHOTS.resolve("snapshot.40"), 30, 1);

@@ -56,6 +56,8 @@ public final class SimDisk implements Disk {
     private long directBytes;
     private String directFailure;
 
+    private long bytesRead;
+
     public SimDisk(long seed) {
         random = new Random(seed);
     }
@@ -81,6 +83,10 @@ public final class SimDisk implements Disk {
      */
     public void losePowerAfter(int changes) {
         changesUntilPowerLoss = changes;
+    }
+
+    long bytesRead() {
+        return bytesRead;
     }
 
     private void needPower() {
@@ -412,6 +418,7 @@ public final class SimDisk implements Disk {
             }
             int count = (int) Math.min(into.remaining(), inode.size - position);
             into.put(inode.bytes, (int) position, count);
+            bytesRead += count;
             return count;
         }
 
