@@ -3,7 +3,7 @@ package io.paddock.server.zab;
 /**
  * How long this peer bears the silence of a leader that sends PINGs often. It learns from silences that ended: what a leader
  * came back from once is taken for its way to be, and the next leader is given twice as long, for a while. So machines that
- * pause longer than others are not left again and again.
+ * pause longer than others are not left again and again. Where such pauses recur, the while is several times what lay between the last two.
  *
  * <p>Only speed depends on it, never safety: leaving a leader that lives costs an election.
  *
@@ -14,12 +14,20 @@ public final class SilenceLimit {
     /** Longer than the time between two full collections of a server that has few of them. */
     private static final long REMEMBERED_MS = 10 * 60_000;
 
+    private static final long REMEMBERED_MS_MAX = 24 * 3_600_000L;
+    private static final int REMEMBERED_GAPS = 4;
+
+    private static final long NEVER = Long.MIN_VALUE;
     private static final long NOBODY = Long.MIN_VALUE;
 
     private final long leastMs;
     private final long mostMs;
     private long learnedMs;
-    private long learnedAtMs;
+    private long rememberedUntilMs = NEVER;
+
+    /** When a silence ended that the least limit does not bear. */
+    private long exceededAtMs = NEVER;
+
     private long left = NOBODY;
     private long leftAtMs;
     /** The limit of that moment. */
@@ -32,7 +40,7 @@ public final class SilenceLimit {
     }
 
     public long ms(long nowMs) {
-        if (nowMs - learnedAtMs > REMEMBERED_MS) {
+        if (nowMs > rememberedUntilMs) {
             learnedMs = leastMs;
         }
         return learnedMs;
@@ -43,8 +51,18 @@ public final class SilenceLimit {
         long wantedMs = Math.min(mostMs, 2 * silenceMs);
         if (wantedMs > leastMs && wantedMs >= ms(nowMs)) {
             learnedMs = wantedMs;
-            learnedAtMs = nowMs;
+            remember(REMEMBERED_MS, nowMs);
         }
+        if (silenceMs >= leastMs) {
+            if (exceededAtMs != NEVER && nowMs - exceededAtMs < REMEMBERED_MS_MAX) {
+                remember(Math.min(REMEMBERED_MS_MAX, REMEMBERED_GAPS * (nowMs - exceededAtMs)), nowMs);
+            }
+            exceededAtMs = nowMs;
+        }
+    }
+
+    private void remember(long forMs, long nowMs) {
+        rememberedUntilMs = Math.max(rememberedUntilMs, nowMs + forMs);
     }
 
     /** This leader was left because it was silent for as long as this peer can bear. */
