@@ -31,8 +31,8 @@ final class QuorumPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuorumPort.class);
 
-    /** What is sent and not flushed leaves after so long. */
-    private static final int FLUSH_MS = 20;
+    /** What is sent and not flushed leaves after so long. A member flushes behind each step, and should not be woken for this. */
+    private static final int FLUSH_MS = 1_000;
 
     /**
      * A learner is often a moment earlier than its leader, which opens its port when it knows that it is one: a dial that is

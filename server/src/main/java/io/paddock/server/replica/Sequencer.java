@@ -62,6 +62,9 @@ final class Sequencer {
     /** The first of the present portions was. Before that this leader may be cut off, which is why it hears no session. */
     private boolean portionsAreCommitted;
 
+    /** As {@link #portionEnd}, of deletions by the sweeper. A tick does not wait for it. */
+    private long sweptEnd;
+
     /** Of all that was proposed here. */
     private long proposedBytes;
 
@@ -193,10 +196,22 @@ final class Sequencer {
         if (portionEnd == 0) {
             expirePortion();
         }
-        sweeper.onTick(nowMs, time.wallMs(), request -> write(request, null));
+        onSwept(sweeper.onTick(nowMs, time.wallMs(), request -> write(request, null)));
+    }
+
+    /** As {@link Replica#restMs}. */
+    long restMs() {
+        return Math.min(sessions.restMs(time.nowMs()), sweeper.restMs(time.nowMs()));
+    }
+
+    private void onSwept(boolean leftSome) {
+        sweptEnd = leftSome && leading.accepts() ? leading.nextZxid() - 1 : 0;
     }
 
     void afterCommits() {
+        if (sweptEnd != 0 && leading.committed() >= sweptEnd && leading.accepts()) {
+            onSwept(sweeper.deletePortion(time.nowMs(), time.wallMs(), request -> write(request, null)));
+        }
         if (portionEnd != 0 && (leading.committed() >= portionEnd || mayRunAhead())) {
             portionEnd = 0;
             expirePortion();

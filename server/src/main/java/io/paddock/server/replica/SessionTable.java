@@ -121,6 +121,11 @@ final class SessionTable {
         return ids;
     }
 
+    /** For how long no session expires. */
+    long restMs(long nowMs) {
+        return buckets.isEmpty() ? Long.MAX_VALUE : buckets.firstKey() - nowMs;
+    }
+
     /** The process stood still: nobody could be heard meanwhile, so every deadline moves. */
     void forgive(long nowMs) {
         sessions.forEach((id, session) -> {

@@ -51,7 +51,8 @@ final class Sweeper {
         this.options = options;
     }
 
-    void onTick(long nowMs, long wallMs, Consumer<WriteRequest> submit) {
+    /** As {@link #deletePortion}. */
+    boolean onTick(long nowMs, long wallMs, Consumer<WriteRequest> submit) {
         if (nextLookMs == Long.MIN_VALUE) {
             nextLookMs = nowMs + options.sweepIntervalMs();
         }
@@ -63,6 +64,11 @@ final class Sweeper {
                     .iterator();
         }
         look(wallMs);
+        return deletePortion(nowMs, wallMs, submit);
+    }
+
+    /** Answers whether more could be deleted at once. */
+    boolean deletePortion(long nowMs, long wallMs, Consumer<WriteRequest> submit) {
         long pauseMs = 60_000L / Math.max(1, options.sweepsPerMinuteMax());
         for (int i = 0; i < CANDIDATES_PER_TICK && !candidates.isEmpty() && nowMs >= nextDeletionMs; i++) {
             Path path = pathIfStillDue(candidates.remove(), wallMs);
@@ -72,6 +78,12 @@ final class Sweeper {
                 submit.accept(new WriteRequest(null, 0, 0, OpCode.DELETE_CONTAINER, delete, NOBODY));
             }
         }
+        return !candidates.isEmpty() && nowMs >= nextDeletionMs;
+    }
+
+    /** For how long it needs no tick. */
+    long restMs(long nowMs) {
+        return candidates.isEmpty() && !unseen.hasNext() && nextLookMs > nowMs ? nextLookMs - nowMs : 0;
     }
 
     private void look(long wallMs) {

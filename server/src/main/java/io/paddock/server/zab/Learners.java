@@ -369,4 +369,8 @@ final class Learners {
             drop(learner, learner + (stuck ? " does not acknowledge" : " is silent"), effects);
         }
     }
+
+    boolean allServe() {
+        return byLink.values().stream().allMatch(learner -> learner.phase() == Learner.Phase.SERVING);
+    }
 }

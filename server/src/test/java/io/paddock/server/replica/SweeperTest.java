@@ -189,6 +189,24 @@ class SweeperTest {
     }
 
     @Test
+    void withoutALimitTheNextPortionFollowsTheCommitOfTheLast() {
+        ReplicaBench fast =
+                new ReplicaBench(new Tree(1), new ReplicaOptions(1, 1000, INTERVAL_MS, Integer.MAX_VALUE, 0, true));
+        long id = fast.open(connection, Integer.MAX_VALUE / 2);
+        for (int i = 0; i < 3 * Sweeper.CANDIDATES_PER_TICK; i++) {
+            fast.write(ASKER, id, connection, ttl("/t" + i, 1));
+        }
+        fast.sync();
+
+        fast.pass(INTERVAL_MS);
+        for (int portion = 0; portion < 3; portion++) {
+            assertThat(fast.replica.outstanding()).isEqualTo(Sweeper.CANDIDATES_PER_TICK);
+            fast.sync();
+        }
+        assertThat(fast.tree.ttlNodes()).isEmpty();
+    }
+
+    @Test
     void aCheckOfVeryManyGoesOnInTheNextTickWithThoseThatAreStillThere() {
         for (int i = 0; i < Sweeper.LOOKS_PER_TICK; i++) {
             bench.write(ASKER, session, connection, create("/c" + i, CreateMode.CONTAINER));

@@ -47,7 +47,7 @@ class LeaderSilenceTest {
         nowMs += 30_000; // It did not run.
         look();
         assertThat(world.take()).isEmpty();
-        pass(940);
+        pass(730); // It cannot tell the first 250 ms from a rest.
         assertThat(left).isNull();
         pass(40);
         assertThat(left).isNotNull();
@@ -130,6 +130,35 @@ class LeaderSilenceTest {
         assertThat(self.silenceLimit().ms(nowMs)).isEqualTo(1_400);
         assertThat(self.silenceLimit().ms(nowMs + 10 * 60_000)).isEqualTo(1_400);
         assertThat(self.silenceLimit().ms(nowMs + 10 * 60_000 + 1)).isEqualTo(1_000);
+    }
+
+    @Test
+    void pausesThatRecurAreRememberedForLongerThanLiesBetweenThem() {
+        long hour = 3_600_000;
+        SilenceLimit limit = self.silenceLimit();
+        for (long at : new long[] {0, hour}) {
+            assertThat(limit.ms(at)).isEqualTo(1_000);
+            limit.gaveUp(LEADER, at);
+            limit.onLeading(LEADER, at + 300);
+        }
+        for (long at = 2 * hour; at <= 48 * hour; at += hour) {
+            assertThat(limit.ms(at)).isGreaterThanOrEqualTo(2_000);
+            limit.cameBack(at == 2 * hour ? 1_500 : 1_100, at);
+        }
+        assertThat(limit.ms(52 * hour + 1)).as("when they have ceased").isEqualTo(1_000);
+    }
+
+    @Test
+    void itRestsUntilAPingIsOverdueAndThatTimeCountsInFull() {
+        pings(3, 200);
+        assertThat(silence.restMs()).isEqualTo(250);
+        nowMs += 250;
+        look();
+        assertThat(silence.restMs()).isNotPositive();
+        pass(740);
+        assertThat(left).isNull();
+        pass(20);
+        assertThat(left).isNotNull();
     }
 
     private static Self self() {

@@ -123,6 +123,9 @@ final class Simulation {
         if (readers.chance(0.3)) {
             simulation.peers.values().forEach(peer -> peer.longReaders().comeBy(readers.fork()));
         }
+        if (readers.chance(0.7)) {
+            simulation.peers.values().forEach(SimPeer::restWhenIdle);
+        }
         return simulation;
     }
 

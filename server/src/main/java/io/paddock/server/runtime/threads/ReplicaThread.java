@@ -101,6 +101,10 @@ public final class ReplicaThread implements Runnable {
     private boolean acknowledges;
 
     private long nextTickNanos;
+
+    /** Later than {@link #nextTickNanos} while a member rests. Whatever wakes it is followed by a tick as soon as ever. */
+    private long wakeNanos;
+
     private boolean stopping;
     private long stopByNanos;
     /** Written by this thread, or before its start; read by any. */
@@ -339,7 +343,7 @@ public final class ReplicaThread implements Runnable {
         nextTickNanos = System.nanoTime();
         try {
             while (round()) {
-                mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
+                mailbox.await(mailbox.isEmpty() ? wakeNanos - System.nanoTime() : 0);
             }
         } finally {
             gate.releaseDoor();
@@ -388,8 +392,10 @@ public final class ReplicaThread implements Runnable {
         try {
             if (!abandoned) {
                 long now = beginStep();
-                takeMailAndTick(now);
+                boolean ticked = takeMailAndTick(now);
                 endStep();
+                long restNanos = ticked && !hasGuests ? TimeUnit.MILLISECONDS.toNanos(replica.restMs()) : 0;
+                wakeNanos = restNanos > tickNanos ? now + restNanos : nextTickNanos;
             }
             return !isDone();
         } finally {
@@ -407,7 +413,8 @@ public final class ReplicaThread implements Runnable {
         return now;
     }
 
-    private void takeMailAndTick(long now) {
+    /** Answers whether a tick was due. */
+    private boolean takeMailAndTick(long now) {
         int submitted = 0;
         for (int i = 0; i < ROUND_ENTRIES && appendBytes < ROUND_BYTES && submitted < ROUND_SUBMISSIONS; i++) {
             Object entry = mailbox.poll();
@@ -420,10 +427,12 @@ public final class ReplicaThread implements Runnable {
             }
         }
         measurePrepared(submitted, now);
-        if (now - nextTickNanos >= 0) {
+        boolean due = now - nextTickNanos >= 0;
+        if (due) {
             nextTickNanos = now + tickNanos;
             replica.onTick();
         }
+        return due;
     }
 
     private void measurePrepared(int submitted, long sinceNanos) {
