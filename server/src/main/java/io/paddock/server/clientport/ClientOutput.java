@@ -97,6 +97,10 @@ final class ClientOutput {
         return shared.hasRoomForLongReply();
     }
 
+    boolean hasRoomForBurst() {
+        return shared.hasRoomForBurst();
+    }
+
     /**
      * Null, or why the connection is to be closed.
      *

@@ -420,6 +420,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     }
 
     @Override
+    public boolean hasRoomForBurst() {
+        return output.hasRoomForBurst();
+    }
+
+    @Override
     public boolean isWritable() {
         return context.channel().isWritable();
     }

@@ -62,6 +62,11 @@ final class UntakenOutput {
         return waiting.get() <= 2 * allBytesMax;
     }
 
+    /** Far from where a connection is closed for the sum. */
+    boolean hasRoomForBurst() {
+        return waiting.get() <= allBytesMax / (2 * BURST_PARTS);
+    }
+
     long bytes() {
         return all.get();
     }

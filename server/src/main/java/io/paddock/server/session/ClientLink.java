@@ -19,6 +19,11 @@ public interface ClientLink {
         return true;
     }
 
+    /** Whether so little waits for all clients of this server that one of them may be sent megabytes that it has not room for. */
+    default boolean hasRoomForBurst() {
+        return true;
+    }
+
     /**
      * True if the client has taken some of the output that waited for it at the last call: then it lives, though what it
      * sends may not be read meanwhile. A link may end itself if it has long held room that others need.

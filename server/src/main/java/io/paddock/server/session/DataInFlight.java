@@ -1,5 +1,6 @@
 package io.paddock.server.session;
 
+import io.paddock.common.CreateMode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
@@ -9,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path. Of shorter data only the longest is,
- * which costs the many writes of a kilobyte no look-up.
+ * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path. Of shorter data, and of that
+ * with a sequential name, only the longest is, which costs the many writes of a kilobyte no look-up.
  *
  * <p>Owned by the event loop of the connection.
  */
@@ -49,25 +50,27 @@ final class DataInFlight {
         change(write, -1);
     }
 
-    /** At most, but for data that is not counted and names that are sequential. */
+    /** At most, but for data that is not counted. */
     int bytesAt(Path path) {
         Longest there = byPath.isEmpty() ? null : byPath.get(path);
-        return there == null ? anywhere.bytes : there.bytes;
+        return Math.max(anywhere.bytes, there == null ? 0 : there.bytes);
     }
 
     private void change(ClientRequest write, int by) {
         if (write instanceof SetData set) {
             change(set.path(), set.data(), by);
         } else if (write instanceof Create create) {
-            change(create.path(), create.data(), by);
+            CreateMode mode = CreateMode.of(create.flags());
+            change(mode != null && mode.isSequential() ? null : create.path(), create.data(), by);
         } else if (write instanceof Multi multi) {
             multi.ops().forEach(op -> change(op, by));
         }
     }
 
+    /** @param path null if it is not known */
     private void change(Path path, byte[] data, int by) {
         int bytes = data == null ? 0 : data.length;
-        if (bytes >= BY_PATH_BYTES_MIN) {
+        if (bytes >= BY_PATH_BYTES_MIN && path != null) {
             Longest there = byPath.computeIfAbsent(path, first -> new Longest());
             there.change(by, bytes);
             if (there.count == 0) {

@@ -34,7 +34,7 @@ final class Listings {
     }
 
     private final Tree tree;
-    private final long bytesMax;
+    private long bytesMax;
 
     /** By the number of the parent; the one that was used last stands last. */
     private final Map<Integer, Listing> byNode = new LinkedHashMap<>(16, 0.75f, true);
@@ -45,6 +45,11 @@ final class Listings {
     Listings(Tree tree, long bytesMax) {
         this.tree = tree;
         this.bytesMax = bytesMax;
+    }
+
+    /** If that is more than it may keep already. */
+    void allow(long moreBytes) {
+        bytesMax = Math.max(bytesMax, moreBytes);
     }
 
     /** As {@link Tree#writeChildren}. */

@@ -28,11 +28,11 @@ final class NodeReads {
     /** Beside its data or the names of children, and for each entry of an ACL: generously. */
     static final int PART_BYTES = 128;
 
-    /** For each loop: sixteen of the longest lists that clients take by default. */
-    private static final int LISTING_BYTES_MAX = 16 << 20;
+    /** For each loop: four of the longest lists that clients take by default. */
+    private static final int LISTING_BYTES_MAX = 4 << 20;
 
     /** Of the longest multiRead, which goes by the heap. */
-    private static final int LISTING_SHARE = 8;
+    private static final int LISTING_SHARE = 16;
 
     private final Tree tree;
     private final AclRules acls;
@@ -44,6 +44,10 @@ final class NodeReads {
         this.multiReadBytesMax = multiReadBytesMax;
         this.tree = tree;
         this.acls = acls;
+    }
+
+    void keepListings(long bytes) {
+        listings.allow(bytes);
     }
 
     /** A sync is among them where it is a read: on a server that is alone. */

@@ -37,11 +37,11 @@ final class Overtaking {
         }
     }
 
-    /** Of the overtaken reads of one connection, however small the heap is. Their replies cannot wait for a client that is slow to take them. */
-    static final int REPLY_BYTES_MIN = 1 << 20;
+    /** Of the overtaken reads of one connection, unless it borrows. Their replies cannot wait for a client that is slow to take them. */
+    static final int REPLY_BYTES_MAX = 1 << 20;
 
-    /** Of the long ones of all connections: the replica copies them while it has the gate. One connection may have half of it. */
-    private static final int LONG_REPLY_BYTES_MAX = 16 << 20;
+    /** Of the long ones of all connections, unless they borrow: the replica copies them while it has the gate. */
+    private static final int LONG_REPLY_BYTES_MAX = 4 << 20;
 
     /** They are looked for each time that there may be room. */
     private static final int MULTI_READ_PARTS_MAX = 1_000;
@@ -56,7 +56,9 @@ final class Overtaking {
     private final NodeReads nodes;
     private final int growthBytesMax;
     private final int longBytesMax;
-    private final int connectionBytesMax;
+
+    /** Bytes, for all loops. */
+    private SpareRoom spare = SpareRoom.NONE;
 
     /** What the long replies are expected to take that are not answered. */
     private long expectedLongBytes;
@@ -79,7 +81,10 @@ final class Overtaking {
         this.nodes = nodes;
         this.growthBytesMax = growthBytesMax;
         this.longBytesMax = Math.min(LONG_REPLY_BYTES_MAX, growthBytesMax / EXPECTED_SHARE);
-        this.connectionBytesMax = Math.max(REPLY_BYTES_MIN, longBytesMax / 2);
+    }
+
+    void borrowFrom(SpareRoom bytes) {
+        spare = bytes;
     }
 
     /** Whether this read, the first that waits, keeps a write waiting and need not; if there is room for its reply, which only the tree tells. */
@@ -111,15 +116,26 @@ final class Overtaking {
         Connection connection = read.connection;
         long bytes = expectedBytes(read.body, connection.dataInFlight);
         long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
-        if (connection.overtakenBytes + bytes > connectionBytesMax || expectedLongBytes + longBytes > longBytesMax) {
+        if (connection.overtakenBytes + bytes <= REPLY_BYTES_MAX && expectedLongBytes + longBytes <= longBytesMax) {
+            expectedLongBytes += longBytes;
+        } else if (connection.link.hasRoomForBurst() && tryBorrow(bytes)) {
+            read.borrows = true;
+        } else {
             return false;
         }
-        expectedLongBytes += longBytes;
         read.expectedBytes = (int) bytes;
         connection.overtakenBytes += read.expectedBytes;
         connection.inFlight.add(read);
         connection.unclaimedReads.add(read);
         return true;
+    }
+
+    private boolean tryBorrow(long bytes) {
+        int loan = spare.borrow((int) Math.min(bytes, Integer.MAX_VALUE));
+        if (loan < bytes) {
+            spare.giveBack(loan);
+        }
+        return loan == bytes;
     }
 
     /** A read may find what its own connection is writing. */
@@ -184,7 +200,11 @@ final class Overtaking {
 
     private void release(Pending pending) {
         pending.connection.overtakenBytes -= pending.expectedBytes;
-        expectedLongBytes -= pending.expectedBytes > Reads.LONG_BYTES ? pending.expectedBytes : 0;
+        if (pending.borrows) {
+            spare.giveBack(pending.expectedBytes);
+        } else if (pending.expectedBytes > Reads.LONG_BYTES) {
+            expectedLongBytes -= pending.expectedBytes;
+        }
     }
 
     /** For the replica, behind the gate. */
@@ -214,7 +234,7 @@ final class Overtaking {
         long growth = growth(read, scratch.size());
         Found found = err == null || (full && growth > 0) ? null : new Found(tree.lastZxid(), err, takeBody());
         foundGrowth += found == null ? 0 : growth;
-        if (scratch.size() > REPLY_BYTES_MIN) {
+        if (scratch.size() > REPLY_BYTES_MAX) {
             scratch.release();
         }
         return found;
@@ -222,7 +242,7 @@ final class Overtaking {
 
     /** Who asks again and again for what does not change gets the same array. */
     private byte[] takeBody() {
-        if (scratch.size() <= Reads.LONG_BYTES || scratch.size() > REPLY_BYTES_MIN) {
+        if (scratch.size() <= Reads.LONG_BYTES || scratch.size() > REPLY_BYTES_MAX) {
             return scratch.toByteArray();
         }
         if (!Arrays.equals(lastLongBody, 0, lastLongBody.length, scratch.array(), 0, scratch.size())) {

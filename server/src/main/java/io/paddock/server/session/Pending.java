@@ -53,6 +53,9 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
     /** Of an overtaken read: what its reply was expected to take. */
     int expectedBytes;
 
+    /** These bytes are of the room that all loops share. */
+    boolean borrows;
+
     /** Of an overtaken read: the loop has answered it, which the gate tells the replica. Of a sync: it was answered before its own answer came. */
     boolean taken;
 

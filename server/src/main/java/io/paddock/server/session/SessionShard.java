@@ -63,6 +63,7 @@ public final class SessionShard {
     private final Events events;
     final StreamCursor cursor;
     final Reads reads;
+    private final NodeReads nodes;
     final ReadBudget budget = new ReadBudget();
     private final RequestOrder order;
     private final Gathering gathering = new Gathering();
@@ -110,7 +111,7 @@ public final class SessionShard {
         this.intake = new Intake(authenticator, options, clock, backlog, this::enqueue);
         this.events = new Events(watches, acls, outbox, meter, limitListener);
         this.cursor = new StreamCursor(start, gate, clock, events, new Told());
-        NodeReads nodes = new NodeReads(tree, acls, limits.multiReadBytesMax());
+        this.nodes = new NodeReads(tree, acls, limits.multiReadBytesMax());
         this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), nodes);
         this.overtaking = new Overtaking(tree, nodes, limits.multiReadBytesMax());
         this.order = new RequestOrder(
@@ -135,6 +136,17 @@ public final class SessionShard {
     /** Before its first client. */
     public void borrowFrom(SpareRoom spare) {
         backlog.borrowFrom(spare);
+    }
+
+    /**
+     * Beyond what each loop has for long replies. Before its first client.
+     *
+     * @param overtaken bytes for replies that writes have passed
+     * @param listingBytes for lists of children that are kept
+     */
+    public void allowLongReplies(SpareRoom overtaken, long listingBytes) {
+        overtaking.borrowFrom(overtaken);
+        nodes.keepListings(listingBytes);
     }
 
     /** A client has connected. */

@@ -2,7 +2,7 @@ package io.paddock.server.session;
 
 /**
  * Room for outstanding requests beyond the share of one loop, which all loops borrow from. Without it the more cores a server has, the fewer
- * requests one client could have under way. Any thread.
+ * requests one client could have under way. Another is for the bytes of replies that writes have {@linkplain Overtaking overtaken}. Any thread.
  */
 public interface SpareRoom {
 

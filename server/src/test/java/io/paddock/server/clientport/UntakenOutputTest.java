@@ -113,6 +113,10 @@ class UntakenOutputTest {
         channel.runPendingTasks();
         assertThat(channel.isOpen()).isTrue();
         assertThat(port.untaken.bytes()).isZero();
+        assertThat(handler.hasRoomForBurst()).isFalse();
+        channel.take(Long.MAX_VALUE);
+        channel.runPendingTasks();
+        assertThat(handler.hasRoomForBurst()).isTrue();
     }
 
     @Test

@@ -129,6 +129,11 @@ final class Client implements ClientLink {
     }
 
     @Override
+    public boolean hasRoomForBurst() {
+        return bench.hasRoomForBursts;
+    }
+
+    @Override
     public boolean tookOutput() {
         return false;
     }

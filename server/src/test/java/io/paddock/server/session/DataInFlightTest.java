@@ -35,12 +35,17 @@ class DataInFlightTest {
     }
 
     @Test
+    void aSequentialNameMayBeAny() {
+        data.add(new Create(OpCode.CREATE, A, new byte[10_000], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
+        assertThat(data.bytesAt(Path.of("/a0000000000"))).isEqualTo(10_000);
+    }
+
+    @Test
     void eachPartOfAMultiCountsByItself() {
         Multi multi = new Multi(List.of(
                 new Create(OpCode.CREATE, A, new byte[10_000], Acl.OPEN, CreateMode.PERSISTENT),
                 new SetData(Path.ROOT, new byte[1_000], -1),
-                new SetData(B, null, -1),
-                new SetData(null, new byte[10_000], -1)));
+                new SetData(B, null, -1)));
         data.add(multi);
         assertThat(data.bytesAt(A)).isEqualTo(10_000);
         assertThat(data.bytesAt(B)).as("what is not long may be anywhere").isEqualTo(1_000);

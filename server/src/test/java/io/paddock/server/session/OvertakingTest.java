@@ -365,7 +365,7 @@ class OvertakingTest {
         client.writable = false;
         bench.settle();
         int sent = client.taken().size();
-        assertThat(sent).isBetween(2, 2 * (Overtaking.REPLY_BYTES_MIN / 16_000 + 2));
+        assertThat(sent).isBetween(2, 2 * (Overtaking.REPLY_BYTES_MAX / 16_000 + 2));
         client.writable = true;
         bench.shard.onWritable(client.connection);
         bench.settle();

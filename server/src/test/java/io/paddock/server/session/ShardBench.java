@@ -128,6 +128,7 @@ final class ShardBench {
     private final AuthOptions auth;
     private final ShardOptions options;
     boolean hasRoomForLongReplies = true;
+    boolean hasRoomForBursts = true;
     long nowMs = 10_000;
     long wallMs = 1_700_000_000_000L;
     private long lastZxid;
@@ -165,13 +166,17 @@ final class ShardBench {
 
     /** Another event loop over the same replica. */
     SessionShard addShard() {
+        return addShard(options);
+    }
+
+    SessionShard addShard(ShardOptions ownOptions) {
         SessionShard added = new SessionShard(
                 tree,
                 gate,
                 this::submit,
                 new AccessRules(auth),
                 new Packets(new AuthPackets(auth)),
-                options,
+                ownOptions,
                 new Clock(),
                 replica.tail(),
                 9,

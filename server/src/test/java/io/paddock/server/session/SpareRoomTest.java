@@ -63,6 +63,42 @@ class SpareRoomTest {
         assertThat(left).isEqualTo(SPARE);
     }
 
+    @Test
+    void overtakenRepliesOfAllLoopsShareTheirBytes() {
+        int replyBytes = 16_000 + NodeReads.PART_BYTES;
+        int own = Overtaking.REPLY_BYTES_MAX / replyBytes;
+        Client first = readerOfNewLoop();
+        Client second = readerOfNewLoop();
+        first.ok(Client.setData("/", "x".repeat(16_000)));
+        left = 10 * replyBytes + 1;
+
+        assertThat(readsPassed(first)).isEqualTo(own + 10);
+        assertThat(readsPassed(second)).isEqualTo(own);
+        first.disconnect();
+        bench.settle();
+        assertThat(second.taken()).hasSize(200);
+        assertThat(left).isEqualTo(10 * replyBytes + 1);
+
+        bench.hasRoomForBursts = false;
+        assertThat(readsPassed(second)).as("while much waits for slow clients").isEqualTo(own);
+    }
+
+    private Client readerOfNewLoop() {
+        SessionShard shard = bench.addShard(new ShardOptions(2000, 20_000, 1_000));
+        shard.allowLongReplies(spare, 0);
+        return bench.client(shard).connect();
+    }
+
+    private int readsPassed(Client client) {
+        int before = bench.submitted.size();
+        for (int i = 0; i < 100; i++) {
+            client.send(Client.create("/s", 2));
+            client.send(Client.getData("/"));
+        }
+        client.endBurst();
+        return bench.submitted.size() - before - 1;
+    }
+
     private Client clientOfNewLoop() {
         SessionShard shard = bench.addShard();
         shard.borrowFrom(spare);

@@ -26,6 +26,9 @@ final class ClientLimits {
 
     private static final long MULTI_READ_PART_OF_HEAP = 16;
 
+    private static final long LONG_REPLY_BYTES_MAX = 16 << 20;
+    private static final long LONG_REPLY_PART_OF_HEAP = 64;
+
     private final ServerConfig config;
     private final int loops;
     private final ConnectionThrottle connectionThrottle;
@@ -85,6 +88,20 @@ final class ClientLimits {
     SpareRoom spareRoom() {
         int all = config.limits().outstandingRequestsMax();
         return new SharedRoom(all > 0 ? all - share(all) : 0);
+    }
+
+    /** Less than may wait for one client that stands still. */
+    SpareRoom spareReplyBytes() {
+        return new SharedRoom(longReplyBytes() / 2);
+    }
+
+    /** For each loop. */
+    int listingBytes() {
+        return share(longReplyBytes());
+    }
+
+    private static int longReplyBytes() {
+        return (int) Math.min(LONG_REPLY_BYTES_MAX, Runtime.getRuntime().maxMemory() / LONG_REPLY_PART_OF_HEAP);
     }
 
     private RequestThrottleOptions throttle(Tuning now) {

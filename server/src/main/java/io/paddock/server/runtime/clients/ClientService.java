@@ -125,6 +125,7 @@ public final class ClientService {
         TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
         StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
         SpareRoom spare = limits.spareRoom();
+        SpareRoom spareReplyBytes = limits.spareReplyBytes();
         cursors = ofTerm;
         termGate = passage;
         served = replica;
@@ -132,6 +133,7 @@ public final class ClientService {
             SessionShard shard = shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter);
             shard.reportCursorTo(ofTerm.ofNextLoop());
             shard.borrowFrom(spare);
+            shard.allowLongReplies(spareReplyBytes, limits.listingBytes());
             return shard;
         });
     }
