@@ -3,7 +3,8 @@ package io.paddock.server.zab;
 /**
  * How long this peer bears the silence of a leader that sends PINGs often. It learns from silences that ended: what a leader
  * came back from once is taken for its way to be, and the next leader is given twice as long, for a while. So machines that
- * pause longer than others are not left again and again. Where such pauses recur, the while is several times what lay between the last two.
+ * pause longer than others are not left again and again. Where such pauses recur, the longer of the last two is
+ * remembered for several times what lay between them.
  *
  * <p>Only speed depends on it, never safety: leaving a leader that lives costs an election.
  *
@@ -23,11 +24,14 @@ public final class SilenceLimit {
     private final long leastMs;
     private final long mostMs;
     private long learnedMs;
-    private long rememberedUntilMs = NEVER;
+    private long learnedAtMs;
 
-    /** When a silence ended that the least limit does not bear. */
+    /** The last silence that the least limit does not bear. */
+    private long exceedingMs;
+
     private long exceededAtMs = NEVER;
-
+    private long recurringMs;
+    private long recurringUntilMs = NEVER;
     private long left = NOBODY;
     private long leftAtMs;
     /** The limit of that moment. */
@@ -40,29 +44,32 @@ public final class SilenceLimit {
     }
 
     public long ms(long nowMs) {
-        if (nowMs > rememberedUntilMs) {
+        if (nowMs - learnedAtMs > REMEMBERED_MS) {
             learnedMs = leastMs;
         }
-        return learnedMs;
+        return nowMs > recurringUntilMs ? learnedMs : Math.max(learnedMs, recurringMs);
     }
 
     /** A silence ended by itself. */
     void cameBack(long silenceMs, long nowMs) {
         long wantedMs = Math.min(mostMs, 2 * silenceMs);
-        if (wantedMs > leastMs && wantedMs >= ms(nowMs)) {
+        if (wantedMs > leastMs && (wantedMs >= learnedMs || nowMs - learnedAtMs > REMEMBERED_MS)) {
             learnedMs = wantedMs;
-            remember(REMEMBERED_MS, nowMs);
+            learnedAtMs = nowMs;
         }
         if (silenceMs >= leastMs) {
-            if (exceededAtMs != NEVER && nowMs - exceededAtMs < REMEMBERED_MS_MAX) {
-                remember(Math.min(REMEMBERED_MS_MAX, REMEMBERED_GAPS * (nowMs - exceededAtMs)), nowMs);
-            }
-            exceededAtMs = nowMs;
+            onExceeded(silenceMs, nowMs);
         }
     }
 
-    private void remember(long forMs, long nowMs) {
-        rememberedUntilMs = Math.max(rememberedUntilMs, nowMs + forMs);
+    private void onExceeded(long silenceMs, long nowMs) {
+        if (exceededAtMs != NEVER && nowMs - exceededAtMs < REMEMBERED_MS_MAX) {
+            long forMs = Math.min(REMEMBERED_MS_MAX, REMEMBERED_GAPS * (nowMs - exceededAtMs));
+            recurringMs = Math.min(mostMs, 2 * Math.max(silenceMs, exceedingMs));
+            recurringUntilMs = Math.max(recurringUntilMs, nowMs + forMs);
+        }
+        exceedingMs = silenceMs;
+        exceededAtMs = nowMs;
     }
 
     /** This leader was left because it was silent for as long as this peer can bear. */

@@ -143,8 +143,9 @@ class LeaderSilenceTest {
         }
         for (long at = 2 * hour; at <= 48 * hour; at += hour) {
             assertThat(limit.ms(at)).isGreaterThanOrEqualTo(2_000);
-            limit.cameBack(at == 2 * hour ? 1_500 : 1_100, at);
+            limit.cameBack(at == 2 * hour ? 1_900 : 1_100, at);
         }
+        assertThat(limit.ms(49 * hour)).as("the long one is forgotten").isEqualTo(2_200);
         assertThat(limit.ms(52 * hour + 1)).as("when they have ceased").isEqualTo(1_000);
     }
 
