@@ -110,6 +110,17 @@ find_heap_flags() {
   esac
 }
 
+# Sets sampling_flags. Before 25 Java wakes twenty times a second to bring some counters of jstat up to date, which is a
+# quarter of what an idle member costs. Java 25 warns of this flag.
+find_sampling_flags() {
+  sampling_flags=()
+  [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -lt 25 ] || return 0
+  case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" in
+    *PerfDataSamplingInterval*) ;;
+    *) sampling_flags=(-XX:PerfDataSamplingInterval=500) ;;
+  esac
+}
+
 # Lets glibc ask for huge pages for what Java allocates outside its heap in pieces of 2 MiB and more: a busy log goes to
 # the disk from there. Other C libraries, and glibc before 2.35, pass over it.
 allow_huge_pages() {
@@ -124,13 +135,14 @@ find_command() {
   use_jars
   find_class_archive classes
   find_heap_flags
+  find_sampling_flags
   local name=zookeeper-$USER-server-$HOSTNAME
   out_file=$ZOO_LOG_DIR/$name.out
   log_file=${ZOO_LOG_FILE:-$name.log}
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file"
     -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" $native_access "${archive_flags[@]}"
-    "${heap_flags[@]}"
+    "${heap_flags[@]}" "${sampling_flags[@]}"
     -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
   command+=($SERVER_JVMFLAGS $JVMFLAGS)

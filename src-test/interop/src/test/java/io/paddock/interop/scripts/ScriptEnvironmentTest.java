@@ -75,6 +75,17 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
+    void aJavaThatSamplesItsCountersDoesSoSeldomUnlessSomebodyElseHasChosen() throws IOException {
+        String seldom = " -XX:PerfDataSamplingInterval=500 ";
+        String file = server.file().toString();
+        assertThat(paddock.zkServer("print-cmd", file).out().contains(seldom))
+                .isEqualTo(Runtime.version().feature() < 25);
+        assertThat(paddock.zkServer(Map.of("JAVA_TOOL_OPTIONS", "-XX:PerfDataSamplingInterval=50"), "print-cmd", file)
+                        .out())
+                .doesNotContain(seldom);
+    }
+
+    @Test
     void javaGivesMemoryBackUnlessSomebodyElseHasChosenHowMuch() throws IOException {
         assertThat(paddock.zkServer("print-cmd", server.file().toString()).out())
                 .contains(" -XX:MinHeapFreeRatio=15 -XX:MaxHeapFreeRatio=30 ");
