@@ -71,7 +71,7 @@ final class Answers {
                 && pending.verdict == null
                 && reads.setWatches(pending, set, out);
         boolean decided = pending.verdict != null && pending.verdictZxid != Pending.ZXID_OF_TREE;
-        long zxid = found != null ? found.zxid() : decided ? pending.verdictZxid : tree.lastZxid();
+        long zxid = decided ? pending.verdictZxid : found != null ? found.zxid() : tree.lastZxid();
         int xid = pending.type == OpCode.PING ? RequestHeader.PING_XID : pending.xid;
         boolean isLogin = pending.type == OpCode.SASL; // It alone has a body with an error, too.
         int start = Replies.begin(out, xid, zxid, isLogin ? pending.verdict.code() : 0);

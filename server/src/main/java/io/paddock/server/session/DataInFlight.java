@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path. Of shorter data, and of that
- * with a sequential name, only the longest is, which costs the many writes of a kilobyte no look-up.
+ * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path, or as being under some sequential name. Of
+ * shorter data only the longest is known, which costs the many writes of a kilobyte no look-up.
  *
  * <p>Owned by the event loop of the connection.
  */
@@ -21,6 +21,9 @@ final class DataInFlight {
     static final int COUNTED_BYTES_MIN = 512;
 
     static final int BY_PATH_BYTES_MIN = 4 << 10;
+
+    /** Of ten characters: the first may be a sign. */
+    private static final int SEQUENCE_DIGITS = 9;
 
     /** The longest of some values, or of those that were with them. */
     private static final class Longest {
@@ -34,6 +37,7 @@ final class DataInFlight {
     }
 
     private final Longest anywhere = new Longest();
+    private final Longest sequential = new Longest();
     private final Map<Path, Longest> byPath = new HashMap<>();
 
     /** Whether a request of that length can have data that counts. */
@@ -53,7 +57,20 @@ final class DataInFlight {
     /** At most, but for data that is not counted. */
     int bytesAt(Path path) {
         Longest there = byPath.isEmpty() ? null : byPath.get(path);
-        return Math.max(anywhere.bytes, there == null ? 0 : there.bytes);
+        int unnamed = sequential.count > 0 && endsWithSequence(path)
+                ? Math.max(sequential.bytes, anywhere.bytes)
+                : anywhere.bytes;
+        return Math.max(unnamed, there == null ? 0 : there.bytes);
+    }
+
+    private static boolean endsWithSequence(Path path) {
+        int digits = 0;
+        for (int at = path.length() - 1;
+                at >= 0 && digits < SEQUENCE_DIGITS && Character.isDigit(path.utf8()[at]);
+                at--) {
+            digits++;
+        }
+        return digits == SEQUENCE_DIGITS;
     }
 
     private void change(ClientRequest write, int by) {
@@ -70,7 +87,9 @@ final class DataInFlight {
     /** @param path null if it is not known */
     private void change(Path path, byte[] data, int by) {
         int bytes = data == null ? 0 : data.length;
-        if (bytes >= BY_PATH_BYTES_MIN && path != null) {
+        if (bytes >= BY_PATH_BYTES_MIN && path == null) {
+            sequential.change(by, bytes);
+        } else if (bytes >= BY_PATH_BYTES_MIN) {
             Longest there = byPath.computeIfAbsent(path, first -> new Longest());
             there.change(by, bytes);
             if (there.count == 0) {

@@ -91,8 +91,7 @@ final class Overtaking {
     static boolean isWanted(Pending read) {
         Connection connection = read.connection;
         return connection.newestWaitingWrite != null
-                && read.verdict == null
-                && (hasBoundedWork(read.body) || needsNoTree(read))
+                && (needsNoTree(read) || (read.verdict == null && hasBoundedWork(read.body)))
                 && connection.link.isWritable()
                 && connection.link.hasRoomForLongReply();
     }
@@ -105,6 +104,9 @@ final class Overtaking {
     }
 
     private static boolean needsNoTree(Pending read) {
+        if (read.verdict != null) {
+            return !read.last && read.type != OpCode.SASL; // Its reply has no body.
+        }
         return read.type == OpCode.PING
                 || read.body instanceof AddWatch
                 || read.body instanceof CheckWatches

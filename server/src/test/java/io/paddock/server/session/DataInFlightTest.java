@@ -35,9 +35,10 @@ class DataInFlightTest {
     }
 
     @Test
-    void aSequentialNameMayBeAny() {
+    void aSequentialNameMayBeAnyThatEndsWithANumber() {
         data.add(new Create(OpCode.CREATE, A, new byte[10_000], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         assertThat(data.bytesAt(Path.of("/a0000000000"))).isEqualTo(10_000);
+        assertThat(data.bytesAt(Path.of("/é/17"))).isZero();
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.GetAllChildrenNumber;
@@ -23,6 +24,7 @@ import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.tree.Tree;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -188,6 +190,31 @@ class OvertakingTest {
             bench.settle();
             assertThat(reader.taken()).hasSize(round == 0 ? 0 : 10);
         }
+    }
+
+    @Test
+    void loginsArePassedAndAnsweredAtTheirPlaceWithoutAZxid() {
+        for (int i = 0; i < 5; i++) {
+            client.send(2 * i + 1, setData("/", "next"));
+            client.send(-4, new Auth(0, "digest", "bob:pw".getBytes(StandardCharsets.UTF_8)));
+        }
+        forceOnce();
+        List<Client.Frame> frames = client.takenFrames();
+        assertThat(frames).extracting(frame -> frame.header().xid()).containsExactly(1, -4, 3, -4, 5, -4, 7, -4, 9, -4);
+        assertThat(frames)
+                .allMatch(
+                        frame -> (frame.header().xid() == -4) == (frame.header().zxid() == 0));
+        assertThat(bench.shard.outstanding()).isZero();
+    }
+
+    @Test
+    void noWritePassesALoginThatHasFailed() {
+        client.send(1, Client.create("/a"));
+        client.send(-4, new Auth(0, "unknown", new byte[0]));
+        client.send(2, Client.create("/b"));
+        bench.settle();
+        assertThat(client.taken()).containsExactly("1:OK", "-4:AUTH_FAILED");
+        assertThat(bench.tree.find(Path.of("/b"))).isEqualTo(Tree.NONE);
     }
 
     @Test
