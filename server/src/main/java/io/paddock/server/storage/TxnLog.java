@@ -86,6 +86,7 @@ public final class TxnLog implements Closeable {
     /** Nothing was appended to what {@link #forceMost} has left: that is no batch, and says nothing about their size. */
     private boolean onlyLeftOver;
 
+    private long quickestForceNanos = Long.MAX_VALUE;
     private long unforcedRecords;
     private long records;
     private long bytesOfClosedFiles;
@@ -191,6 +192,7 @@ public final class TxnLog implements Closeable {
                 file.force();
             }
             long tookNanos = options.forceSync() ? nanoClock.getAsLong() - startNanos : 0;
+            quickestForceNanos = Math.min(quickestForceNanos, tookNanos);
             int left = withoutLastBlock ? lastBlockRecords : 0;
             forcedZxid = withoutLastBlock ? beforeLastBlockZxid : lastZxid;
             listener.forced(unforcedRecords - left, tookNanos);
@@ -226,9 +228,12 @@ public final class TxnLog implements Closeable {
         return file == null ? 0 : bytesOfClosedFiles + allocated;
     }
 
-    /** Whether batches are so large that they are to be written past the cache of the system. */
+    /** Whether batches are so large, and the disk so quick, that they are to be written past the cache of the system. */
     public boolean wantsUncached() {
-        return options.uncached() && options.forceSync() && usualBatchBytes >= UncachedFile.BYTES_MIN;
+        return options.uncached()
+                && options.forceSync()
+                && usualBatchBytes >= UncachedFile.BYTES_MIN
+                && quickestForceNanos <= options.quickForceNanos();
     }
 
     /** Highest zxid that was appended, durable or not. */

@@ -9,13 +9,25 @@ package io.paddock.server.storage;
  * @param sizeLimitBytes a log that has grown beyond it is followed by a new one ({@code txnLogSizeLimitInKb}); 0 or
  *     less = no limit
  * @param uncached whether large batches are written past the cache of the system
+ * @param quickForceNanos that is done only once a force has taken no longer: it is one more wait for the disk
  */
 public record TxnLogOptions(
-        long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean uncached) {
+        long preAllocBytes,
+        boolean forceSync,
+        long slowForceMs,
+        long sizeLimitBytes,
+        boolean uncached,
+        long quickForceNanos) {
 
     public static final TxnLogOptions DEFAULTS = new TxnLogOptions(64L << 20, true, 1000, -1);
 
     public TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
         this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true);
+    }
+
+    /** However slow the disk is. */
+    public TxnLogOptions(
+            long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean uncached) {
+        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, uncached, Long.MAX_VALUE);
     }
 }

@@ -63,6 +63,21 @@ class UncachedLogTest {
     }
 
     @Test
+    void aSlowDiskGetsAllThroughTheCacheUntilItHasBeenQuick() {
+        long[] nanos = new long[1];
+        long[] forceNanos = {1_001};
+        TxnLogOptions options = new TxnLogOptions(64L << 20, true, 1000, -1, true, 1_000);
+        TxnLog log = new TxnLog(disk, LOGS, 0, options, TxnLogListener.NONE, () -> nanos[0] += forceNanos[0]);
+        Random random = new Random(1);
+        batches(log, random, 20, 400_000);
+        assertThat(disk.directBytes()).isZero();
+
+        forceNanos[0] = 1_000;
+        batches(log, random, 2, 400_000);
+        assertThat(disk.directBytes()).isPositive();
+    }
+
+    @Test
     void aCopyThatHasTakenTheNameOfItsFileGetsNothing(@TempDir Path directory) throws IOException {
         Path name = directory.resolve("log.1");
         Path aside = directory.resolve("aside");

@@ -13,6 +13,9 @@ public final class StorageSettings {
 
     private static final long KB = 1024;
 
+    /** To wait once more for a slower disk takes longer than to copy a batch into the cache. */
+    private static final long QUICK_FORCE_NANOS = 1_000_000;
+
     /** The other shares of the heap that bound what is kept for other servers are larger: see {@link PeerPortOptions}. */
     private static final long COMMIT_LOG_HEAP_SHARE = 8;
 
@@ -48,7 +51,8 @@ public final class StorageSettings {
                 storage.forceSync(),
                 storage.fsyncWarnMs(),
                 storage.rollLogKb() * KB,
-                storage.uncachedLog());
+                storage.uncachedLog(),
+                QUICK_FORCE_NANOS);
     }
 
     public static SnapshotOptions snapshots(ServerConfig config) {
