@@ -56,6 +56,13 @@ final class Requests {
         return connection -> (random.nextInt(10) < 7 ? reads : writes).next(connection);
     }
 
+    /** The same login between any two writes; only these count. */
+    static Work loginsAndWrites() {
+        byte[] both =
+                Frames.withLoginBehind(Frames.setData(Paths.TOP, new byte[TrafficServers.DATA_BYTES]), "bench:word");
+        return connection -> both;
+    }
+
     /** As many of each; a multiRead is of two znodes. */
     static Work writesAndMultiReads() {
         byte[] data = new byte[TrafficServers.DATA_BYTES];

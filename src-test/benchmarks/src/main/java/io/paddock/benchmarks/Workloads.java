@@ -183,6 +183,9 @@ final class Workloads {
                 new Traffic(servers.withoutFloors(), "list1K-of-300", LongLists.rounds(), NONE),
                 new Traffic(servers.withoutFloors(), "shared-lists-1x100", LongLists.betweenWrites(), NONE),
                 new Traffic(servers.withoutFloors(), "shared-set100KB", LongData::setDataAndShortReads, 1, 100, NONE),
+                new Traffic(servers.withoutFloors(), "shared-logins", Requests::loginsAndWrites, 1, 32, NONE),
+                new Traffic(servers.withoutFloors(), "chunked-import", ChunkedImport::run, NONE),
+                new Traffic(servers.withoutFloors(), "set100KB", LongData::setData, 1, 1, NONE),
                 new Traffic(servers, "set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(servers, "create", Requests::create, 50, 16, NONE).growingTheTree(),
                 new Traffic(

@@ -6,6 +6,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
@@ -21,6 +22,8 @@ import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -73,6 +76,16 @@ public final class Frames {
 
     public static byte[] watchRecursively(String path) {
         return request(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT_RECURSIVE));
+    }
+
+    /** Two frames. The login keeps the xid of logins: Apache's server answers it out of turn. */
+    public static byte[] withLoginBehind(byte[] frame, String userAndPassword) {
+        byte[] login = request(new Auth(0, "digest", userAndPassword.getBytes(StandardCharsets.UTF_8)));
+        return ByteBuffer.allocate(frame.length + login.length)
+                .put(frame)
+                .put(login)
+                .putInt(frame.length + XID_AT, RequestHeader.AUTH_XID)
+                .array();
     }
 
     public static byte[] sync(String path) {

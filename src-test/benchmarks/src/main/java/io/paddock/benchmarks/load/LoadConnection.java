@@ -1,5 +1,6 @@
 package io.paddock.benchmarks.load;
 
+import io.paddock.common.protocol.RequestHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -127,7 +128,7 @@ final class LoadConnection {
             if (in.limit() - start < length) {
                 break;
             }
-            if (in.getInt(start) != NOTIFICATION_XID) {
+            if (in.getInt(start) != NOTIFICATION_XID && in.getInt(start) != RequestHeader.AUTH_XID) {
                 onReply.accept(answered(in.getInt(start), in.getInt(start + ERR_AT)));
                 taken++;
             }
