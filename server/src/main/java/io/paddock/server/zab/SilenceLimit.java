@@ -65,8 +65,10 @@ public final class SilenceLimit {
     private void onExceeded(long silenceMs, long nowMs) {
         if (exceededAtMs != NEVER && nowMs - exceededAtMs < REMEMBERED_MS_MAX) {
             long forMs = Math.min(REMEMBERED_MS_MAX, REMEMBERED_GAPS * (nowMs - exceededAtMs));
-            recurringMs = Math.min(mostMs, 2 * Math.max(silenceMs, exceedingMs));
-            recurringUntilMs = Math.max(recurringUntilMs, nowMs + forMs);
+            if (nowMs + forMs >= recurringUntilMs) { // A bad minute does not inherit the memory of rare pauses.
+                recurringMs = Math.min(mostMs, 2 * Math.max(silenceMs, exceedingMs));
+                recurringUntilMs = nowMs + forMs;
+            }
         }
         exceedingMs = silenceMs;
         exceededAtMs = nowMs;

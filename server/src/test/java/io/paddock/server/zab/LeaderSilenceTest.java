@@ -150,6 +150,18 @@ class LeaderSilenceTest {
     }
 
     @Test
+    void aBadMinuteAmongRarePausesIsForgottenSoon() {
+        long minute = 60_000;
+        SilenceLimit limit = self.silenceLimit();
+        limit.cameBack(1_100, 0);
+        limit.cameBack(1_100, 360 * minute);
+        limit.cameBack(2_100, 361 * minute);
+        limit.cameBack(4_000, 362 * minute);
+        assertThat(limit.ms(370 * minute)).isEqualTo(8_000);
+        assertThat(limit.ms(380 * minute)).isEqualTo(2_200);
+    }
+
+    @Test
     void itRestsUntilAPingIsOverdueAndThatTimeCountsInFull() {
         pings(3, 200);
         assertThat(silence.restMs()).isEqualTo(250);
