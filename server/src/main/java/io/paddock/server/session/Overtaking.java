@@ -116,7 +116,7 @@ final class Overtaking {
     /** It goes among the writes in flight, if there is room for its reply. Behind the gate. */
     boolean tryAdd(Pending read) {
         Connection connection = read.connection;
-        long bytes = expectedBytes(read.body, connection.dataInFlight);
+        long bytes = read.verdict != null ? NodeReads.PART_BYTES : expectedBytes(read.body, connection.dataInFlight);
         long longBytes = bytes > Reads.LONG_BYTES ? bytes : 0;
         if (connection.overtakenBytes + bytes <= REPLY_BYTES_MAX && expectedLongBytes + longBytes <= longBytesMax) {
             expectedLongBytes += longBytes;
