@@ -14,7 +14,10 @@ import org.HdrHistogram.Histogram;
 final class ChunkedImport {
     private static final int WRITES = 200;
     private static final int BYTES = 2_000;
-    private static final int WRITES_PER_PAUSE = 50;
+
+    /** The loader sends when its buffer is full, which is just before each pause. */
+    private static final int WRITES_PER_PAUSE = 64;
+
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private ChunkedImport() {}
