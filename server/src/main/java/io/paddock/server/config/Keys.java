@@ -108,6 +108,7 @@ final class Keys {
     static final Key FSYNC_WARNING = add("fsync.warningthresholdms", Scope.PREFIXED_OR_BARE, Form.LONG, "1000", false);
     static final Key SNAPSHOT_COMPRESSION = property(Form.TEXT, "snapshot.compression.method", "");
     static final Key TRUST_EMPTY = property(Form.FLAG, "snapshot.trust.empty", "false");
+    static final Key TRUST_MISSING_ACLS = add("paddock.trustMissingAcls", Scope.BARE, Form.FLAG, "false", true);
     static final Key DATADIR_AUTOCREATE = property(Form.FLAG, "datadir.autocreate", "true");
     static final Key DB_AUTOCREATE = property(Form.FLAG, "db.autocreate", "true");
     static final Key DIGEST_ENABLED = property(Form.FLAG, "digest.enabled", "true");

@@ -25,6 +25,7 @@ import java.util.Locale;
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
  * @param uncachedLog a busy log, and the snapshots beside it, may be written past the cache of the system
  * @param snapshotSizeFactor a learner is sent transactions from the log if they take no more than this part of a snapshot; at most 1, and 0 for any
+ * @param trustMissingAcls start from a snapshot that has lost the lists of some znodes
  */
 public record StorageConfig(
         Path dataDir,
@@ -46,9 +47,56 @@ public record StorageConfig(
         int commitLogTxns,
         long commitLogBytes,
         boolean uncachedLog,
-        double snapshotSizeFactor) {
+        double snapshotSizeFactor,
+        boolean trustMissingAcls) {
 
     private static final double SNAPSHOT_SIZE_FACTOR = 0.33;
+
+    /** That refuses a snapshot which has lost lists. */
+    public StorageConfig(
+            Path dataDir,
+            Path dataLogDir,
+            int snapshotTxns,
+            long snapshotLogKb,
+            Compression compression,
+            long preallocateKb,
+            long rollLogKb,
+            boolean forceSync,
+            long fsyncWarnMs,
+            boolean trustEmpty,
+            boolean createDirectories,
+            boolean createDatabase,
+            boolean digests,
+            boolean lastZxidInSnapshot,
+            boolean closeSessionListsPaths,
+            int batchTxnsMax,
+            int commitLogTxns,
+            long commitLogBytes,
+            boolean uncachedLog,
+            double snapshotSizeFactor) {
+        this(
+                dataDir,
+                dataLogDir,
+                snapshotTxns,
+                snapshotLogKb,
+                compression,
+                preallocateKb,
+                rollLogKb,
+                forceSync,
+                fsyncWarnMs,
+                trustEmpty,
+                createDirectories,
+                createDatabase,
+                digests,
+                lastZxidInSnapshot,
+                closeSessionListsPaths,
+                batchTxnsMax,
+                commitLogTxns,
+                commitLogBytes,
+                uncachedLog,
+                snapshotSizeFactor,
+                false);
+    }
 
     /** With the usual {@code snapshotSizeFactor}. */
     public StorageConfig(
@@ -173,7 +221,8 @@ public record StorageConfig(
                 commitLogTxns(settings),
                 commitLogBytes(settings),
                 settings.flag(Keys.UNCACHED_LOG),
-                snapshotSizeFactor(settings));
+                snapshotSizeFactor(settings),
+                settings.flag(Keys.TRUST_MISSING_ACLS));
     }
 
     /** The directory of this key, null if there is none. */

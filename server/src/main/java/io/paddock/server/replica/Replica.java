@@ -131,7 +131,7 @@ public final class Replica {
         this.history = self.history();
         this.participation =
                 new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
-        this.check = new TreeCheck(world);
+        this.check = new TreeCheck(world::diverged);
         this.stream = new AppliedStream(tree.lastZxid());
         this.locals = new LocalSessions(options, stream, listener, time);
         use(tree);
@@ -585,6 +585,7 @@ public final class Replica {
         applyUnanswered = apply.unanswered();
         lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
+        check.onRestored(newTree);
     }
 
     /** A clock that once was far ahead must not set the time of all transactions until then. */

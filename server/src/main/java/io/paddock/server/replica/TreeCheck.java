@@ -1,5 +1,6 @@
 package io.paddock.server.replica;
 
+import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.zab.EnsembleRole;
@@ -11,22 +12,31 @@ import java.util.List;
  * servers.
  *
  * <p>Leaders of other makes send trees that show parts of later transactions already: behind such a one the digests fit only when
- * these have been applied (specification, quorum protocol 9.4; hazard H48).
+ * these have been applied (specification, quorum protocol 9.4; hazard H48). So does a snapshot of theirs that is ahead of the log.
  *
  * <p>Owned by the replica thread.
  */
 final class TreeCheck {
 
+    /** As {@link PeerWorld#diverged}. */
+    @FunctionalInterface
+    interface Divergence {
+        void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs);
+    }
+
     private final DigestHistory history = new DigestHistory();
     private final EpochsOfOurs epochsOfOurs = new EpochsOfOurs();
-    private final PeerWorld world;
+    private final Divergence world;
     /** Whether the tree is exactly that of its zxid, as far as is known. */
     private boolean comparable = true;
+
+    /** Behind this transaction it has to be, whether a digest has fitted or not. */
+    private long mixedUpToZxid = Long.MAX_VALUE;
 
     /** The difference that was told last is one from a leader of another make, which has ended nothing. */
     private boolean borne;
 
-    TreeCheck(PeerWorld world) {
+    TreeCheck(Divergence world) {
         this.world = world;
     }
 
@@ -36,8 +46,20 @@ final class TreeCheck {
 
     /** The tree is one that a leader has sent. */
     void onReceived() {
+        onMixture(Long.MAX_VALUE);
+    }
+
+    /** The tree is another one, which knows what it is if it is of the own disk. */
+    void onRestored(Tree tree) {
+        if (tree.mixedUpToZxid() > 0) {
+            onMixture(tree.mixedUpToZxid());
+        }
+    }
+
+    private void onMixture(long upToZxid) {
         borne = false;
         comparable = false;
+        mixedUpToZxid = upToZxid;
     }
 
     void onApplied(LoggedTxn txn, long treeDigest) {
@@ -46,8 +68,12 @@ final class TreeCheck {
         if (foretold == null || foretold.version() != TxnDigest.VERSION) {
             return;
         }
-        if (foretold.treeDigest() == treeDigest) {
+        if (txn.zxid() > mixedUpToZxid) {
+            mixedUpToZxid = Long.MAX_VALUE;
             comparable = true;
+        }
+        if (foretold.treeDigest() == treeDigest) {
+            comparable = mixedUpToZxid == Long.MAX_VALUE;
             borne = false;
             return;
         }

@@ -26,6 +26,9 @@ final class DigestCheck {
 
     private long awaitedDigest;
     private boolean awaiting;
+    /** Whether znodes of the snapshot show transactions behind its name. */
+    private boolean fuzzy;
+
     private long checks;
     private long mismatches;
     /** Whether the digest of a transaction was that of the tree. */
@@ -38,6 +41,7 @@ final class DigestCheck {
     }
 
     void onSnapshot(SnapshotReader.Content content, long zxid) {
+        fuzzy = content.newerNodes() > 0;
         if (content.digestVersion() != TxnDigest.VERSION || content.digestZxid() == 0 && content.digest() == 0) {
             return;
         }
@@ -88,6 +92,14 @@ final class DigestCheck {
                     mismatches(),
                     checks);
         }
+    }
+
+    /** At the end; as {@link Tree#mixedUpToZxid}. */
+    long mixedUpToZxid() {
+        if (awaiting) {
+            return awaitedZxid;
+        }
+        return fuzzy && awaitedZxid == 0 && !fitted ? Long.MAX_VALUE : 0;
     }
 
     long checks() {

@@ -75,6 +75,7 @@ public final class Recovery {
         long loadedNanos = System.nanoTime();
         replayLog();
         tree.restored();
+        tree.mixedUpToZxid(digestCheck.mixedUpToZxid());
         warnOfUnknownAcl();
         removeMarker();
         return state(tree.lastZxid(), startNanos, loadedNanos);
@@ -173,8 +174,8 @@ public final class Recovery {
             }
             candidates++;
             try {
-                SnapshotReader.Content content =
-                        SnapshotReader.read(disk, snapshot, options.hashSeed(), options.recordBytesMax());
+                SnapshotReader.Content content = SnapshotReader.read(
+                        disk, snapshot, options.hashSeed(), options.recordBytesMax(), this::onLostAcl);
                 if (content.isBehind(snapshot.zxid())) {
                     // Packed, or it would not be in the list.
                     String older = "it is a copy of the state at " + Zxid.toHex(content.lastProcessedZxid());
@@ -202,6 +203,14 @@ public final class Recovery {
             throw Damage.noValidSnapshot(snapDirectory, problems.toString());
         }
         return false;
+    }
+
+    private void onLostAcl(String finding) throws DamagedSnapshot {
+        if (!options.trustMissingAcls()) {
+            throw new DamagedSnapshot(
+                    finding + ". Apache's server can lose a list when it starts: with"
+                            + " -Dpaddock.trustMissingAcls=true such znodes are loaded, and allow nothing until the super user sets their ACL");
+        }
     }
 
     private void skip(SnapshotFile snapshot) {

@@ -12,6 +12,7 @@ package io.paddock.server.storage;
  * @param recordBytesMax a longer log record is believed only if it is whole ({@code jute.maxbuffer} and its extra)
  * @param hashSeed of the tree's index: any number that clients cannot guess
  * @param snapshots how the snapshot of an empty database is written
+ * @param trustMissingAcls load a snapshot that has lost the lists of some znodes ({@code paddock.trustMissingAcls})
  */
 public record RecoveryOptions(
         boolean trustEmptySnapshot,
@@ -22,13 +23,38 @@ public record RecoveryOptions(
         long commitLogBytesMost,
         long recordBytesMax,
         long hashSeed,
-        SnapshotOptions snapshots) {
+        SnapshotOptions snapshots,
+        boolean trustMissingAcls) {
 
     /** What servers of release 3.9 read at most, unless told otherwise. */
     public static final long RECORD_BYTES_MAX = 2_097_150;
 
     /** More than a server with the usual heap should keep for others. */
     public static final long COMMIT_LOG_BYTES_MOST = 64L << 20;
+
+    /** That refuse a snapshot which has lost lists. */
+    public RecoveryOptions(
+            boolean trustEmptySnapshot,
+            boolean createEmpty,
+            boolean compareDigests,
+            boolean removeDeadEphemerals,
+            int commitLogCount,
+            long commitLogBytesMost,
+            long recordBytesMax,
+            long hashSeed,
+            SnapshotOptions snapshots) {
+        this(
+                trustEmptySnapshot,
+                createEmpty,
+                compareDigests,
+                removeDeadEphemerals,
+                commitLogCount,
+                commitLogBytesMost,
+                recordBytesMax,
+                hashSeed,
+                snapshots,
+                false);
+    }
 
     /** The defaults of a standalone server. */
     public static RecoveryOptions defaults(long hashSeed) {

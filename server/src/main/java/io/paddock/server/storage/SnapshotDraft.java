@@ -100,6 +100,11 @@ final class SnapshotDraft implements AutoCloseable {
         bytes.clear();
     }
 
+    /** Before {@link #finish}: it is going to leave no file. */
+    void giveUp() {
+        givenUp = true;
+    }
+
     /** Behind the last znode. Does not wait for the disk: a link that ended meanwhile would take the whole tree with it. */
     Supplier<Path> finish(long zxid, long digest, SnapshotOptions options) {
         WireOutput end = new WireOutput();

@@ -24,7 +24,7 @@ public interface SnapshotIntake {
             try (SnapshotDraft draft = SnapshotDraft.begin(disk, directory)) {
                 SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
                 in.copyTo(draft);
-                ReceivedSnapshot received = SnapshotReader.readFromLeader(in, hashSeed, zxid);
+                ReceivedSnapshot received = SnapshotReader.readFromLeader(in, hashSeed, zxid, draft::giveUp);
                 return new ReceivedSnapshot(
                         received.tree(),
                         received.unread(),

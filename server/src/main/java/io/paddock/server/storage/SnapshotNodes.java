@@ -1,10 +1,13 @@
 package io.paddock.server.storage;
 
 import io.paddock.common.Acl;
+import io.paddock.common.Path;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.UnknownAcl;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +22,16 @@ final class SnapshotNodes {
     /** The id of its ACL, and its stat. */
     private static final int BEHIND_DATA_BYTES = Long.BYTES + StatPersisted.BYTES;
 
+    private static final int SHOWN_BYTES_MAX = 300;
+
+    /** Its aversion begins at -1. */
+    private static final Path CONFIGURATION = Path.of("/zookeeper/config");
+
     private final SnapshotInput in;
     private final Map<Long, List<Acl>> acls;
     private final long aclIdMax;
     private final long beganAtZxid;
+    private final LostAcls lostAcls;
     private final SnapshotSink sink;
 
     /** Of the znode before. */
@@ -31,11 +40,12 @@ final class SnapshotNodes {
     private List<Acl> acl = Acl.OPEN;
 
     /** @param beganAtZxid the last transaction that was applied when the snapshot was begun, or an earlier one */
-    SnapshotNodes(SnapshotInput in, Map<Long, List<Acl>> acls, long beganAtZxid, SnapshotSink sink) {
+    SnapshotNodes(SnapshotInput in, Map<Long, List<Acl>> acls, long beganAtZxid, LostAcls lostAcls, SnapshotSink sink) {
         this.in = in;
         this.acls = acls;
         this.beganAtZxid = beganAtZxid;
         this.aclIdMax = Math.max(0, Collections.max(acls.keySet()));
+        this.lostAcls = lostAcls;
         this.sink = sink;
     }
 
@@ -72,8 +82,8 @@ final class SnapshotNodes {
         int dataEnd = data + Math.max(0, dataLength);
         in.need(dataEnd + BEHIND_DATA_BYTES);
         long id = in.peekInt64(dataEnd);
-        if (id != aclId || id > aclIdMax) {
-            findAcl(id, dataEnd + Long.BYTES);
+        if (id != aclId || acl == UnknownAcl.LIST) {
+            findAcl(id, pathLength, dataEnd + Long.BYTES);
         }
         int start = in.position();
         try {
@@ -92,19 +102,36 @@ final class SnapshotNodes {
         in.skip(dataEnd + BEHIND_DATA_BYTES);
     }
 
-    /** Apache's server writes the table first, and numbers the lists that come meanwhile upwards (storage, section 5.5). */
-    private void findAcl(long id, int stat) throws DamagedSnapshot {
+    /**
+     * Apache's server writes the table first, and numbers the lists that come meanwhile upwards. When it replays what gave them, it can lose one for good
+     * (storage, section 5.5).
+     */
+    private void findAcl(long id, int pathLength, int stat) throws DamagedSnapshot {
         aclId = id;
-        acl = id > aclIdMax && mayHaveLaterAcl(stat) ? UnknownAcl.LIST : acls.get(id);
-        if (acl == null) {
-            throw new DamagedSnapshot(
-                    "the znode at byte " + in.streamPosition() + " has the ACL " + id + ", which is not in the table");
+        acl = acls.getOrDefault(id, UnknownAcl.LIST);
+        if (acls.containsKey(id)) {
+            return;
+        }
+        String lacks = " has the ACL " + id + ", which is not in the table";
+        if (id <= 0) {
+            throw new DamagedSnapshot("the znode at byte " + in.streamPosition() + lacks);
+        }
+        int path = in.position() + Integer.BYTES;
+        Path user = Path.ofUtf8(Arrays.copyOfRange(in.buffer(), path, path + pathLength));
+        if (id < aclIdMax || !mayHaveLaterAcl(user, stat)) {
+            lostAcls.onFound("the znode " + shown(user) + " at byte " + in.streamPosition() + lacks);
         }
     }
 
-    private boolean mayHaveLaterAcl(int statOffset) {
+    /** Its bytes have passed no seal yet. */
+    private static String shown(Path path) {
+        return new String(path.utf8(), 0, Math.min(path.length(), SHOWN_BYTES_MAX), StandardCharsets.UTF_8)
+                .replaceAll("\\p{Cntrl}", "?");
+    }
+
+    private boolean mayHaveLaterAcl(Path user, int statOffset) {
         int from = in.position() + statOffset;
         StatPersisted stat = StatPersisted.read(new WireInput(in.buffer(), from, from + StatPersisted.BYTES));
-        return stat.czxid() > beganAtZxid || stat.aversion() > 0;
+        return stat.czxid() > beganAtZxid || stat.aversion() > (user.equals(CONFIGURATION) ? -1 : 0);
     }
 }

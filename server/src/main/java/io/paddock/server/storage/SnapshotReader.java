@@ -13,6 +13,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a snapshot into a tree of its own, or only checks it. Which optional sections there are follows from the bytes
@@ -21,6 +24,8 @@ import java.util.Map;
  * <p>Anything that is wrong, down to one byte too many, is an {@link IOException}; the tree is then thrown away.
  */
 public final class SnapshotReader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReader.class);
 
     /** More sessions or ACLs would not fit into the memory: the number is damaged. */
     private static final long COUNT_MAX = Runtime.getRuntime().maxMemory() / 128;
@@ -46,12 +51,12 @@ public final class SnapshotReader {
 
     /** Reads the unpacked bytes of a snapshot, up to the end of the stream. */
     public static Content read(InputStream in, long hashSeed, long nameZxid) throws IOException {
-        return read(new SnapshotInput(in), hashSeed, nameZxid);
+        return read(new SnapshotInput(in), hashSeed, nameZxid, LostAcls.REFUSED);
     }
 
-    private static Content read(SnapshotInput in, long hashSeed, long nameZxid) throws IOException {
+    private static Content read(SnapshotInput in, long hashSeed, long nameZxid, LostAcls lostAcls) throws IOException {
         TreeSink sink = new TreeSink(hashSeed, nameZxid);
-        Trailer trailer = pass(in, nameZxid, sink);
+        Trailer trailer = pass(in, nameZxid, lostAcls, sink);
         return new Content(
                 sink.tree,
                 trailer.digestZxid,
@@ -79,7 +84,7 @@ public final class SnapshotReader {
         TreeSink sink = new TreeSink(0, Long.MAX_VALUE);
         String damage = null;
         try {
-            pass(new SnapshotInput(Compression.of(parsed.last()).unpacking(file)), 0, sink);
+            pass(new SnapshotInput(Compression.of(parsed.last()).unpacking(file)), 0, LostAcls.BORNE, sink);
         } catch (IOException e) {
             if (!sink.complete) {
                 throw e;
@@ -99,19 +104,32 @@ public final class SnapshotReader {
      */
     public static ReceivedSnapshot readFromLeader(InputStream stream, long hashSeed, long zxid, long recordBytesMax)
             throws IOException {
-        return readFromLeader(new SnapshotInput(stream, recordBytesMax), hashSeed, zxid);
+        return readFromLeader(new SnapshotInput(stream, recordBytesMax), hashSeed, zxid, () -> {});
     }
 
-    static ReceivedSnapshot readFromLeader(SnapshotInput in, long hashSeed, long zxid) throws IOException {
+    /**
+     * A list that the leader has lost is borne: there is no other state to fall back on.
+     *
+     * @param onLostAcls is told of that once; a start would refuse the bytes as they have come
+     */
+    static ReceivedSnapshot readFromLeader(SnapshotInput in, long hashSeed, long zxid, Runnable onLostAcls)
+            throws IOException {
         TreeSink sink = new TreeSink(hashSeed, zxid);
         sessions(in, sink);
-        new SnapshotNodes(in, acls(in), zxid, sink).passAll();
+        AtomicReference<String> firstLost = new AtomicReference<>();
+        new SnapshotNodes(in, acls(in), zxid, finding -> firstLost.compareAndSet(null, finding), sink).passAll();
         in.signature();
         sink.tree.lastZxid(zxid);
         try {
             sink.tree.restored();
         } catch (IllegalArgumentException e) {
             throw new DamagedSnapshot("it is no tree: " + e.getMessage());
+        }
+        if (firstLost.get() != null) {
+            LOG.warn(
+                    "In the snapshot of the leader {}. Nobody may use such znodes at this server until the super user sets their ACL",
+                    firstLost.get());
+            onLostAcls.run();
         }
         return new ReceivedSnapshot(sink.tree, in.unread());
     }
@@ -120,7 +138,7 @@ public final class SnapshotReader {
     static byte[] passFromLeader(InputStream stream, long zxid, long recordBytesMax) throws IOException {
         SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
         sessions(in, SnapshotSink.NOTHING);
-        new SnapshotNodes(in, acls(in), zxid, SnapshotSink.NOTHING).passAll();
+        new SnapshotNodes(in, acls(in), zxid, LostAcls.BORNE, SnapshotSink.NOTHING).passAll();
         in.signature();
         return in.unread();
     }
@@ -132,9 +150,14 @@ public final class SnapshotReader {
 
     /** @param recordBytesMax of a record in the log: a znode has no longer data, unless the memory has room for it */
     static Content read(Disk disk, SnapshotFile snapshot, long hashSeed, long recordBytesMax) throws IOException {
+        return read(disk, snapshot, hashSeed, recordBytesMax, LostAcls.REFUSED);
+    }
+
+    static Content read(Disk disk, SnapshotFile snapshot, long hashSeed, long recordBytesMax, LostAcls lostAcls)
+            throws IOException {
         long heldBytesMax = Math.max(SnapshotInput.HELD_BYTES_MAX, 2 * recordBytesMax);
         try (InputStream in = snapshot.open(disk)) {
-            return read(new SnapshotInput(in, heldBytesMax), hashSeed, snapshot.zxid());
+            return read(new SnapshotInput(in, heldBytesMax), hashSeed, snapshot.zxid(), lostAcls);
         }
     }
 
@@ -150,7 +173,7 @@ public final class SnapshotReader {
     public static Facts facts(Disk disk, SnapshotFile snapshot) throws IOException {
         FactsSink sink = new FactsSink(snapshot.zxid());
         try (InputStream in = snapshot.open(disk)) {
-            Trailer trailer = pass(new SnapshotInput(in), snapshot.zxid(), sink);
+            Trailer trailer = pass(new SnapshotInput(in), snapshot.zxid(), LostAcls.REFUSED, sink);
             refuseCopy(trailer.lastProcessedZxid, snapshot);
             return new Facts(Math.max(sink.newestZxid, trailer.lastProcessedZxid), sink.newestTimeMs);
         }
@@ -159,7 +182,10 @@ public final class SnapshotReader {
     /** Reads the file to its end and compares the seals; throws if it could not be loaded, or is a copy with another name. */
     static void check(Disk disk, SnapshotFile snapshot) throws IOException {
         try (InputStream in = snapshot.open(disk)) {
-            refuseCopy(pass(new SnapshotInput(in), snapshot.zxid(), SnapshotSink.NOTHING).lastProcessedZxid, snapshot);
+            refuseCopy(
+                    pass(new SnapshotInput(in), snapshot.zxid(), LostAcls.REFUSED, SnapshotSink.NOTHING)
+                            .lastProcessedZxid,
+                    snapshot);
         }
     }
 
@@ -176,10 +202,11 @@ public final class SnapshotReader {
     record Trailer(long digestZxid, int digestVersion, long digest, long lastProcessedZxid) {}
 
     static Trailer pass(InputStream stream, SnapshotSink sink) throws IOException {
-        return pass(new SnapshotInput(stream), 0, sink);
+        return pass(new SnapshotInput(stream), 0, LostAcls.REFUSED, sink);
     }
 
-    private static Trailer pass(SnapshotInput in, long beganAtZxid, SnapshotSink sink) throws IOException {
+    private static Trailer pass(SnapshotInput in, long beganAtZxid, LostAcls lostAcls, SnapshotSink sink)
+            throws IOException {
         int magic = in.int32();
         if (magic != SnapshotFormat.MAGIC) {
             throw new DamagedSnapshot("it has invalid magic number 0x" + Integer.toHexString(magic));
@@ -187,7 +214,7 @@ public final class SnapshotReader {
         in.int32();
         in.int64();
         sessions(in, sink);
-        new SnapshotNodes(in, acls(in), beganAtZxid, sink).passAll();
+        new SnapshotNodes(in, acls(in), beganAtZxid, lostAcls, sink).passAll();
         in.seal();
         return trailer(in);
     }

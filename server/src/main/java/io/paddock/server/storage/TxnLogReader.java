@@ -18,7 +18,7 @@ import java.util.List;
  *       acknowledged, perhaps, and its loss is damage.
  *   <li>A wrong checksum is a torn tail only at the very end of the newest file with zeros behind it. A length or a
  *       header that was never written by anyone is always damage.
- *   <li>Within one epoch each zxid follows its predecessor; an epoch starts with counter 1. An error may repeat the
+ *   <li>Within one epoch each zxid follows its predecessor; an epoch starts with counter 1, or with 0 where a standalone server of Apache's has counted on. An error may repeat the
  *       zxid before it (storage, hazard H5). A lower zxid must repeat, byte for byte, what an earlier file holds, and is skipped.
  *   <li>An unused file (no header) is passed over: if records are missing because of it, rule 3 finds out.
  * </ol>
@@ -228,9 +228,7 @@ public final class TxnLogReader implements Closeable {
     }
 
     private boolean follows(long zxid) {
-        return Zxid.epoch(zxid) == Zxid.epoch(lastZxid)
-                ? zxid == lastZxid + 1
-                : zxid > lastZxid && Zxid.counter(zxid) == 1;
+        return zxid == lastZxid + 1 || Zxid.epoch(zxid) > Zxid.epoch(lastZxid) && Zxid.counter(zxid) == 1;
     }
 
     /** A record was found behind torn ones: they are harmless if it takes their place. */

@@ -50,6 +50,7 @@ public final class Tree {
     private final Map<Long, Integer> sessions = new LinkedHashMap<>();
     private long lastZxid;
     private long newestTimeMs;
+    private long mixedUpToZxid;
 
     /** A tree with its initial contents (storage, section 6). */
     public Tree(long hashSeed) {
@@ -407,6 +408,18 @@ public final class Tree {
      */
     public long newestTimeMs() {
         return newestTimeMs;
+    }
+
+    /**
+     * Of a tree that was restored from a snapshot which shows more than the log has: the last transaction of which it may have shown a part, or {@link
+     * Long#MAX_VALUE} if that is not known. Else 0.
+     */
+    public long mixedUpToZxid() {
+        return mixedUpToZxid;
+    }
+
+    public void mixedUpToZxid(long zxid) {
+        mixedUpToZxid = zxid;
     }
 
     /** Ends a load: counts the usage of every quota. Changes may be made before it, but quotas count only from here. */

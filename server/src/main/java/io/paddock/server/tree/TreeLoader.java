@@ -77,11 +77,12 @@ public final class TreeLoader {
         long czxid = BigEndian.int64(in, stat + StatPersisted.CZXID);
         long mzxid = BigEndian.int64(in, stat + StatPersisted.MZXID);
         long pzxid = BigEndian.int64(in, stat + StatPersisted.PZXID);
-        if (czxid > nameZxid || mzxid > nameZxid || pzxid > nameZxid) {
+        boolean leftOut = NodeDigest.isLeftOut(in, path, pathLength); // The configuration has a zxid of no transaction.
+        if (!leftOut && (czxid > nameZxid || mzxid > nameZxid || pzxid > nameZxid)) {
             newerNodes++;
         }
         int slash = lastSlash(in, path, pathLength);
-        if (slash < 0 || slash == pathLength - 1 || NodeDigest.isLeftOut(in, path, pathLength)) {
+        if (slash < 0 || slash == pathLength - 1 || leftOut) {
             restore(in, path, pathLength, data, dataLength, acl, stat);
             return;
         }

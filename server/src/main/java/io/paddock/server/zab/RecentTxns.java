@@ -74,6 +74,10 @@ public final class RecentTxns {
             base = proposal.zxid(); // Nobody will ever need it.
             return;
         }
+        if (Zxid.counter(proposal.zxid()) == 0) {
+            reset(proposal.zxid()); // Only a standalone server of Apache's makes such a one, and no learner takes it.
+            return;
+        }
         assert ring.size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
         epochEnds.onNext(end(), proposal.zxid());
         ring.add(proposal.zxid(), proposal.payload());

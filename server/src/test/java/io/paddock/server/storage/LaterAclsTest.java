@@ -21,6 +21,7 @@ import io.paddock.server.txn.TxnHeader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.zip.Adler32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,10 +68,28 @@ class LaterAclsTest {
 
     @ParameterizedTest(name = "ACL {0}, created by {1}, aversion {2}")
     @CsvSource({"6, 10, 0", "4, 11, 1", "0, 11, 1", "-2, 11, 1"})
-    void whatNoLaterTransactionCanExplainIsDamage(long id, long czxid, int aversion) {
+    void whatNoLaterTransactionCanExplainIsDamageInAFile(long id, long czxid, int aversion) {
         add("/created", 6, ZXID + 1, 0);
         add("/damaged", id, czxid, aversion);
-        assertThatThrownBy(this::read).hasMessageEndingWith("has the ACL " + id + ", which is not in the table");
+        assertThatThrownBy(this::readAsFile).hasMessageEndingWith("has the ACL " + id + ", which is not in the table");
+    }
+
+    @Test
+    void theFirstListOfTheConfigurationIsALaterOneToo() throws IOException {
+        add("/zookeeper", -1, 0, 0);
+        add("/zookeeper/config", 6, 0, 0);
+        assertThat(UnknownAcl.findUser(readAsFile())).isEqualTo(Path.of("/zookeeper/config"));
+    }
+
+    @Test
+    void whatALeaderHasLostIsTakenAndNotSavedAsItCame() throws IOException {
+        add("/set", 4, 2, 1);
+        SimDisk disk = Records.disk();
+        ReceivedSnapshot received = SnapshotIntake.drafting(disk, Records.LOGS, SnapshotOptions.DEFAULTS)
+                .read(new ByteArrayInputStream(ofLeader()), 1, ZXID, 1 << 20);
+        assertThat(UnknownAcl.findUser(received.tree())).isEqualTo(SET);
+        assertThat(received.draft().get()).isNull();
+        assertThat(disk.list(Records.LOGS)).isEmpty();
     }
 
     @Test
@@ -92,10 +111,25 @@ class LaterAclsTest {
         new StatPersisted(czxid, czxid, 1, 1, 0, 0, aversion, 0, czxid).write(stream);
     }
 
-    private Tree read() throws IOException {
-        byte[] bytes = stream.string(SnapshotFormat.END)
+    private Tree readAsFile() throws IOException {
+        WireOutput file = new WireOutput();
+        SnapshotFormat.header(file);
+        file.raw(stream.string(SnapshotFormat.END).toByteArray());
+        Adler32 seal = new Adler32();
+        seal.update(file.toByteArray());
+        file.int64(seal.getValue()).string(SnapshotFormat.END);
+        return SnapshotReader.read(new ByteArrayInputStream(file.toByteArray()), 1, ZXID)
+                .tree();
+    }
+
+    private byte[] ofLeader() {
+        return stream.string(SnapshotFormat.END)
                 .string(SnapshotFormat.SIGNATURE)
                 .toByteArray();
+    }
+
+    private Tree read() throws IOException {
+        byte[] bytes = ofLeader();
         assertThat(SnapshotReader.passFromLeader(new ByteArrayInputStream(bytes), ZXID, 1 << 20))
                 .isEmpty();
         return SnapshotReader.readFromLeader(new ByteArrayInputStream(bytes), 1, ZXID, 1 << 20)

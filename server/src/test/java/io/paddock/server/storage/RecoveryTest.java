@@ -181,6 +181,33 @@ class RecoveryTest {
         assertThat(statistics.snapshot()).isEqualTo("snapshot.1");
         assertThat(statistics.digestMismatches()).isEqualTo(1);
         assertThat(statistics.earlyMismatches()).isEqualTo(2);
+        assertThat(recover(disk).tree().mixedUpToZxid()).isZero();
+    }
+
+    @Test
+    void aTreeThatIsAheadOfTheWholeLogSaysSo() throws IOException {
+        Server server = new Server(disk);
+        server.create();
+        Apply.replay(server.tree, Server.logged(Server.create(2), 0, 2));
+        server.tree.lastZxid(1);
+        server.snapshot();
+        server.log.close();
+        assertThat(recover(disk).tree().mixedUpToZxid()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    /** A member of Apache's applies what its own log lacks, and ends a snapshot with the last of these. */
+    @Test
+    void aSnapshotThatNamesItsEndTellsHowFarItIsAhead() throws IOException {
+        Server server = new Server(disk);
+        server.create();
+        server.create();
+        server.log.close();
+        Apply.replay(server.tree, Server.logged(Server.create(3), 0, 3));
+        server.snapshot();
+        disk.rename(FILES.resolve("snapshot.3"), FILES.resolve("snapshot.1"));
+        RecoveredState state = recover(disk);
+        assertThat(state.lastZxid()).isEqualTo(2);
+        assertThat(state.tree().mixedUpToZxid()).isEqualTo(3);
     }
 
     @Test

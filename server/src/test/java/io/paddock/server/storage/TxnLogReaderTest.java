@@ -39,6 +39,10 @@ class TxnLogReaderTest {
             0           | 1,2,300000001                         | 1,2,300000001
             100000005   | 200000002                             | missing
             0           | 1,2,300000007                         | missing
+            # A standalone server of Apache's counts on.
+            1fffffffe   | 1ffffffff,200000000,200000001         | 1ffffffff,200000000,200000001
+            ffffffff    | 100000000                             | 100000000
+            fffffffe    | 100000000                             | missing
             # A tail that the snapshot replaced is harmless.
             200000007   | 100000001,100000002 200000008         | 200000008
             200000000   | 100000001,100000002 200000001         | 200000001

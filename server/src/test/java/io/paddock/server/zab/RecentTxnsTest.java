@@ -24,6 +24,14 @@ class RecentTxnsTest {
         assertThat(recent.base()).isEqualTo(z("1.3"));
     }
 
+    @Test
+    void whatAServerAloneHasNumberedAsTheBeginningOfAnEpochIsSentToNobody() {
+        long beginning = z("1.0");
+        RecentTxns recent = new RecentTxns(500, beginning - 2, Zab.txns(beginning - 1, beginning, beginning + 1));
+        assertThat(recent.isPrefix(beginning - 1)).isFalse();
+        assertThat(recent.after(recent.base())).extracting(Proposal::zxid).containsExactly(beginning + 1);
+    }
+
     /** Or a learner that lacks them would be sent more than its link may hold, again and again. */
     @Test
     void howeverFewTheyAreTheyTakeNoMoreThanALinkMayHold() {

@@ -41,7 +41,8 @@ public final class StorageSettings {
                 commitLogBytesMost(),
                 CoreSettings.prepare(config).recordBytesMax(),
                 hashSeed,
-                snapshots(config));
+                snapshots(config),
+                storage.trustMissingAcls());
     }
 
     public static TxnLogOptions log(ServerConfig config) {

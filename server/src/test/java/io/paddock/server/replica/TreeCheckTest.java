@@ -1,0 +1,44 @@
+package io.paddock.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.OpCode;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
+import io.paddock.server.txn.TxnHeader;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TreeCheckTest {
+    private static final long DIGEST = 7;
+
+    /** The digests of the transactions 1, 2 and so on fit (=) or differ (x). */
+    @ParameterizedTest(name = "mixed up to {0}, {1}: told of {2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            0                   | xx=x  | [1, 4]
+            2                   | xx==  | []
+            2                   | xxxx  | [3]
+            3                   | x=xx= | [4]
+            9223372036854775807 | xxxx  | []
+            9223372036854775807 | xx=x  | [4]
+            """)
+    void aTreeThatIsAheadOfItsLogIsComparedWhenItHasCaughtUp(long mixedUpToZxid, String digests, String told) {
+        List<Long> diverged = new ArrayList<>();
+        TreeCheck check = new TreeCheck((zxid, expected, digest, ofOurs) -> diverged.add(zxid));
+        Tree tree = new Tree(1);
+        tree.mixedUpToZxid(mixedUpToZxid);
+        check.onRestored(tree);
+
+        for (int zxid = 1; zxid <= digests.length(); zxid++) {
+            TxnHeader header = new TxnHeader(1, 0, zxid, 1, OpCode.CREATE_SESSION);
+            LoggedTxn txn = new LoggedTxn(header, new Txn.CreateSession(1), new TxnDigest(TxnDigest.VERSION, DIGEST));
+            check.onApplied(txn, digests.charAt(zxid - 1) == '=' ? DIGEST : DIGEST + 1);
+        }
+
+        assertThat(diverged).hasToString(told);
+    }
+}
