@@ -9,20 +9,16 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Connects to a peer that may have several addresses: all are tried at once, and the first that answers is taken. Names are
- * looked up anew each time, by a helper, as that may take long. Owned by the event loop.
+ * Connects to a peer that may have several addresses: all are tried at once, and the first that answers is taken. Owned by the event loop.
  */
 final class Dialler {
 
@@ -132,6 +128,12 @@ final class Dialler {
                     .clone()
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
                     .connect(address);
+            if (future.cause() != null) {
+                // Without a free descriptor its channel is none: it cannot be closed, and tells listeners on a thread
+                // of Netty's.
+                failOne(describe(address, future.cause()));
+                return;
+            }
             connecting.add(future);
             future.addListener(result -> {
                 if (!result.isSuccess()) {
@@ -208,12 +210,12 @@ final class Dialler {
 
     private final Sockets sockets;
     private final Bootstrap bootstrap;
-    private final ExecutorService names;
+    private final MemberNames names;
 
-    /** @param names looks up names */
-    Dialler(Sockets sockets, ExecutorService names) {
+    /** @param bootstrap as {@link Sockets#dialler} */
+    Dialler(Sockets sockets, Bootstrap bootstrap, MemberNames names) {
         this.sockets = sockets;
-        this.bootstrap = sockets.dialler();
+        this.bootstrap = bootstrap;
         this.names = names;
     }
 
@@ -234,22 +236,20 @@ final class Dialler {
         }
         boolean refused = cause instanceof ConnectException
                 && String.valueOf(cause.getMessage()).contains("refused");
-        return refused ? address + REFUSED : cause.getMessage();
+        return refused ? address + REFUSED : Sockets.reason(cause);
     }
 
     /** Answers on the loop, with at least one address or with what is wrong. */
     void lookUp(Endpoint endpoint, Consumer<InetAddress[]> found, Consumer<String> failed) {
-        try {
-            names.execute(() -> {
-                try {
-                    InetAddress[] addresses = InetAddress.getAllByName(endpoint.host());
-                    sockets.execute(() -> found.accept(addresses));
-                } catch (UnknownHostException e) {
-                    sockets.execute(() -> failed.accept("the name " + endpoint.host() + " is unknown"));
-                }
-            });
-        } catch (RejectedExecutionException closed) {
-            sockets.execute(() -> failed.accept("this server stops"));
+        names.lookUp(endpoint.host(), found, failed);
+    }
+
+    /** Looks these names up for nobody, so that they are known if the name service is gone when they are needed. */
+    void remember(List<Endpoint> endpoints) {
+        for (Endpoint endpoint : endpoints) {
+            if (endpoint.literal() == null) {
+                lookUp(endpoint, found -> {}, why -> {});
+            }
         }
     }
 }

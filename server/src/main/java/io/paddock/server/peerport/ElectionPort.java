@@ -131,6 +131,7 @@ final class ElectionPort {
         for (Endpoint endpoint : options.quorumListenOnAllIps() ? Endpoint.onePerPort(own) : own) {
             to.add(bind(endpoint));
         }
+        sockets.execute(() -> dialler.remember(own)); // For the quorum port, which only a leader binds.
     }
 
     private Channel bind(Endpoint endpoint) throws IOException, InterruptedException {
@@ -204,6 +205,7 @@ final class ElectionPort {
             onIdle(peer);
             return;
         }
+        dialler.remember(configured(sid)); // It may have moved, and has not been dialled there.
         channel.pipeline().remove(GreetingHandler.class);
         peer.stand(channel).channelRead(channel.pipeline().context(NotificationHandler.class), rest);
     }

@@ -138,6 +138,10 @@ final class Listening {
         ChannelFuture binding = sockets.acceptor(accepted, complaints)
                 .option(ChannelOption.AUTO_READ, false)
                 .bind(address);
+        if (binding.cause() != null) { // Without a free descriptor it would tell its listeners on a thread of Netty's.
+            onBindFailed(endpoint, tries, began, Sockets.reason(binding.cause()));
+            return;
+        }
         binding.addListener(done -> {
             if (!done.isSuccess()) {
                 onBindFailed(endpoint, tries, began, done.cause().getMessage());

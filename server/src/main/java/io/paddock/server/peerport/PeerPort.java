@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.storage.SnapshotIntake;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,8 @@ public final class PeerPort implements AutoCloseable {
         int limitTicks = Math.max(options.initLimit(), options.syncLimit());
         sockets =
                 new Sockets(loop, options.tcpKeepAlive(), Math.multiplyExact(options.tickMs(), limitTicks), tls, wires);
-        Dialler dialler = new Dialler(sockets, names);
+        Dialler dialler = new Dialler(
+                sockets, sockets.dialler(), new MemberNames(sockets.loop(), names, InetAddress::getAllByName));
         LoginHelpers loginHelpers = new LoginHelpers(sockets, logins);
         members = new KnownMembers(options.sid(), options.ensemble());
         election = new ElectionPort(options, members, events, sockets, dialler, loginHelpers, clockMs);

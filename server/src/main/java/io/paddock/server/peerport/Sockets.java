@@ -4,6 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -130,6 +131,13 @@ final class Sockets {
             bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, unackedMsMax);
         }
         return bootstrap;
+    }
+
+    /** Why a socket could not be had: Netty wraps what the system has said of a new one. */
+    static String reason(Throwable failure) {
+        return failure instanceof ChannelException && failure.getCause() != null
+                ? reason(failure.getCause())
+                : failure.getMessage();
     }
 
     private static RecvByteBufAllocator readSizes() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.Network;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,10 @@ class LateNamesTest {
     }
 
     private void members(String kinds) throws IOException {
+        members(kinds, setup -> setup);
+    }
+
+    private void members(String kinds, UnaryOperator<ServerSetup> more) throws IOException {
         List<Installation> members = List.of(kinds.split(" ")).stream()
                 .map(MixedEnsembleTest::installation)
                 .toList();
@@ -66,7 +72,8 @@ class LateNamesTest {
                 BY_NAME,
                 directory,
                 members,
-                setup -> setup.config("tickTime", "250")
+                setup -> more.apply(setup)
+                        .config("tickTime", "250")
                         .config("maxSessionTimeout", "40000")
                         .property("jdk.net.hosts.file", hosts.toString())
                         .shortLived());
@@ -143,6 +150,29 @@ class LateNamesTest {
         }
         ensemble.awaitServing(LIMIT);
         Quiet.expectQuietLogs(ensemble);
+    }
+
+    /** Who opens a named pipe waits for a writer, as for a name server that is gone. */
+    @Test
+    void aLeaderIsReplacedWhileTheNameServiceDoesNotAnswer() throws Exception {
+        members("paddock paddock paddock", setup -> setup.property("sun.net.inetaddr.ttl", "0"));
+        for (long sid : ensemble.sids()) {
+            know(sid, HERE);
+        }
+        begin();
+        ensemble.awaitServing(LIMIT);
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Files.move(pipe, hosts, StandardCopyOption.ATOMIC_MOVE);
+
+        long leader = ensemble.leader();
+        ensemble.server(leader).kill();
+
+        List<Long> others =
+                ensemble.sids().stream().filter(sid -> sid != leader).toList();
+        Eventually.eventually(
+                LIMIT, () -> assertThat(others).map(ensemble::mode).containsExactlyInAnyOrder("leader", "follower"));
     }
 
     private void expectLogged(long sid, String text) {

@@ -1,0 +1,171 @@
+package io.paddock.server.peerport;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the names of members stand for. Each is looked up anew whenever it is asked for, by a helper, as that may take long. While the name service does not
+ * answer, a name means what it meant last: an ensemble has to outlast that service, which may depend on it. A name of which the service says that it is
+ * unknown means nothing, for its address may have been given to a server of another ensemble.
+ *
+ * <p>Owned by the event loop.
+ */
+final class MemberNames {
+
+    /** As {@link InetAddress#getAllByName}. */
+    interface NameService {
+        InetAddress[] lookUp(String host) throws UnknownHostException;
+    }
+
+    /** A resolver that gets no answer asks again after five seconds; one that does needs milliseconds. */
+    static final long PATIENCE_MS = 1_000;
+
+    /** Strangers can announce any name. Those that were not asked for longest are forgotten. */
+    private static final int NAMES_MAX = 4_096;
+
+    /** How the C libraries say EAI_AGAIN and EAI_SYSTEM. Java tells nothing but their words. */
+    private static final List<String> NO_ANSWER = List.of("temporary failure", "try again", "system error");
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberNames.class);
+
+    private record Question(Consumer<InetAddress[]> found, Consumer<String> failed) {}
+
+    private static final class Name {
+        private final String host;
+        private final List<Question> questions = new ArrayList<>();
+
+        /** Null if the service has never known it, or has said since that it does not. */
+        private InetAddress[] last;
+
+        /** One at a time: Java lets further ones wait for the first, and they would take all helpers. */
+        private boolean lookedUp;
+
+        private long lookUps;
+
+        /** The last look-up has got no answer, or the present one none in time. */
+        private boolean unanswered;
+
+        Name(String host) {
+            this.host = host;
+        }
+    }
+
+    private final ScheduledExecutorService loop;
+    private final Executor helpers;
+    private final NameService service;
+    private final Map<String, Name> names = new LinkedHashMap<>(16, 0.75f, true);
+
+    MemberNames(ScheduledExecutorService loop, Executor helpers, NameService service) {
+        this.loop = loop;
+        this.helpers = helpers;
+        this.service = service;
+    }
+
+    /** Answers on the loop and never from within this call, with at least one address or with what is wrong. */
+    void lookUp(String host, Consumer<InetAddress[]> found, Consumer<String> failed) {
+        Name name = names.computeIfAbsent(host, Name::new);
+        if (names.size() > NAMES_MAX) {
+            names.remove(names.keySet().iterator().next());
+        }
+        InetAddress[] last = name.last;
+        if (name.unanswered && last != null) {
+            onLoop(() -> found.accept(last));
+        } else {
+            name.questions.add(new Question(found, failed));
+        }
+        if (!name.lookedUp) {
+            begin(name);
+        }
+    }
+
+    private void begin(Name name) {
+        name.lookedUp = true;
+        long lookUp = ++name.lookUps;
+        try {
+            helpers.execute(() -> ask(name));
+            if (name.last != null && !name.unanswered) {
+                var unused = loop.schedule(() -> onLate(name, lookUp), PATIENCE_MS, TimeUnit.MILLISECONDS);
+            }
+        } catch (RejectedExecutionException closed) {
+            onLoop(() -> answer(name, "this server stops"));
+        }
+    }
+
+    /** On a helper. */
+    private void ask(Name name) {
+        try {
+            InetAddress[] addresses = service.lookUp(name.host);
+            onLoop(() -> onAnswer(name, addresses));
+        } catch (UnknownHostException e) {
+            onLoop(() -> onFailure(name, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void onLate(Name name, long lookUp) {
+        if (name.lookedUp && name.lookUps == lookUp) {
+            onUnanswered(name, "no answer within " + PATIENCE_MS + " ms");
+        }
+    }
+
+    /** Java repeats a failure for a second, with the name alone. */
+    private void onFailure(Name name, String message) {
+        String reason = message.replace(name.host, "").toLowerCase(Locale.ROOT);
+        if (reason.isEmpty() ? name.unanswered : NO_ANSWER.stream().anyMatch(reason::contains)) {
+            name.lookedUp = false;
+            onUnanswered(name, message);
+        } else {
+            onAnswer(name, null);
+        }
+    }
+
+    private void onUnanswered(Name name, String why) {
+        if (!name.unanswered && name.last != null) {
+            LOG.warn(
+                    "The name service does not tell what {} is ({}): until it does, that is {} as before",
+                    name.host,
+                    why,
+                    name.last[0].getHostAddress());
+        }
+        name.unanswered = true;
+        answer(name, "the name " + name.host + " is unknown");
+    }
+
+    private void onAnswer(Name name, InetAddress[] addresses) {
+        name.lookedUp = false;
+        name.unanswered = false;
+        name.last = addresses;
+        answer(name, "the name " + name.host + " is unknown");
+    }
+
+    private static void answer(Name name, String otherwise) {
+        List<Question> asked = List.copyOf(name.questions);
+        name.questions.clear();
+        for (Question question : asked) {
+            if (name.last != null) {
+                question.found().accept(name.last);
+            } else {
+                question.failed().accept(otherwise);
+            }
+        }
+    }
+
+    private void onLoop(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException closed) {
+            LOG.trace("The port is closed: nobody waits for a name");
+        }
+    }
+}
