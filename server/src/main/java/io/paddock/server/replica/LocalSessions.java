@@ -90,8 +90,9 @@ final class LocalSessions {
         long formerAheadMs = aheadMs;
         aheadMs = time.nowMs() - time.memberMs();
         // A test may set the clock of sessions forward, and ticks only at the leader meanwhile: that is no pause.
-        if (ticks.stoodStill(time.nowMs()) && aheadMs - formerAheadMs <= CLOCK_JITTER_MS) {
-            forgive();
+        long pauseMs = ticks.pauseMs(time.nowMs());
+        if (pauseMs > 0 && aheadMs - formerAheadMs <= CLOCK_JITTER_MS) {
+            table.onPause(pauseMs, time.nowMs());
         }
         for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {
             listener.sessionExpired(id, table.timeoutMs(id));

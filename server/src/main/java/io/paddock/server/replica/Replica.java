@@ -47,7 +47,6 @@ import java.util.function.Consumer;
  */
 public final class Replica {
 
-    private static final long AHEAD_MS_MAX = 24 * 3_600_000L;
     /** What a snapshot has of a znode besides path and data, about. */
     private static final long ZNODE_BYTES = 80;
 
@@ -127,7 +126,6 @@ public final class Replica {
         this.alone = alone;
         this.random = beginning.random();
         this.newestTimeMs = beginning.newestTxnMs();
-        this.lastTxnTimeMs = alone ? beginning.newestTxnMs() : plausible(beginning.newestTxnMs(), beginning.wallMs());
         this.history = self.history();
         this.participation =
                 new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
@@ -136,6 +134,7 @@ public final class Replica {
         this.locals = new LocalSessions(options, stream, listener, time);
         use(tree);
         at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
+        this.lastTxnTimeMs = time.plausible(beginning.newestTxnMs());
     }
 
     /**
@@ -332,7 +331,7 @@ public final class Replica {
     public void onSnapshotSaved(long zxid, Tree received) {
         use(received);
         newestTimeMs = Math.max(newestTimeMs, received.newestTimeMs());
-        lastTxnTimeMs = Math.max(lastTxnTimeMs, plausible(received.newestTimeMs(), time.wallMs()));
+        lastTxnTimeMs = Math.max(lastTxnTimeMs, time.plausible(received.newestTimeMs()));
         check.onReceived();
         participation.onSnapshotSaved(zxid);
     }
@@ -544,7 +543,7 @@ public final class Replica {
         }
         Outcome outcome = serving.carryOut(txn, answersHere ? apply : applyUnanswered);
         listener.applied(txn.txn());
-        lastTxnTimeMs = Math.max(lastTxnTimeMs, txn.header().timeMs());
+        lastTxnTimeMs = Math.max(time.plausible(lastTxnTimeMs), txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
         check.onApplied(txn, tree.digest());
         publish(txn, outcome, waiting);
@@ -586,11 +585,6 @@ public final class Replica {
         lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
         check.onRestored(newTree);
-    }
-
-    /** A clock that once was far ahead must not set the time of all transactions until then. */
-    private static long plausible(long timeMs, long wallMs) {
-        return timeMs > wallMs + AHEAD_MS_MAX ? 0 : timeMs;
     }
 
     // Roles.

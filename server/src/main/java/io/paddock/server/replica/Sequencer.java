@@ -51,7 +51,7 @@ final class Sequencer {
     private final Sweeper sweeper;
     /** Sessions that own ephemerals and that nobody has opened, as far as the tree knows. */
     private final TreeSet<Long> unknownOwners;
-    /** Of the last transaction. Never goes back, whatever the clock of the machine does (hazard H34). */
+    /** Of the last transaction. Does not go back with the clock of the machine (hazard H34), as long as it is {@link StepTime#plausible}. */
     private long timeMs;
 
     private final Ticks ticks;
@@ -190,8 +190,10 @@ final class Sequencer {
 
     void onTick() {
         long nowMs = time.nowMs();
-        if (ticks.stoodStill(nowMs)) {
-            sessions.forgive(nowMs); // What was said meanwhile still waits in buffers, here and at the learners.
+        long pauseMs = ticks.pauseMs(nowMs);
+        if (pauseMs > 0) {
+            sessions.onPause(
+                    pauseMs, nowMs); // What was said meanwhile still waits in buffers, here and at the learners.
         }
         if (portionEnd == 0) {
             expirePortion();
@@ -255,7 +257,7 @@ final class Sequencer {
 
     /** The wall clock, or the time of the last transaction if that is later. */
     private long txnTimeMs() {
-        timeMs = Math.max(timeMs, time.wallMs());
+        timeMs = Math.max(time.plausible(timeMs), time.wallMs());
         return timeMs;
     }
 }

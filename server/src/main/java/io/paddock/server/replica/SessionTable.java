@@ -18,10 +18,16 @@ import java.util.TreeMap;
  */
 final class SessionTable {
 
+    private static final long HEARD = Long.MIN_VALUE;
+
     private static final class Session {
         private int timeoutMs;
         private long bucketMs;
         private boolean closing;
+
+        /** If it has been given its whole timeout for a pause, and has not been heard since: from when that counts. */
+        private long excusedFromMs = HEARD;
+
         private SessionOwner owner;
     }
 
@@ -80,6 +86,7 @@ final class SessionTable {
         Session session = sessions.get(id);
         session.timeoutMs = timeoutMs;
         session.owner = owner;
+        session.excusedFromMs = HEARD;
         move(id, session, nowMs);
         return true;
     }
@@ -88,10 +95,14 @@ final class SessionTable {
     void touch(long id, long heardMs) {
         Session session = sessions.get(id);
         if (session != null && !session.closing) {
-            long bucketMs = bucketOf(heardMs + session.timeoutMs);
-            if (bucketMs > session.bucketMs) {
-                move(id, session, heardMs);
-            }
+            session.excusedFromMs = HEARD;
+            extend(id, session, heardMs);
+        }
+    }
+
+    private void extend(long id, Session session, long fromMs) {
+        if (bucketOf(fromMs + session.timeoutMs) > session.bucketMs) {
+            move(id, session, fromMs);
         }
     }
 
@@ -126,7 +137,20 @@ final class SessionTable {
         return buckets.isEmpty() ? Long.MAX_VALUE : buckets.firstKey() - nowMs;
     }
 
-    /** The process stood still: nobody could be heard meanwhile, so every deadline moves. */
+    /**
+     * The process stood still: nobody could be heard meanwhile, so each has its whole timeout again. Who has not been heard since an earlier pause gains
+     * only the length of this one, or pauses that come again and again would keep it for ever.
+     */
+    void onPause(long pauseMs, long nowMs) {
+        sessions.forEach((id, session) -> {
+            if (!session.closing) {
+                session.excusedFromMs = session.excusedFromMs == HEARD ? nowMs : session.excusedFromMs + pauseMs;
+                extend(id, session, session.excusedFromMs);
+            }
+        });
+    }
+
+    /** No client could come for a while: each has its whole timeout again. */
     void forgive(long nowMs) {
         sessions.forEach((id, session) -> {
             if (!session.closing) {

@@ -11,11 +11,11 @@ final class Ticks {
         this.lastMs = nowMs;
     }
 
-    /** To be called at each tick. They come many times in a {@code tickMs}. */
-    boolean stoodStill(long nowMs) {
-        boolean late = nowMs - lastMs > tickMs;
+    /** To be called at each tick. They come many times in a {@code tickMs}. Answers for how long it has stood still; 0 if it has not. */
+    long pauseMs(long nowMs) {
+        long sinceMs = nowMs - lastMs;
         lastMs = nowMs;
-        return late;
+        return sinceMs > tickMs ? sinceMs : 0;
     }
 
     long lastMs() {

@@ -13,6 +13,7 @@ import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.zab.Proposal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -285,6 +286,21 @@ class ReplicaTest {
     }
 
     @Test
+    void pausesThatComeAgainAndAgainKeepNoSilentSession() {
+        long alive = bench.open(connection, 5000);
+        long dead = bench.open(connection, 5000);
+        for (int pause = 0; pause < 3; pause++) {
+            bench.stall(60_000);
+            bench.replica.onTick();
+            bench.pass(2400);
+            bench.replica.onTouched(alive, bench.nowMs);
+            bench.sync();
+            assertThat(bench.tree.sessions().containsKey(dead)).isEqualTo(pause < 2);
+        }
+        assertThat(bench.tree.sessions()).containsOnlyKeys(alive);
+    }
+
+    @Test
     void theWallClockExpiresNobody() {
         bench.open(connection, 5000);
         bench.wallMs += 3_600_000;
@@ -359,5 +375,17 @@ class ReplicaTest {
 
         assertThat(bench.tree.stat(bench.tree.find(Path.of("/before"))).ctime()).isEqualTo(bench.wallMs + 1000);
         assertThat(bench.tree.stat(bench.tree.find(Path.of("/after"))).ctime()).isEqualTo(bench.wallMs + 1000);
+    }
+
+    @Test
+    void aClockThatWasDaysAheadDoesNotStopTheTime() {
+        long session = bench.open(connection, 5000);
+        bench.replica.at(bench.nowMs, bench.wallMs + Duration.ofDays(2).toMillis());
+        bench.write(ASKER, session, connection, create("/before", CreateMode.PERSISTENT));
+        bench.replica.at(bench.nowMs, bench.wallMs);
+        bench.write(ASKER, session, connection, create("/after", CreateMode.PERSISTENT));
+        bench.sync();
+
+        assertThat(bench.tree.stat(bench.tree.find(Path.of("/after"))).ctime()).isEqualTo(bench.wallMs);
     }
 }
