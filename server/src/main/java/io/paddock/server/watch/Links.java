@@ -11,7 +11,8 @@ import java.util.Arrays;
  *   <li>empty: its head is 0;
  *   <li>one link: its head is that link;
  *   <li>few links: its head points to an array of exactly these;
- *   <li>many links: its head points to a hash table with linear probing, behind its count and its salt.
+ *   <li>many links: its head points to a hash table with linear probing, behind its count and its salt;
+ *   <li>many links with numbers that lie close together: its head points to a {@link DenseRow}.
  * </ul>
  * A pointer is told from a link by its missing kind bits, a hash table from a plain array by its length.
  *
@@ -38,7 +39,10 @@ final class Links {
     private static final int FIRST = 2;
 
     private int[] heads = new int[16];
-    private int[][] tables = new int[4][];
+
+    /** Each an {@code int[]} or a {@link DenseRow}. */
+    private Object[] tables = new Object[4];
+
     private int[] freeTables = new int[4];
     private int freeTableCount;
     private int tableLimit;
@@ -59,6 +63,8 @@ final class Links {
         }
         if (isLink(heads[row])) {
             return 1;
+        } else if (formOf(row) instanceof DenseRow dense) {
+            return dense.size();
         }
         int[] table = tableOf(row);
         return isMany(table) ? table[COUNT] : table.length;
@@ -72,6 +78,8 @@ final class Links {
         int head = heads[row];
         if (isLink(head)) {
             return numberOf(head) == number ? kindsOf(head) : 0;
+        } else if (formOf(row) instanceof DenseRow dense) {
+            return dense.get(number);
         }
         int[] table = tableOf(row);
         return kindsOf(isMany(table) ? table[slotOf(table, number)] : linkIn(table, number));
@@ -87,7 +95,7 @@ final class Links {
         if (head == 0) {
             heads[row] = kinds == 0 ? 0 : link;
         } else if (!isLink(head)) {
-            putInTable(row, tableOf(row), link);
+            putInForm(row, link);
         } else if (numberOf(head) == number) {
             heads[row] = kinds == 0 ? 0 : link;
         } else if (kinds != 0) {
@@ -113,6 +121,9 @@ final class Links {
         if (isLink(head)) {
             visitor.link(numberOf(head), kindsOf(head));
             return;
+        } else if (formOf(row) instanceof DenseRow dense) {
+            dense.forEach(visitor);
+            return;
         }
         int[] table = tableOf(row);
         for (int at = isMany(table) ? FIRST : 0; at < table.length; at++) {
@@ -128,14 +139,19 @@ final class Links {
         if (numbers.length == 0) {
             return numbers;
         }
-        int[] table = isLink(heads[row]) ? new int[] {heads[row]} : tableOf(row);
+        Object form = isLink(heads[row]) ? new int[] {heads[row]} : formOf(row);
+        int count = form instanceof DenseRow dense ? dense.fill(numbers, kinds) : fill(numbers, (int[]) form, kinds);
+        return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
+    }
+
+    private static int fill(int[] numbers, int[] table, int kinds) {
         int count = 0;
         for (int at = isMany(table) ? FIRST : 0; at < table.length && count < numbers.length; at++) {
             if ((table[at] & kinds) != 0) {
                 numbers[count++] = numberOf(table[at]);
             }
         }
-        return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
+        return count;
     }
 
     /** Whether one of these kinds occurs in a row. */
@@ -145,6 +161,8 @@ final class Links {
         }
         if (isLink(heads[row])) {
             return (heads[row] & kinds) != 0;
+        } else if (formOf(row) instanceof DenseRow dense) {
+            return dense.has(kinds);
         }
         int[] table = tableOf(row);
         for (int at = isMany(table) ? FIRST : 0; at < table.length; at++) {
@@ -157,7 +175,7 @@ final class Links {
 
     /** How far the links of a row are from where a search for them begins, summed: what it takes to find them all. */
     long displacement(int row) {
-        if (isEmpty(row) || isLink(heads[row]) || !isMany(tableOf(row))) {
+        if (isEmpty(row) || isLink(heads[row]) || isDense(row) || !isMany(tableOf(row))) {
             return 0;
         }
         int[] table = tableOf(row);
@@ -168,12 +186,30 @@ final class Links {
         return sum;
     }
 
+    boolean isDense(int row) {
+        return !isEmpty(row) && !isLink(heads[row]) && formOf(row) instanceof DenseRow;
+    }
+
     private static int numberOf(int link) {
         return link >>> KIND_BITS;
     }
 
     private static int kindsOf(int link) {
         return link & WatchKind.ALL_BITS;
+    }
+
+    private void putInForm(int row, int link) {
+        if (!(formOf(row) instanceof DenseRow dense)) {
+            putInTable(row, tableOf(row), link);
+        } else if (kindsOf(link) != 0 && !dense.hasRoomFor(numberOf(link))) {
+            replace(row, spread(dense));
+            putInMany(row, tableOf(row), link);
+        } else {
+            dense.put(numberOf(link), kindsOf(link));
+            if (dense.isThin()) {
+                replace(row, spread(dense));
+            }
+        }
     }
 
     private void putInTable(int row, int[] table, int link) {
@@ -218,7 +254,7 @@ final class Links {
                 table[COUNT]++;
                 int slots = table.length - FIRST;
                 if (8L * table[COUNT] > 7L * slots) {
-                    replace(row, spread(compact(table), slots + slots / 4));
+                    replace(row, grown(compact(table), slots + slots / 4));
                 }
             }
         } else if (isThere) {
@@ -252,6 +288,29 @@ final class Links {
             }
         }
         table[gap] = 0;
+    }
+
+    private Object grown(int[] links, int slots) {
+        int highest = 0;
+        for (int link : links) {
+            highest = Math.max(highest, numberOf(link));
+        }
+        if (!DenseRow.isWorthIt(links.length, highest)) {
+            return spread(links, slots);
+        }
+        DenseRow dense = new DenseRow(highest);
+        for (int link : links) {
+            dense.put(numberOf(link), kindsOf(link));
+        }
+        return dense;
+    }
+
+    /** With room for a quarter more, so that a row does not change its form with each link. */
+    private int[] spread(DenseRow dense) {
+        int[] links = new int[dense.size()];
+        dense.fill(links, WatchKind.ALL_BITS);
+        Arrays.setAll(links, i -> links[i] << KIND_BITS | dense.get(links[i]));
+        return spread(links, links.length + links.length / 2);
     }
 
     private int[] spread(int[] links, int slots) {
@@ -312,6 +371,10 @@ final class Links {
     }
 
     private int[] tableOf(int row) {
+        return (int[]) formOf(row);
+    }
+
+    private Object formOf(int row) {
         return tables[tableNumber(row)];
     }
 
@@ -319,8 +382,8 @@ final class Links {
         return numberOf(heads[row]) - 1;
     }
 
-    private void replace(int row, int[] table) {
-        tables[tableNumber(row)] = table;
+    private void replace(int row, Object form) {
+        tables[tableNumber(row)] = form;
     }
 
     private int addTable(int[] table) {

@@ -108,6 +108,33 @@ final class PathNumbers {
         firstFree = number;
     }
 
+    /**
+     * Gives the paths the lowest numbers, in their order, and lets go of the room for others.
+     *
+     * @return the former numbers, by the new ones
+     */
+    int[] renumber() {
+        int[] former = Arrays.stream(slots)
+                .filter(slot -> slot != 0)
+                .mapToInt(slot -> (int) slot - 1)
+                .sorted()
+                .toArray();
+        long[] formerSlots = slots;
+        int[] formerPlaces = places;
+        slots = new long[MIN_SLOTS + size + size / 2];
+        places = new int[Links.larger(size)];
+        for (long slot : formerSlots) {
+            if (slot != 0) {
+                int number = Arrays.binarySearch(former, (int) slot - 1);
+                places[number] = formerPlaces[former[number]];
+                insert(slots, slotOf((int) (slot >>> 32), number));
+            }
+        }
+        limit = size;
+        firstFree = NONE;
+        return former;
+    }
+
     Path path(int number) {
         return Path.ofUtf8(utf8(number));
     }

@@ -29,6 +29,11 @@ import java.util.stream.IntStream;
  */
 public final class WatchTable<W> {
 
+    /** Tables with room for so many paths are made anew when less than this part of it is used. */
+    private static final int SHRINKS_FROM_PATHS = 4_096;
+
+    private static final int SHRINKS_AT_PART = 32;
+
     private final long hashSeed;
     private PathNumbers paths;
     private Watchers<W> watchers;
@@ -94,6 +99,7 @@ public final class WatchTable<W> {
             return false;
         }
         set(p, w, before, before & ~removed);
+        shrinkIfEmptied();
         return true;
     }
 
@@ -110,6 +116,7 @@ public final class WatchTable<W> {
         });
         byWatcher.clear(w);
         watchers.release(w);
+        shrinkIfEmptied();
     }
 
     /**
@@ -135,6 +142,7 @@ public final class WatchTable<W> {
             }
             case NODE_CHILDREN_CHANGED -> collect(path, WatchKind.CHILD_REGISTRY);
         }
+        shrinkIfEmptied();
         return deliver(notify);
     }
 
@@ -291,6 +299,28 @@ public final class WatchTable<W> {
         if (!byPath.has(p, WatchKind.ALL_BITS)) {
             paths.release(p);
         }
+    }
+
+    /** Takes a small part of the time that it took to remove the others. */
+    private void shrinkIfEmptied() {
+        if (paths.limit() < SHRINKS_FROM_PATHS || watchCount() >= paths.limit() / SHRINKS_AT_PART) {
+            return;
+        }
+        int[] former = paths.renumber();
+        Links formerByWatcher = byWatcher;
+        byWatcher = new Links();
+        byPath = new WatchersByPath();
+        IntStream.range(0, watchers.limit())
+                .forEach(w -> formerByWatcher.forEach(w, (formerNumber, kinds) -> {
+                    int p = Arrays.binarySearch(former, formerNumber);
+                    byWatcher.put(w, p, kinds);
+                    byPath.change(p, w, 0, kinds);
+                }));
+    }
+
+    /** Paths that it keeps room for. */
+    int pathCapacity() {
+        return paths.limit();
     }
 
     private void count(int kinds, int sign) {

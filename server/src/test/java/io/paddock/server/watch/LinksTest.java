@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +17,9 @@ class LinksTest {
 
     /** Of a link, on average. Chance gives 3.5 in the fullest table. */
     private static final long DISPLACEMENT_MAX = 10;
+
+    /** So far apart numbers stay in a hash table. */
+    private static final int SPARSE = 17;
 
     private final Links links = new Links();
 
@@ -63,6 +68,42 @@ class LinksTest {
         }
     }
 
+    /** The row breathes: more come than go, then the other way round, and now and then a number far from all others. */
+    @ParameterizedTest(name = "numbers up to {0}")
+    @ValueSource(ints = {200, 3_000, 20_000})
+    void aRowKeepsItsLinksThroughAllChangesOfItsForm(int span) {
+        Random random = new Random(span);
+        TreeMap<Integer, Integer> model = new TreeMap<>();
+        int changesOfForm = 0;
+        for (int step = 0; step < 24 * span; step++) {
+            boolean wasDense = links.isDense(0);
+            boolean adds = random.nextInt(10) < (step / (2 * span) % 2 == 0 ? 7 : 1);
+            int number = random.nextInt(random.nextInt(span) == 0 ? Links.MAX_NUMBER : span);
+            if (adds) {
+                model.put(number, 1 + random.nextInt(WatchKind.ALL_BITS));
+            } else if (!model.isEmpty()) {
+                number = model.lastKey() >= span || number > model.lastKey()
+                        ? model.lastKey()
+                        : model.ceilingKey(number);
+                model.remove(number);
+            }
+            links.put(0, number, model.getOrDefault(number, 0));
+            changesOfForm += wasDense == links.isDense(0) ? 0 : 1;
+            assertThat(links.get(0, number)).isEqualTo(model.getOrDefault(number, 0));
+            if (step % (span / 10) == 0) {
+                assertThat(new TreeMap<>(asMap(0))).isEqualTo(model);
+                int[] ofKind = model.keySet().stream()
+                        .filter(key -> (model.get(key) & 4) != 0)
+                        .mapToInt(key -> key)
+                        .toArray();
+                assertThat(IntStream.of(links.numbers(0, 4, span)).sorted().toArray())
+                        .isEqualTo(ofKind);
+                assertThat(links.has(0, 4)).isEqualTo(ofKind.length > 0);
+            }
+        }
+        assertThat(changesOfForm).isBetween(6, 100);
+    }
+
     /** So it is when the numbers of a watcher that has gone are given to the next one. */
     @ParameterizedTest(name = "{0} links")
     @ValueSource(ints = {5_000, 50_000})
@@ -92,7 +133,7 @@ class LinksTest {
 
     private List<Integer> orderOfRowWith(int count) {
         for (int i = 0; i < count; i++) {
-            links.put(0, i, 1);
+            links.put(0, SPARSE * i, 1);
         }
         List<Integer> order = new ArrayList<>();
         links.forEach(0, (number, kinds) -> order.add(number));

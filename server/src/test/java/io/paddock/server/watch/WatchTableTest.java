@@ -251,4 +251,28 @@ class WatchTableTest {
         assertThat(table.fire(event, Path.of(path), told::add)).isEqualTo(told.size());
         return told;
     }
+
+    @Test
+    void theRoomOfManyWatchesIsGivenBackAndTheFewStay() {
+        WatchTable<String> shrinking = new WatchTable<>(1);
+        for (int i = 0; i < 10_000; i++) {
+            shrinking.add(Path.of("/" + i), "cache", WatchKind.DATA);
+        }
+        shrinking.add(Path.of("/9000"), "few", WatchKind.DATA);
+        shrinking.add(Path.of("/9000"), "few", WatchKind.CHILD);
+        shrinking.add(Path.of("/9500"), "few", WatchKind.RECURSIVE);
+
+        shrinking.removeAll("cache");
+        shrinking.add(Path.of("/new"), "late", WatchKind.DATA);
+
+        assertThat(shrinking.pathCapacity()).isEqualTo(3);
+        assertThat(shrinking.dataSummary()).isEqualTo(new WatchSummary(2, 3, 3));
+        assertThat(shrinking.pathsOf("few", 9)).containsExactlyInAnyOrder(Path.of("/9000"), Path.of("/9500"));
+        assertThat(shrinking.mayFire(Path.of("/9500/below"))).isTrue();
+        List<String> whom = new ArrayList<>();
+        for (String deleted : List.of("/1", "/9000", "/9000", "/9500/below", "/new")) {
+            shrinking.fire(WatchEventType.NODE_DELETED, Path.of(deleted), who -> whom.add(who + deleted));
+        }
+        assertThat(whom).containsExactly("few/9000", "few/9500/below", "late/new");
+    }
 }

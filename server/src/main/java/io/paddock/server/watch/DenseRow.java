@@ -1,0 +1,115 @@
+package io.paddock.server.watch;
+
+import java.util.Arrays;
+
+/**
+ * A row of {@link Links} that has a good part of all numbers up to its highest, as when a fleet of clients watches the same znodes: a bit for each number and
+ * each kind that has occurred. Owned by its {@link WatchTable}.
+ */
+final class DenseRow {
+
+    private static final int KINDS = Integer.bitCount(WatchKind.ALL_BITS);
+
+    /** Up to so many bits of room for each link a row becomes dense: with two kinds it takes less than in a hash table. */
+    private static final int BITS_PER_LINK_AT_FIRST = 16;
+
+    /** And up to so many it stays. So it never has more words than links to walk over. */
+    private static final int BITS_PER_LINK_MAX = Long.SIZE;
+
+    /** Fewer do not pay for its arrays. */
+    private static final int LINKS_AT_FIRST = 64;
+
+    private static final int LINKS_MIN = 32;
+
+    /** By the bit of a kind; null until there is such a link. */
+    private final long[][] planes = new long[KINDS][];
+
+    /** Of each plane. */
+    private int words;
+
+    private int size;
+
+    DenseRow(int highestNumber) {
+        words = highestNumber / Long.SIZE + 1;
+    }
+
+    static boolean isWorthIt(int links, int highestNumber) {
+        return links >= LINKS_AT_FIRST && highestNumber / BITS_PER_LINK_AT_FIRST < links;
+    }
+
+    boolean hasRoomFor(int number) {
+        return number / Long.SIZE < words || number / BITS_PER_LINK_MAX < size / 2;
+    }
+
+    boolean isThin() {
+        return size < LINKS_MIN || (long) words * Long.SIZE > (long) size * BITS_PER_LINK_MAX;
+    }
+
+    int size() {
+        return size;
+    }
+
+    int get(int number) {
+        int word = number / Long.SIZE;
+        int kinds = 0;
+        for (int kind = 0; kind < KINDS && word < words; kind++) {
+            if (planes[kind] != null) {
+                kinds |= (int) (planes[kind][word] >>> number & 1) << kind;
+            }
+        }
+        return kinds;
+    }
+
+    /** As {@link Links#put}. */
+    void put(int number, int kinds) {
+        int before = get(number);
+        int word = number / Long.SIZE;
+        if (kinds != 0 && word >= words) {
+            words = word + word / 8 + 1;
+            Arrays.setAll(planes, kind -> planes[kind] == null ? null : Arrays.copyOf(planes[kind], words));
+        }
+        for (int changed = before ^ kinds; changed != 0; changed &= changed - 1) {
+            int kind = Integer.numberOfTrailingZeros(changed);
+            if (planes[kind] == null) {
+                planes[kind] = new long[words];
+            }
+            planes[kind][word] ^= 1L << number;
+        }
+        size += Integer.signum(kinds) - Integer.signum(before);
+    }
+
+    boolean has(int kinds) {
+        return fill(new int[1], kinds) > 0;
+    }
+
+    /** With the lowest numbers that have one of these kinds. Answers how many it has found room for. */
+    int fill(int[] numbers, int kinds) {
+        int count = 0;
+        for (int word = 0; word < words && count < numbers.length; word++) {
+            for (long left = bits(word, kinds); left != 0 && count < numbers.length; left &= left - 1) {
+                numbers[count++] = word * Long.SIZE + Long.numberOfTrailingZeros(left);
+            }
+        }
+        return count;
+    }
+
+    /** In the order of their numbers. */
+    void forEach(Links.Visitor visitor) {
+        for (int word = 0; word < words; word++) {
+            for (long left = bits(word, WatchKind.ALL_BITS); left != 0; left &= left - 1) {
+                int number = word * Long.SIZE + Long.numberOfTrailingZeros(left);
+                visitor.link(number, get(number));
+            }
+        }
+    }
+
+    private long bits(int word, int kinds) {
+        long bits = 0;
+        for (int kind = 0; kind < KINDS; kind++) {
+            if (planes[kind] != null && (kinds >>> kind & 1) != 0) {
+                bits |= planes[kind][word];
+            }
+        }
+        return bits;
+    }
+}
