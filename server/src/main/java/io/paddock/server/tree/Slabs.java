@@ -8,7 +8,7 @@ import java.util.BitSet;
  * grows without copying, and a change copies no more than one chunk while a capture holds it.
  *
  * <p>A number is taken from the lowest chunk that has room, the one freed last first. So numbers depend only on the operations, new siblings lie
- * together, and the chunks of a tree that has shrunk run empty. Of these only one is kept. Owned by the replica thread; a {@link #frozen} one is immutable.
+ * together, and the chunks of a tree that has shrunk run empty. Of these only one is kept. Owned by the replica thread; a {@link #frozen} one is immutable, but for what is {@linkplain #setInPlace set in place}.
  */
 final class Slabs {
 
@@ -20,7 +20,11 @@ final class Slabs {
     private static final class Chunk {
 
         final int generation;
-        final int[] ints;
+
+        /** A copy shares them with its original until one changes: they are five times as long as the references to blobs. */
+        int[] ints;
+
+        int intsGeneration;
         final byte[][] blobs;
 
         /** A bit for each blob that the chunk of which this is a copy has too. */
@@ -37,11 +41,13 @@ final class Slabs {
         Chunk(int generation, int[] ints, byte[][] blobs) {
             this.generation = generation;
             this.ints = ints;
+            this.intsGeneration = generation;
             this.blobs = blobs;
         }
 
         Chunk copy(int newGeneration) {
-            Chunk copy = new Chunk(newGeneration, ints.clone(), blobs == null ? null : blobs.clone());
+            Chunk copy = new Chunk(newGeneration, ints, blobs == null ? null : blobs.clone());
+            copy.intsGeneration = intsGeneration;
             Arrays.fill(copy.inherited, -1L);
             copy.end = end;
             copy.free = free;
@@ -115,12 +121,22 @@ final class Slabs {
     }
 
     void set(int n, int column, int value) {
-        writable(n).ints[(n & MASK) * COLUMNS + column] = value;
+        writableInts(n)[firstColumn(n) + column] = value;
+    }
+
+    /** For a column that nobody reads of a frozen one: that may see the change. */
+    void setInPlace(int n, int column, int value) {
+        chunks[n >>> SHIFT].ints[firstColumn(n) + column] = value;
     }
 
     /** For several columns at once: the record lies in this array from {@link #firstColumn} on. Not to be kept. */
     int[] writableInts(int n) {
-        return writable(n).ints;
+        Chunk chunk = writable(n);
+        if (isHeld(chunk.intsGeneration)) {
+            chunk.ints = chunk.ints.clone();
+            chunk.intsGeneration = generations.current();
+        }
+        return chunk.ints;
     }
 
     static int firstColumn(int n) {
@@ -174,7 +190,7 @@ final class Slabs {
 
     void free(int n) {
         Chunk chunk = writable(n);
-        chunk.ints[(n & MASK) * COLUMNS] = chunk.free;
+        set(n, 0, chunk.free);
         if (withBlobs) {
             giveUp(chunk, n);
             chunk.blobs[n & MASK] = null;
@@ -215,10 +231,14 @@ final class Slabs {
 
     private Chunk writable(int n) {
         Chunk chunk = chunks[n >>> SHIFT];
-        if (chunk.generation != generations.current() && generations.isHeld(chunk.generation)) {
+        if (isHeld(chunk.generation)) {
             chunk = chunk.copy(generations.current());
             chunks[n >>> SHIFT] = chunk;
         }
         return chunk;
+    }
+
+    private boolean isHeld(int generation) {
+        return generation != generations.current() && generations.isHeld(generation);
     }
 }

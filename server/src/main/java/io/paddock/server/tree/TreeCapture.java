@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class TreeCapture implements AutoCloseable {
 
-    /** Znodes that are shorter on average are not worth a reference of their own. */
+    /** Znodes that are shorter on average are not worth a reference of their own, unless the heap is short of room for them. */
     private static final int FORGOTTEN_BYTES_MIN = 1 << 10;
 
     /** What is left of the heap for all else, as a part of it. */
@@ -115,7 +115,7 @@ public final class TreeCapture implements AutoCloseable {
         long freeBytes =
                 heapBytes - heapBytes / HEAP_PARTS_SPARE - Tree.heapBytes(size, packedBytes) - acls.heapBytes();
         keptBytesMax = Math.max(freeBytes, heapBytes / HEAP_PARTS_ALWAYS);
-        forgets = packedBytes / size >= FORGOTTEN_BYTES_MIN;
+        forgets = packedBytes / size >= FORGOTTEN_BYTES_MIN || packedBytes > keptBytesMax;
         if (forgets) {
             znodes.allowForgetting();
         }

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * Siblings form a list in order of creation whose first member points back to the last.
  *
  * <p>Knows no rule: it neither raises versions nor keeps sums. Owned by the replica thread; a {@link #frozen} one is
- * immutable.
+ * immutable, and has no digests.
  */
 final class Znodes {
 
@@ -79,6 +79,7 @@ final class Znodes {
         return nodes.blob(n);
     }
 
+    /** Not of a frozen one. */
     int digest(int n) {
         return nodes.get(n, DIGEST);
     }
@@ -307,8 +308,9 @@ final class Znodes {
         nodes.blob(n, packed);
     }
 
+    /** No image needs it, so a setData copies no columns for one. */
     void digest(int n, int digest) {
-        nodes.set(n, DIGEST, digest);
+        nodes.setInPlace(n, DIGEST, digest);
     }
 
     /** Answers the bits of a digest that flip by this. */

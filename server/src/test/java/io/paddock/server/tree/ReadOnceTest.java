@@ -101,6 +101,25 @@ class ReadOnceTest {
     }
 
     @Test
+    void manyShortZnodesDoNotKeepItFromLettingGoOfTheLongOnes() {
+        for (int i = 0; i < ALL_BYTES / 900; i++) {
+            tree.create(Path.of("/short" + i), null, null, 0, -1, 1_000 + i, 1);
+        }
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(7 * ALL_BYTES / 4);
+            int[] written = new int[1];
+
+            bytes(capture, () -> {
+                if (++written[0] == 9 * ZNODES / 10) {
+                    rewrite(ZNODES, 1);
+                }
+            });
+
+            assertThat(written[0]).isEqualTo(tree.size());
+        }
+    }
+
+    @Test
     void theTreeKnowsWhatItTakes() {
         rewrite(ZNODES, 1);
         assertThat(tree.heapBytes()).isCloseTo(ALL_BYTES, withinPercentage(2));
