@@ -54,11 +54,11 @@ public record SetWatches(
         return new SetWatches(
                 op,
                 in.int64(),
-                Required.paths(in),
-                Required.paths(in),
-                Required.paths(in),
-                five ? Required.paths(in) : List.of(),
-                five ? Required.paths(in) : List.of(),
+                EncodedPaths.read(in),
+                EncodedPaths.read(in),
+                EncodedPaths.read(in),
+                five ? EncodedPaths.read(in) : List.of(),
+                five ? EncodedPaths.read(in) : List.of(),
                 five && in.remaining() >= Integer.BYTES + Long.BYTES && in.int32() == OURS ? in.int64() : -1);
     }
 

@@ -17,6 +17,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.session.Connection;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardMeter;
@@ -124,7 +125,7 @@ public final class ClientPort {
         this.desk = new LoginDesk(logins);
         this.limits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         this.secureLimits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
-        UntakenOutput untakenOutput = UntakenOutput.ofHeap(Runtime.getRuntime().maxMemory());
+        UntakenOutput untakenOutput = UntakenOutput.ofHeap(DirectMemory.bytesMax());
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         serverChannel = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;

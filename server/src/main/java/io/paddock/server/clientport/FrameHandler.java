@@ -10,6 +10,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogin;
+import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.session.Connection;
 import io.paddock.server.session.LoginStep;
@@ -197,7 +198,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         takeFrames();
         if (!collected.isReadable()) {
             replaceCollected(Unpooled.EMPTY_BUFFER);
-        } else if (collected.refCnt() == 1) {
+            return;
+        }
+        collected = DirectMemory.toWait(collected);
+        if (collected.refCnt() == 1) {
             // A busy client may never end a read with a frame, and the cumulator only appends.
             collected.discardSomeReadBytes();
         }
@@ -373,6 +377,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 shard.onLeaving(connection);
             }
             shard.disconnected(connection);
+            loop.onDisconnected();
         }
         if (address != null) {
             limits.leave(address);

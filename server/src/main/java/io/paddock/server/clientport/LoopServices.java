@@ -134,6 +134,13 @@ final class LoopServices {
         }
     }
 
+    /** The shard may have kept some of that work for later. */
+    void onDisconnected() {
+        if (shard != null) {
+            callWhenDue();
+        }
+    }
+
     private void callWhenDue() {
         long atNanos = shard.callAtNanos();
         if (atNanos != 0 && !callDue) {
@@ -144,7 +151,7 @@ final class LoopServices {
 
     private void onDue() {
         callDue = false;
-        guarded(SessionShard::endOfBurst);
+        guarded(SessionShard::onDue);
     }
 
     /** An array of at least that length, until the next call. */

@@ -31,7 +31,7 @@ final class UntakenOutput {
         this.allBytesMax = allBytesMax;
     }
 
-    /** @param heapBytes what the heap may grow to; the memory outside of it, where output waits, is as large */
+    /** @param heapBytes what the heap may grow to, or the memory outside of it, where output waits, if that is less */
     static UntakenOutput ofHeap(long heapBytes) {
         return new UntakenOutput(Math.max(EACH_BYTES_MAX_MIN, heapBytes / HEAP_PARTS_EACH), heapBytes / HEAP_PARTS_ALL);
     }

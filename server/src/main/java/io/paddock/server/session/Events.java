@@ -23,6 +23,7 @@ final class Events {
     static final int FLUSH_BYTES = 4 << 20;
 
     private final WatchTable<Connection> watches;
+    private final Departures departures;
     private final AclRules acls;
     private final Outbox outbox;
     private final ShardMeter meter;
@@ -37,8 +38,15 @@ final class Events {
     /** The same for each watcher; null unless the busiest are to be cut off. */
     private Map<Connection, Long> bytesByWatcher;
 
-    Events(WatchTable<Connection> watches, AclRules acls, Outbox outbox, ShardMeter meter, LimitListener listener) {
+    Events(
+            WatchTable<Connection> watches,
+            Departures departures,
+            AclRules acls,
+            Outbox outbox,
+            ShardMeter meter,
+            LimitListener listener) {
         this.watches = watches;
+        this.departures = departures;
         this.acls = acls;
         this.outbox = outbox;
         this.meter = meter;
@@ -76,6 +84,9 @@ final class Events {
     }
 
     private void notify(Connection watcher, List<Acl> acl) {
+        if (watcher.gone) {
+            return;
+        }
         if (acls.allows(acl, Acl.READ, watcher.identities)) {
             outbox.of(watcher).raw(frame.array(), 0, frame.size());
             watcher.stats.sent();
@@ -91,6 +102,7 @@ final class Events {
      * full one too, the connections that get the most of it end behind it.
      */
     void cutOffBusiest() {
+        departures.removeAll(); // Or their events would fill the flush, and others be blamed for it.
         if (bytesByWatcher == null) {
             bytesByWatcher = new LinkedHashMap<>();
         }

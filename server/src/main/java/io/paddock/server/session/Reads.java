@@ -95,6 +95,11 @@ final class Reads {
                         : tree.childCount(node) > LONG_CHILDREN);
     }
 
+    /** It takes as long as a long reply. */
+    static boolean setsManyWatches(Pending asker) {
+        return asker.frameBytes > LONG_BYTES && asker.body instanceof SetWatches;
+    }
+
     /** Data that belongs into the reply which was served last, and is not written there; null for none. */
     Outbox.Insert takeLeftOut() {
         return nodes.takeLeftOut();

@@ -54,6 +54,7 @@ public final class SessionShard {
     private final boolean gathersWrites;
 
     private final WatchTable<Connection> watches;
+    private final Departures departures;
     private final Concerns concerns;
     final Outbox outbox = new Outbox();
     final Backlog backlog;
@@ -103,13 +104,14 @@ public final class SessionShard {
         this.limitListener = limits.listener();
         this.gathersWrites = options.gathersWrites();
         this.watches = new WatchTable<>(hashSeed);
+        this.departures = new Departures(watches);
         this.concerns = new Concerns(watches);
         this.signsOfLife = new SignsOfLife(clock, due);
         this.backlog = new Backlog(options);
         this.throttle = new RequestThrottle(limits.throttle(), limitListener);
         this.handshakes = new Handshakes(tree, options, outbox, clock, meter);
         this.intake = new Intake(authenticator, options, clock, backlog, this::enqueue);
-        this.events = new Events(watches, acls, outbox, meter, limitListener);
+        this.events = new Events(watches, departures, acls, outbox, meter, limitListener);
         this.cursor = new StreamCursor(start, gate, clock, events, new Told());
         this.nodes = new NodeReads(tree, acls, limits.multiReadBytesMax());
         this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), nodes);
@@ -180,7 +182,7 @@ public final class SessionShard {
             meter.disconnected();
         }
         forgetUnanswered(connection);
-        watches.removeAll(connection);
+        departures.onGone(connection);
         if (connection.sessionId != 0) {
             if (bySession.remove(connection.sessionId, connection)) {
                 concerns.onSessionLeft(connection.sessionId);
@@ -281,6 +283,12 @@ public final class SessionShard {
         } while (!paused && (!due.isEmpty() || throttle.hasRoom()));
     }
 
+    /** The time of {@link #callAtNanos} has come, and the loop has been to its sockets. */
+    public void onDue() {
+        endOfBurst();
+        departures.removePortion();
+    }
+
     /** Whether the last burst has left work undone. */
     public boolean isPaused() {
         return paused;
@@ -290,9 +298,9 @@ public final class SessionShard {
         return gathersWrites && !urgent && gathering.waits(submissions.size(), clock.nanos());
     }
 
-    /** When {@link #endOfBurst} is to be called, by the clock's nanoseconds, if no burst ends before; 0 if it need not be. */
+    /** When {@link #onDue} is to be called, by the clock's nanoseconds; 0 if it need not be. */
     public long callAtNanos() {
-        if (paused) {
+        if (paused || !departures.isEmpty()) {
             return clock.nanos() | 1; // Now, but not 0.
         }
         if (!submissions.isEmpty()) {
@@ -401,7 +409,7 @@ public final class SessionShard {
 
     private boolean hasLongReadDue(Connection connection) {
         Pending next = connection.due();
-        return next != null && reads.mayBeLong(next);
+        return next != null && (reads.mayBeLong(next) || Reads.setsManyWatches(next));
     }
 
     private void open(Connection connection) {
@@ -558,8 +566,15 @@ public final class SessionShard {
         return Collections.unmodifiableCollection(connections);
     }
 
+    /** Without those of connections that are gone, which may take its time. */
     public WatchTable<Connection> watches() {
+        departures.removeAll();
         return watches;
+    }
+
+    /** At once: watches of connections that have just gone may count. */
+    public int watchCount() {
+        return watches.watchCount();
     }
 
     public int outstanding() {

@@ -209,6 +209,27 @@ class LongBurstsTest {
     }
 
     @Test
+    void nobodyIsCutOffForTheEventsOfThoseThatAreGone() {
+        for (Client watcher : watchers) {
+            for (int i = 0; i < Departures.FEW_PATHS; i++) {
+                watcher.ok(new AddWatch(Path.of("/other" + i), AddWatchMode.PERSISTENT));
+            }
+        }
+        writer.ok(Client.create("/quiet"));
+        Client modest = watching("/quiet");
+        watchers.forEach(Client::disconnect);
+        change(CHANGES_PER_FLUSH + 1);
+        bench.shard.onApplied();
+        carryOut(setData("/quiet", "new"));
+        change((int) (StreamCursor.AHEAD_BYTES_MAX / LONG.length() / 2) + 1);
+
+        finish();
+
+        assertThat(modest.closed).isFalse();
+        assertThat(modest.takenFrames()).hasSize(1);
+    }
+
+    @Test
     void theyAreCutOffWhenReadsHaveWaitedTooLong() {
         change(5 * CHANGES_PER_FLUSH);
         bench.shard.onApplied();

@@ -8,6 +8,9 @@ import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Watches at ten times their usual number, in other shapes than many clients with a few each. */
 final class WatchScales {
@@ -16,6 +19,11 @@ final class WatchScales {
     private static final int WRITES_BESIDE_HERD = 50_000;
     private static final int RECURSIVE_WATCHERS = 1_000;
     private static final int LISTED_PATHS = 10_000;
+    /** About the 128 KB to which Apache's client keeps such a request. */
+    private static final int PATHS_OF_A_REQUEST = 2_500;
+
+    private static final Pattern FEW_CONNECTIONS = Pattern.compile("Connections: \\d\n");
+    private static final long POLL_NANOS = 5_000_000;
     private static final byte[] NO_DATA = {};
 
     private WatchScales() {}
@@ -26,7 +34,8 @@ final class WatchScales {
                 new Scale("cache", 200_000, WatchScales::cache),
                 new Scale("herd", connectionsMax, WatchScales::herd),
                 new Scale("events", 10_000, WatchScales::events),
-                new Scale("lists", 3_000_000, WatchScales::lists));
+                new Scale("lists", 3_000_000, WatchScales::lists),
+                new Scale("fleet", 20_000_000, WatchScales::fleet));
     }
 
     /** One client watches a whole tree, ends, and its successor does the same. */
@@ -102,6 +111,36 @@ final class WatchScales {
                 }
                 trial.note("resident process, MB", server.residentBytes() / 1e6);
             }
+        }
+    }
+
+    /** Clients come back to their watches of the same ten thousand znodes, and all leave at once. Apache's server has its manager for that. */
+    private static void fleet(Trial trial) throws IOException {
+        Paths paths = LargeData.paths(LISTED_PATHS);
+        try (BenchedServer server = new BenchedServer(trial.contender(), trial.options())) {
+            server.property("zookeeper.watchManagerName", "org.apache.zookeeper.server.watch.WatchManagerOptimized")
+                    .start();
+            Scales.create(server, paths, NO_DATA);
+            try (Audience fleet = Audience.of(server.port(), trial.size() / LISTED_PATHS)) {
+                long heapBefore = server.liveHeapBytes();
+                trial.time("set", server, () -> {
+                    for (int first = 0; first < LISTED_PATHS; first += PATHS_OF_A_REQUEST) {
+                        fleet.ask(Frames.watchAgain(IntStream.range(first, first + PATHS_OF_A_REQUEST)
+                                .mapToObj(paths::leaf)));
+                    }
+                });
+                trial.note("live heap of the watches, MB", (server.liveHeapBytes() - heapBefore) / 1e6);
+                trial.time("leave", server, () -> {
+                    fleet.leave();
+                    awaitFewConnections(server);
+                });
+            }
+        }
+    }
+
+    private static void awaitFewConnections(BenchedServer server) throws IOException {
+        while (!FEW_CONNECTIONS.matcher(server.word("srvr")).find()) {
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

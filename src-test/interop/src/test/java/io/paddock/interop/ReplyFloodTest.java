@@ -21,6 +21,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More clients have a long reply waiting than the server has memory for. */
 class ReplyFloodTest {
@@ -52,7 +54,7 @@ class ReplyFloodTest {
 
     @Test
     void allAreAnsweredInTheEnd() throws Exception {
-        try (ServerProcess server = start();
+        try (ServerProcess server = start("-Xmx64m");
                 RawClient other = RawClient.session(server.port())) {
             flood(server, other, READERS);
             List<Callable<Integer>> takers = readers.stream()
@@ -65,9 +67,10 @@ class ReplyFloodTest {
         }
     }
 
-    @Test
-    void clientsThatTakeNothingMakeWayForOthers() throws IOException {
-        try (ServerProcess server = start();
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx64m", "-Xmx1g -XX:MaxDirectMemorySize=64m"})
+    void clientsThatTakeNothingMakeWayForOthers(String memory) throws IOException {
+        try (ServerProcess server = start(memory.split(" ", -1));
                 RawClient other = RawClient.session(server.port())) {
             flood(server, other, FILL_THE_ROOM);
 
@@ -79,12 +82,12 @@ class ReplyFloodTest {
         }
     }
 
-    private ServerProcess start() throws IOException {
+    private ServerProcess start(String... memory) throws IOException {
         return ServerSetup.of(Installation.underTest(), directory)
                 .config("maxClientCnxns", "0")
                 .config("minSessionTimeout", "600000")
                 .config("maxSessionTimeout", "600000")
-                .jvm("-Xmx64m")
+                .jvm(memory)
                 .start();
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.clients;
 
+import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.clientport.ConnectionThrottle;
 import io.paddock.server.clientport.LargeRequestSum;
 import io.paddock.server.config.ServerConfig;
@@ -102,7 +103,7 @@ final class ClientLimits {
     }
 
     private static int longReplyBytes() {
-        return (int) Math.min(LONG_REPLY_BYTES_MAX, Runtime.getRuntime().maxMemory() / LONG_REPLY_PART_OF_HEAP);
+        return (int) Math.min(LONG_REPLY_BYTES_MAX, DirectMemory.bytesMax() / LONG_REPLY_PART_OF_HEAP);
     }
 
     private RequestThrottleOptions throttle(Tuning now) {

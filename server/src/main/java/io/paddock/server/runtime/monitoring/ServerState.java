@@ -419,7 +419,7 @@ final class ServerState implements ServerView {
     }
 
     long watchCount() {
-        return shards(shard -> shard.watches().watchCount()).stream()
+        return shards(SessionShard::watchCount).stream()
                 .mapToLong(Integer::longValue)
                 .sum();
     }

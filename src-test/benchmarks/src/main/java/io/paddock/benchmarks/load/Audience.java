@@ -90,9 +90,13 @@ public final class Audience implements AutoCloseable {
         }
     }
 
-    /** Leaves the sessions as they are. */
     @Override
     public void close() throws IOException {
+        leave();
+    }
+
+    /** Ends the connections, and leaves the sessions as they are. */
+    public void leave() throws IOException {
         try (selector) {
             for (Listener listener : listeners) {
                 listener.socket.close();

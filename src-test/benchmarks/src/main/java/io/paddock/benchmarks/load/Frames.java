@@ -21,6 +21,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
 import java.nio.ByteBuffer;
@@ -77,6 +78,13 @@ public final class Frames {
 
     public static byte[] watchRecursively(String path) {
         return request(new AddWatch(Path.of(path), AddWatchMode.PERSISTENT_RECURSIVE));
+    }
+
+    /** As a client that has come back, and has missed nothing. */
+    public static byte[] watchAgain(Stream<String> paths) {
+        List<Path> data = paths.map(Path::of).toList();
+        return request(
+                new SetWatches(OpCode.SET_WATCHES, Long.MAX_VALUE, data, List.of(), List.of(), List.of(), List.of()));
     }
 
     /** Two frames. The login keeps the xid of logins: Apache's server answers it out of turn. */

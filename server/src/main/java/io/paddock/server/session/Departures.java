@@ -1,0 +1,61 @@
+package io.paddock.server.session;
+
+import io.paddock.server.watch.WatchTable;
+import java.util.ArrayDeque;
+
+/**
+ * Connections that are gone, and whose many watches are still in the table. A fleet of clients leaves at once, and those that stay would wait for all of it:
+ * so each turn of the loop removes a portion. Until then these watches count, and tell nobody.
+ *
+ * <p>Owned by the event loop of its shard.
+ */
+final class Departures {
+
+    /** So many go at once, in about the time that it takes to close a socket. */
+    static final int FEW_PATHS = 256;
+
+    /** Some milliseconds. One connection is never divided. */
+    static final int PORTION_PATHS = 1 << 15;
+
+    private final WatchTable<Connection> watches;
+    private final ArrayDeque<Connection> gone = new ArrayDeque<>();
+
+    /** In the table behind the last portion. */
+    private int watchesBefore;
+
+    Departures(WatchTable<Connection> watches) {
+        this.watches = watches;
+    }
+
+    void onGone(Connection connection) {
+        if (watches.pathCountOf(connection) <= FEW_PATHS) {
+            watches.removeAll(connection);
+            return;
+        }
+        if (gone.isEmpty()) {
+            watchesBefore = watches.watchCount();
+        }
+        gone.add(connection);
+    }
+
+    boolean isEmpty() {
+        return gone.isEmpty();
+    }
+
+    /** And as many as have come since the last one, so that clients who come and go cannot fill the table. */
+    void removePortion() {
+        long pathsMax = (long) PORTION_PATHS + Math.max(0, watches.watchCount() - watchesBefore);
+        for (long paths = 0; paths < pathsMax && !gone.isEmpty(); ) {
+            Connection connection = gone.remove();
+            paths += 1 + watches.pathCountOf(connection);
+            watches.removeAll(connection);
+        }
+        watchesBefore = watches.watchCount();
+    }
+
+    void removeAll() {
+        while (!gone.isEmpty()) {
+            watches.removeAll(gone.remove());
+        }
+    }
+}

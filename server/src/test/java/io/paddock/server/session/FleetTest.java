@@ -1,0 +1,83 @@
+package io.paddock.server.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.SetWatches;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Many clients with many watches each, which come and go at once. */
+class FleetTest {
+    private static final int PATHS = 3_000;
+    private static final int CLIENTS = 2 * ReadBudget.BURST_PASSAGES * ReadBudget.PASSAGE_STEPS / PATHS + 20;
+    private static final List<Path> MISSING =
+            IntStream.range(0, PATHS).mapToObj(i -> Path.of("/missing" + i)).toList();
+    private static final SetWatches ALL =
+            new SetWatches(OpCode.SET_WATCHES, 0, List.of(), MISSING, List.of(), List.of(), List.of());
+
+    private final ShardBench bench = new ShardBench();
+    private final Client other = bench.connected();
+    private final List<Client> fleet =
+            Stream.generate(bench::connected).limit(CLIENTS).toList();
+
+    @Test
+    void aShortReadPassesThoseThatComeBack() {
+        fleet.forEach(each -> each.send(ALL));
+        bench.shard.endOfBurst();
+
+        other.send(Client.getData("/"));
+        bench.shard.endOfBurst();
+
+        assertThat(other.takenFrames()).hasSize(1);
+        assertThat(fleet.get(CLIENTS - 1).takenFrames()).isEmpty();
+        finish();
+        assertThat(bench.shard.watchCount()).isEqualTo(CLIENTS * PATHS);
+    }
+
+    @Test
+    void theWatchesOfThoseThatLeaveGoInPortionsAndTellNobody() {
+        fleet.forEach(each -> each.ok(ALL));
+        other.ok(ALL);
+
+        fleet.forEach(Client::disconnect);
+        bench.shard.onDue();
+        assertThat(bench.shard.watchCount()).isGreaterThan(CLIENTS * PATHS - 2 * Departures.PORTION_PATHS);
+        other.send(Client.create("/missing7"));
+        bench.settle();
+        finish();
+
+        assertThat(other.takenFrames()).as("the event and the reply").hasSize(2);
+        assertThat(fleet).allMatch(each -> each.takenFrames().isEmpty());
+        assertThat(bench.shard.watchCount()).isEqualTo(PATHS - 1);
+    }
+
+    @Test
+    void clientsThatComeAndGoDoNotFillTheTable() {
+        int atOnce = 3 * Departures.PORTION_PATHS / PATHS;
+        for (int first = 0; first + atOnce <= CLIENTS; first += atOnce) {
+            List<Client> some = fleet.subList(first, first + atOnce);
+            some.forEach(each -> each.ok(ALL));
+            some.forEach(Client::disconnect);
+            bench.shard.onDue();
+            assertThat(bench.shard.watchCount()).isLessThan(atOnce * PATHS);
+        }
+    }
+
+    @Test
+    void anOperatorIsShownNoneOfThem() {
+        fleet.forEach(each -> each.ok(ALL));
+        fleet.forEach(Client::disconnect);
+        assertThat(bench.shard.watches().watchCount()).isZero();
+        assertThat(bench.shard.callAtNanos()).isZero();
+    }
+
+    private void finish() {
+        while (bench.shard.callAtNanos() != 0) {
+            bench.shard.onDue();
+        }
+    }
+}
