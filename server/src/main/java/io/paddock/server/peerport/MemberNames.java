@@ -54,7 +54,10 @@ final class MemberNames {
 
         private long lookUps;
 
-        /** The last look-up has got no answer, or the present one none in time. */
+        /** The present look-up has got no answer in time. */
+        private boolean late;
+
+        /** The last that is known of the service is that it did not answer. */
         private boolean unanswered;
 
         Name(String host) {
@@ -80,7 +83,7 @@ final class MemberNames {
             names.remove(names.keySet().iterator().next());
         }
         InetAddress[] last = name.last;
-        if (name.unanswered && last != null) {
+        if (name.lookedUp && name.late && last != null) {
             onLoop(() -> found.accept(last));
         } else {
             name.questions.add(new Question(found, failed));
@@ -92,14 +95,15 @@ final class MemberNames {
 
     private void begin(Name name) {
         name.lookedUp = true;
+        name.late = false;
         long lookUp = ++name.lookUps;
         try {
             helpers.execute(() -> ask(name));
-            if (name.last != null && !name.unanswered) {
+            if (name.last != null) {
                 var unused = loop.schedule(() -> onLate(name, lookUp), PATIENCE_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closed) {
-            onLoop(() -> answer(name, "this server stops"));
+            onLoop(() -> answer(name, null, "this server stops"));
         }
     }
 
@@ -115,19 +119,27 @@ final class MemberNames {
 
     private void onLate(Name name, long lookUp) {
         if (name.lookedUp && name.lookUps == lookUp) {
+            name.late = true;
             onUnanswered(name, "no answer within " + PATIENCE_MS + " ms");
         }
     }
 
-    /** Java repeats a failure for a second, with the name alone. */
     private void onFailure(Name name, String message) {
+        name.lookedUp = false;
         String reason = message.replace(name.host, "").toLowerCase(Locale.ROOT);
-        if (reason.isEmpty() ? name.unanswered : NO_ANSWER.stream().anyMatch(reason::contains)) {
-            name.lookedUp = false;
+        if (reason.isEmpty()) {
+            // Java repeats a failure for a second, with the name alone. It may be one that somebody else has met, and
+            // so teaches nothing.
+            answer(name, name.unanswered ? name.last : null, unknown(name));
+        } else if (NO_ANSWER.stream().anyMatch(reason::contains)) {
             onUnanswered(name, message);
         } else {
             onAnswer(name, null);
         }
+    }
+
+    private static String unknown(Name name) {
+        return "the name " + name.host + " is unknown";
     }
 
     private void onUnanswered(Name name, String why) {
@@ -139,22 +151,22 @@ final class MemberNames {
                     name.last[0].getHostAddress());
         }
         name.unanswered = true;
-        answer(name, "the name " + name.host + " is unknown");
+        answer(name, name.last, unknown(name));
     }
 
     private void onAnswer(Name name, InetAddress[] addresses) {
         name.lookedUp = false;
         name.unanswered = false;
         name.last = addresses;
-        answer(name, "the name " + name.host + " is unknown");
+        answer(name, name.last, unknown(name));
     }
 
-    private static void answer(Name name, String otherwise) {
+    private static void answer(Name name, InetAddress[] addresses, String otherwise) {
         List<Question> asked = List.copyOf(name.questions);
         name.questions.clear();
         for (Question question : asked) {
-            if (name.last != null) {
-                question.found().accept(name.last);
+            if (addresses != null) {
+                question.found().accept(addresses);
             } else {
                 question.failed().accept(otherwise);
             }

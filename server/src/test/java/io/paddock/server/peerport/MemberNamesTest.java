@@ -51,6 +51,22 @@ class MemberNamesTest {
     }
 
     @Test
+    void aServiceThatIsBackIsBelievedAtOnce() {
+        askAndAnswer("1");
+        askAndAnswer("member.test: Try again");
+        askAndAnswer("2");
+        assertThat(told).containsExactly("127.0.0.1", "127.0.0.1", "127.0.0.2");
+    }
+
+    @Test
+    void aFailureThatSomebodyElseHasMetMakesNothingForgotten() {
+        askAndAnswer("1");
+        askAndAnswer(HOST);
+        askAndAnswer("member.test: Try again");
+        assertThat(told).containsExactly("127.0.0.1", UNKNOWN, "127.0.0.1");
+    }
+
+    @Test
     void aServiceThatHangsIsWaitedForOnceAndAskedOnce() {
         askAndAnswer("1");
         ask();
