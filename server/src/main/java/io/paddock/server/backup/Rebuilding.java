@@ -52,9 +52,10 @@ record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
                             + " state that it can give is that of " + Zxid.toHex(facts.newestZxid()) + ".");
         }
         Path withoutAcl = UnknownAcl.findUser(tree);
-        if (withoutAcl != null) {
-            throw new BackupProblem("The snapshot of " + backup.folder() + " lacks the ACL of " + withoutAcl
-                    + ", which was set while it was written. Choose a later moment.");
+        if (withoutAcl != null && !Boolean.getBoolean("paddock.trustMissingAcls")) {
+            throw new BackupProblem(
+                    "The snapshot of " + backup.folder() + " lacks the ACL of " + withoutAcl
+                            + ". If that was set while it was written, choose a later moment. With JVMFLAGS=-Dpaddock.trustMissingAcls=true such znodes are taken, and allow nothing.");
         }
         tree.restored();
         return new Rebuilding(tree, timeMs, fits);

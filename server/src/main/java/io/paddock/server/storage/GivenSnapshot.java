@@ -23,7 +23,12 @@ public final class GivenSnapshot {
      */
     public static Tree read(Disk disk, Path file, RecoveryOptions options) throws IOException {
         SnapshotFile given = new SnapshotFile(file, Long.MAX_VALUE, compressionOf(disk, file));
-        SnapshotReader.Content content = SnapshotReader.read(disk, given, options.hashSeed(), options.recordBytesMax());
+        SnapshotReader.Content content = SnapshotReader.read(
+                disk,
+                given,
+                options.hashSeed(),
+                options.recordBytesMax(),
+                options.trustMissingAcls() ? LostAcls.BORNE : LostAcls.REFUSED);
         if (content.lastProcessedZxid() < 0) {
             throw new DamagedSnapshot(
                     "it does not say with which transaction it ends: a server before 3.9 wrote it, or one"
@@ -37,8 +42,10 @@ public final class GivenSnapshot {
             throw new DamagedSnapshot("it is no tree: " + e.getMessage());
         }
         io.paddock.common.Path withoutAcl = UnknownAcl.findUser(tree);
-        if (withoutAcl != null) {
-            throw new DamagedSnapshot("it lacks the ACL of " + withoutAcl + ", which was set while it was written");
+        if (withoutAcl != null && !options.trustMissingAcls()) {
+            throw new DamagedSnapshot(
+                    "it lacks the ACL of " + withoutAcl + ", which was set while it was written, or was lost before."
+                            + " A server with -Dpaddock.trustMissingAcls=true takes it");
         }
         Recovery.removeDeadEphemerals(tree);
         return tree;

@@ -93,7 +93,7 @@ class LaterAclsTest {
     }
 
     @Test
-    void aSnapshotThatIsGivenWithoutALogIsRefused() throws IOException {
+    void aSnapshotThatIsGivenWithoutALogIsRefusedUnlessThatIsAccepted() throws IOException {
         add("/set", 6, 2, 1);
         SimDisk disk = new SimDisk(1);
         java.nio.file.Path directory = java.nio.file.Path.of("/given");
@@ -103,6 +103,10 @@ class LaterAclsTest {
         try (TreeCapture capture = read().capture()) {
             java.nio.file.Path file = new SnapshotWriter(disk, directory, SnapshotOptions.DEFAULTS).write(capture);
             assertThatThrownBy(() -> GivenSnapshot.read(disk, file, options)).hasMessageContaining("the ACL of /set");
+            RecoveryOptions trusting = new RecoveryOptions(
+                    false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, true);
+            assertThat(UnknownAcl.findUser(GivenSnapshot.read(disk, file, trusting)))
+                    .isEqualTo(SET);
         }
     }
 
