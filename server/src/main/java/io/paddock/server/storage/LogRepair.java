@@ -10,7 +10,7 @@ import java.util.List;
  * Makes the end of the log sound before anything is acknowledged on top of it. A torn tail is cut off now, while it is
  * still the newest thing in the directory and therefore known to be one. What was read but perhaps never forced, because
  * the last process died in between, is written once more and forced: whoever has seen it must see it again. Forcing alone
- * is not enough: after a force that failed the system may show bytes, as written, that are on no disk (hazard H41).
+ * is not enough: after a force that failed the system may show bytes, as written, that are on no disk (hazard H41). What the {@link ForcedMark} vouches for is spared.
  */
 final class LogRepair {
 
@@ -59,9 +59,11 @@ final class LogRepair {
 
     /** The same bytes at the same place, which changes nothing and makes the system write them. */
     private static void writeAgain(Disk disk, Path path, long from, long to, ByteBuffer chunk) throws IOException {
+        // A failed write of a later batch may have taken the rest of its first block with it.
+        long forced = ForcedMark.forcedBytes(disk, path) - CHUNK_BYTES;
         try (DiskFile file = disk.edit(path)) {
             long end = Math.min(to, file.size());
-            for (long at = from; at < end; at += CHUNK_BYTES) {
+            for (long at = Math.max(from, forced); at < end; at += CHUNK_BYTES) {
                 chunk.clear().limit((int) Math.min(CHUNK_BYTES, end - at));
                 while (chunk.hasRemaining() && file.read(at + chunk.position(), chunk) > 0) {}
                 chunk.flip();

@@ -62,6 +62,9 @@ public final class TxnLog implements Closeable {
     /** Where the next write goes: the end of what is written, which after {@link #forceMost} may be within a record. */
     private long written;
 
+    /** What the {@link ForcedMark} says of this file. */
+    private long marked;
+
     /** The size of the file: records and zeros. */
     private long allocated;
 
@@ -202,6 +205,10 @@ public final class TxnLog implements Closeable {
         } catch (IOException e) {
             throw fail("forcing", e);
         }
+        if (written - marked >= ForcedMark.STRIDE_BYTES) {
+            marked = written;
+            ForcedMark.write(disk, path, written);
+        }
         if (options.sizeLimitBytes() > 0 && allocated > options.sizeLimitBytes()) {
             rollPending = true;
         }
@@ -266,6 +273,8 @@ public final class TxnLog implements Closeable {
         }
         path = log.path();
         removeHollow(log);
+        ForcedMark.remove(disk, directory);
+        marked = 0;
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
         file = disk.create(path);

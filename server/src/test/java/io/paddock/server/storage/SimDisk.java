@@ -54,6 +54,7 @@ public final class SimDisk implements Disk {
     private int changesUntilPowerLoss = -1;
     private long forces;
     private long directBytes;
+    private long bytesWritten;
     private String directFailure;
 
     private long bytesRead;
@@ -205,6 +206,10 @@ public final class SimDisk implements Disk {
 
     public long directBytes() {
         return directBytes;
+    }
+
+    public long bytesWritten() {
+        return bytesWritten;
     }
 
     @Override
@@ -424,6 +429,7 @@ public final class SimDisk implements Disk {
 
         @Override
         public void write(long position, ByteBuffer from) throws IOException {
+            bytesWritten += from.remaining();
             needPower();
             needOpen();
             long growth = Math.max(0, position + from.remaining() - inode.size);
