@@ -201,6 +201,11 @@
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.5</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -61,7 +61,6 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,9 +1,5 @@
 package io.paddock.server.storage;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.compression.DecompressionException;
-import io.netty.handler.codec.compression.Snappy;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,9 +13,13 @@ final class SnappyInputStream extends InputStream {
     private static final int CHUNK_BYTES_MAX = 64 << 20;
 
     private final DataInputStream file;
-    private final Snappy snappy = new Snappy();
-    private final ByteBuf block = Unpooled.buffer(SnappyFraming.BLOCK_BYTES, CHUNK_BYTES_MAX);
-    private byte[] chunk = new byte[SnappyFraming.BLOCK_BYTES];
+    private final SnappyUnpacker unpacker = new SnappyUnpacker(CHUNK_BYTES_MAX);
+    private byte[] chunk = new byte[2 * SnappyFraming.BLOCK_BYTES];
+
+    /** Of what was unpacked last. */
+    private int size;
+
+    private int taken;
 
     SnappyInputStream(InputStream file) throws IOException {
         this.file = new DataInputStream(file);
@@ -36,7 +36,7 @@ final class SnappyInputStream extends InputStream {
 
     @Override
     public int read() throws IOException {
-        return fill() ? block.readUnsignedByte() : -1;
+        return fill() ? Byte.toUnsignedInt(unpacker.bytes()[taken++]) : -1;
     }
 
     @Override
@@ -47,8 +47,9 @@ final class SnappyInputStream extends InputStream {
         if (!fill()) {
             return -1;
         }
-        int count = Math.min(length, block.readableBytes());
-        block.readBytes(into, from, count);
+        int count = Math.min(length, size - taken);
+        System.arraycopy(unpacker.bytes(), taken, into, from, count);
+        taken += count;
         return count;
     }
 
@@ -58,7 +59,7 @@ final class SnappyInputStream extends InputStream {
     }
 
     private boolean fill() throws IOException {
-        while (!block.isReadable()) {
+        while (taken == size) {
             int first = file.read();
             if (first < 0) {
                 return false;
@@ -74,22 +75,18 @@ final class SnappyInputStream extends InputStream {
 
     private void unpack(int length) throws IOException {
         int read;
-        if (length > chunk.length) {
-            chunk = file.readNBytes(
+        if (length > chunk.length - SnappyUnpacker.SLACK_BYTES) {
+            byte[] there = file.readNBytes(
                     length); // Grows with the bytes that are there, not with the length that is claimed.
-            read = chunk.length;
+            read = there.length;
+            chunk = Arrays.copyOf(there, read + SnappyUnpacker.SLACK_BYTES);
         } else {
             read = file.readNBytes(chunk, 0, length);
         }
         if (read < length) {
             throw new EOFException("the file ends within a Snappy chunk");
         }
-        block.clear();
-        snappy.reset();
-        try {
-            snappy.decode(Unpooled.wrappedBuffer(chunk, 0, length), block);
-        } catch (DecompressionException | IndexOutOfBoundsException | IllegalArgumentException e) {
-            throw new IOException("a Snappy chunk is damaged: " + e.getMessage(), e);
-        }
+        size = unpacker.unpack(chunk, length);
+        taken = 0;
     }
 }

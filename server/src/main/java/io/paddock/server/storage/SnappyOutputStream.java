@@ -1,8 +1,5 @@
 package io.paddock.server.storage;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.compression.Snappy;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,9 +8,9 @@ import java.io.OutputStream;
 final class SnappyOutputStream extends OutputStream {
 
     private final DataOutputStream file;
-    private final Snappy snappy = new Snappy();
-    private final ByteBuf block = Unpooled.buffer(SnappyFraming.BLOCK_BYTES);
-    private final ByteBuf chunk = Unpooled.buffer(SnappyFraming.BLOCK_BYTES);
+    private final SnappyPacker packer = new SnappyPacker();
+    private final byte[] block = new byte[SnappyFraming.BLOCK_BYTES + SnappyUnpacker.SLACK_BYTES];
+    private int filled;
 
     SnappyOutputStream(OutputStream file) throws IOException {
         this.file = new DataOutputStream(file);
@@ -24,15 +21,16 @@ final class SnappyOutputStream extends OutputStream {
 
     @Override
     public void write(int value) throws IOException {
-        block.writeByte(value);
+        block[filled++] = (byte) value;
         packIfFull();
     }
 
     @Override
     public void write(byte[] from, int start, int length) throws IOException {
         for (int done = 0; done < length; ) {
-            int count = Math.min(length - done, SnappyFraming.BLOCK_BYTES - block.readableBytes());
-            block.writeBytes(from, start + done, count);
+            int count = Math.min(length - done, SnappyFraming.BLOCK_BYTES - filled);
+            System.arraycopy(from, start + done, block, filled, count);
+            filled += count;
             done += count;
             packIfFull();
         }
@@ -46,20 +44,17 @@ final class SnappyOutputStream extends OutputStream {
     }
 
     private void packIfFull() throws IOException {
-        if (block.readableBytes() == SnappyFraming.BLOCK_BYTES) {
+        if (filled == SnappyFraming.BLOCK_BYTES) {
             pack();
         }
     }
 
     private void pack() throws IOException {
-        if (!block.isReadable()) {
-            return;
+        if (filled > 0) {
+            int length = packer.pack(block, filled);
+            file.writeInt(length);
+            file.write(packer.bytes(), 0, length);
+            filled = 0;
         }
-        chunk.clear();
-        snappy.reset();
-        snappy.encode(block, chunk, block.readableBytes());
-        file.writeInt(chunk.readableBytes());
-        file.write(chunk.array(), chunk.arrayOffset(), chunk.readableBytes());
-        block.clear();
     }
 }

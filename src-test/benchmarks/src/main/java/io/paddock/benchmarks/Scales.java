@@ -47,6 +47,7 @@ final class Scales {
         all.addAll(QuietScales.all(connectionsMax));
         all.addAll(EnsembleScales.all());
         all.addAll(HeapScales.all());
+        all.addAll(RestartScales.all());
         all.addAll(Acls.scales());
         all.addAll(HugeData.scales());
         return all;
@@ -100,6 +101,7 @@ final class Scales {
                     // An answer comes behind all events of its connection.
                     watchers.finish(Work.counted(WATCHERS, i -> Frames.exists("/", false)), 1);
                 });
+                trial.note("live heap without them, MB", server.liveHeapBytes() / 1e6);
             }
         }
     }
