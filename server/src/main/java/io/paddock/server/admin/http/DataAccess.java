@@ -35,7 +35,7 @@ public interface DataAccess {
     /**
      * Writes a snapshot into the data directory. The answer is null if that failed, and the log then says why.
      *
-     * @return null while another snapshot is being written
+     * @return null if another snapshot is being written, and cannot be waited for
      */
     CompletableFuture<Taken> takeSnapshot();
 

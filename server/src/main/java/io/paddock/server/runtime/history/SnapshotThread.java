@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -45,7 +44,13 @@ public final class SnapshotThread {
     private final Counters counters;
     private final Object files;
     private final HistoryChanges changes;
-    private final AtomicBoolean busy = new AtomicBoolean();
+
+    /** Guarded by this, as is the next. */
+    private boolean busy;
+
+    /** For all who have asked while the present one is being written; null if nobody has. */
+    private CompletableFuture<DataAccess.Taken> next;
+
     private BooleanSupplier hasTime = () -> false;
     private BooleanSupplier passesCache = () -> false;
 
@@ -101,36 +106,60 @@ public final class SnapshotThread {
 
     /** False while another one is being written. Any thread; answers at once. */
     public boolean tryRequest() {
-        return take(false) != null;
+        synchronized (this) {
+            if (busy) {
+                urgent = true;
+                return false;
+            }
+            busy = true;
+        }
+        begin(false, new CompletableFuture<>());
+        return true;
     }
 
     /**
-     * Writes one for somebody who waits for it; null is answered if it could not be written. Any thread; returns at once.
-     *
-     * @return null while another one is being written
+     * Writes one for somebody who waits for it, behind the one that is being written: that may lack what they have seen. Null is answered if it could not
+     * be written. Any thread; returns at once.
      */
     public CompletableFuture<DataAccess.Taken> take() {
-        return take(true);
+        CompletableFuture<DataAccess.Taken> taken = new CompletableFuture<>();
+        synchronized (this) {
+            urgent = true;
+            if (busy) {
+                next = next == null ? taken : next;
+                return next;
+            }
+            busy = true;
+        }
+        begin(true, taken);
+        return taken;
     }
 
-    private CompletableFuture<DataAccess.Taken> take(boolean awaited) {
-        if (!busy.compareAndSet(false, true)) {
-            urgent = true;
-            return null;
-        }
-        if (awaited) {
-            urgent = true;
-        }
+    @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are passed on.
+    private void begin(boolean awaited, CompletableFuture<DataAccess.Taken> taken) {
         long history = changes.current();
-        return capture.get()
+        capture.get()
                 .thenApplyAsync(image -> write(image, history, awaited), executor)
                 .whenComplete((done, failure) -> {
-                    urgent = false;
-                    busy.set(false);
                     if (failure != null) {
                         LOG.error("The snapshot thread met an error of its own", failure);
                     }
+                    CompletableFuture<DataAccess.Taken> waiting = takeNext();
+                    taken.complete(done);
+                    if (waiting != null && executor.isShutdown()) {
+                        waiting.complete(null);
+                    } else if (waiting != null) {
+                        begin(true, waiting);
+                    }
                 });
+    }
+
+    private synchronized CompletableFuture<DataAccess.Taken> takeNext() {
+        CompletableFuture<DataAccess.Taken> waiting = next;
+        next = null;
+        busy = waiting != null;
+        urgent = busy;
+        return waiting;
     }
 
     /** Null if there is none; the log says why. */

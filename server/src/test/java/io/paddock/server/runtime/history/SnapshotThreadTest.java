@@ -2,6 +2,7 @@ package io.paddock.server.runtime.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.storage.Compression;
 import io.paddock.server.storage.Retention;
@@ -13,7 +14,11 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +31,7 @@ class SnapshotThreadTest {
     private final SimDisk disk = new SimDisk(1);
     private final HistoryChanges changes = new HistoryChanges();
     private final CompletableFuture<TreeCapture> captured = new CompletableFuture<>();
+    private Supplier<CompletableFuture<TreeCapture>> capturing = () -> captured;
     private final SnapshotThread thread;
     private final Tree tree = new Tree(1);
 
@@ -36,7 +42,7 @@ class SnapshotThreadTest {
                 new SnapshotWriter(disk, SNAPSHOTS, new SnapshotOptions(Compression.NONE, false, false)),
                 new Retention(disk, SNAPSHOTS, SNAPSHOTS),
                 3,
-                () -> captured,
+                () -> capturing.get(),
                 new Metrics().newCounters(),
                 new Object(),
                 changes);
@@ -47,6 +53,25 @@ class SnapshotThreadTest {
         thread.tryRequest();
         captured.complete(tree.capture());
         expect("snapshot.100000007");
+    }
+
+    @Test
+    void whoAsksWhileOneIsWrittenGetsTheNext() throws Exception {
+        ArrayDeque<CompletableFuture<TreeCapture>> captures =
+                new ArrayDeque<>(List.of(captured, new CompletableFuture<>()));
+        CompletableFuture<TreeCapture> later = captures.getLast();
+        capturing = captures::remove;
+        thread.tryRequest();
+        List<CompletableFuture<DataAccess.Taken>> asked = List.of(thread.take(), thread.take());
+
+        captured.complete(tree.capture());
+        tree.lastZxid(0x100000009L);
+        later.complete(tree.capture());
+
+        for (CompletableFuture<DataAccess.Taken> each : asked) {
+            assertThat(each.get(30, TimeUnit.SECONDS).zxid()).isEqualTo(0x100000009L);
+        }
+        expect("snapshot.100000007", "snapshot.100000009");
     }
 
     @ParameterizedTest(name = "log uncached {0}, awaited {1}: {2}")
