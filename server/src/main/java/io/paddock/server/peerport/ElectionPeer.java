@@ -72,6 +72,8 @@ final class ElectionPeer {
     private ScheduledFuture<?> redial;
     /** Where it says that it is; empty if it has said nothing. */
     private List<Endpoint> announced = List.of();
+    /** The last dial went there, and nothing has been heard since: behind a NAT or a proxy it may not know where it is. */
+    private boolean announcedInVain;
     /** Why it could not be reached, so that the log tells each reason once. */
     private String trouble = "";
 
@@ -170,6 +172,7 @@ final class ElectionPeer {
         if (where.isEmpty()) {
             return; // A stranger: it can only come by itself.
         }
+        announcedInVain = !announced.isEmpty();
         dialledMs = port.nowMs();
         knocked = false;
         dialling = port.dial(where, new Dialler.Outcome() {
@@ -240,7 +243,7 @@ final class ElectionPeer {
         if (connection != null && nowMs - connectedMs < KNOCK_MS || dialIsYoung) {
             return; // They have crossed.
         }
-        announced = where;
+        announced = announcedInVain && !port.configured(sid).isEmpty() ? List.of() : where;
         failures = 0;
         cancelRedial();
         if (dialling != null) {
@@ -291,6 +294,7 @@ final class ElectionPeer {
         if (channel == connection) {
             unansweredSinceMs = 0;
             failures = 0;
+            announcedInVain = false;
             port.tell(sid, notification);
         }
     }

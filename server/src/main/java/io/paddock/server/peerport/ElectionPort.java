@@ -26,6 +26,8 @@ final class ElectionPort {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionPort.class);
 
+    private static final long NAMES_AGAIN_MS = 60_000;
+
     /** Servers that are in no configuration here, as they are while an ensemble is being changed. */
     private static final int OUTSIDERS_MAX = 64;
 
@@ -125,6 +127,19 @@ final class ElectionPort {
      */
     void start() throws IOException, InterruptedException {
         bindAll(Endpoint.electionPorts(members.own()), bound);
+        sockets.execute(this::rememberNamesLater);
+    }
+
+    /** A member that has moved may be known to the name service later than it is back, and then nobody dials it for weeks. */
+    private void rememberNamesLater() {
+        if (!closed) {
+            schedule(
+                    () -> {
+                        members.all().forEach(peer -> dialler.remember(Endpoint.electionPorts(peer)));
+                        rememberNamesLater();
+                    },
+                    NAMES_AGAIN_MS);
+        }
     }
 
     private void bindAll(List<Endpoint> own, List<Channel> to) throws IOException, InterruptedException {

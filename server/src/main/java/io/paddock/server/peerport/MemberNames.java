@@ -32,7 +32,7 @@ final class MemberNames {
     /** A resolver that gets no answer asks again after five seconds; one that does needs milliseconds. */
     static final long PATIENCE_MS = 1_000;
 
-    /** Strangers can announce any name. Those that were not asked for longest are forgotten. */
+    /** Strangers can announce any name. Those that were not asked for longest are forgotten, and members are asked for again soon. */
     private static final int NAMES_MAX = 4_096;
 
     /** How the C libraries say EAI_AGAIN and EAI_SYSTEM. Java tells nothing but their words. */
@@ -126,7 +126,8 @@ final class MemberNames {
 
     private void onFailure(Name name, String message) {
         name.lookedUp = false;
-        String reason = message.replace(name.host, "").toLowerCase(Locale.ROOT);
+        String reason = message.substring(message.startsWith(name.host) ? name.host.length() : 0)
+                .toLowerCase(Locale.ROOT);
         if (reason.isEmpty()) {
             // Java repeats a failure for a second, with the name alone. It may be one that somebody else has met, and
             // so teaches nothing.

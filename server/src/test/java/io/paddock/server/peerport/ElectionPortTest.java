@@ -217,6 +217,26 @@ class ElectionPortTest {
         }
     }
 
+    @Test
+    void aServerThatIsNotHeardWhereItSaysThatItIsIsDialledWhereItIsConfigured() throws IOException {
+        try (RawPeer.Listener one = new RawPeer.Listener();
+                RawPeer.Listener proxy = new RawPeer.Listener()) {
+            peers.at(1, 1, one.port());
+            peers.started(3, told);
+            for (RawPeer.Listener expected : List.of(proxy, one, proxy)) {
+                try (RawPeer knock = RawPeer.dial(peers.electionPort(3)).greet(1, proxy.address())) {
+                    assertThat(knock.awaitEnd()).isTrue();
+                }
+                try (RawPeer dialled = expected.accept()) {
+                    assertThat(dialled.readGreeting().sid()).isEqualTo(3);
+                    dialled.hangUp();
+                    assertThat(dialled.awaitEnd()).isTrue();
+                }
+                peers.pass(1_000);
+            }
+        }
+    }
+
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"", "0.0.0.0:1", "nonsense"})
     void aServerThatDoesNotSayWhereItIsIsDialledWhereItIsConfigured(String announced) throws IOException {

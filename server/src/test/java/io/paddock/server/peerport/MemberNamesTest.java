@@ -51,6 +51,15 @@ class MemberNamesTest {
     }
 
     @Test
+    void aShortNameIsNotLookedForInTheWordsOfAFailure() {
+        for (String answer : List.of("1", "a: Try again")) {
+            names.lookUp("a", found -> told.add(found[0].getHostAddress()), told::add);
+            answer(answer);
+        }
+        assertThat(told).containsExactly("127.0.0.1", "127.0.0.1");
+    }
+
+    @Test
     void aServiceThatIsBackIsBelievedAtOnce() {
         askAndAnswer("1");
         askAndAnswer("member.test: Try again");
