@@ -205,7 +205,7 @@ public final class TxnLog implements Closeable {
         } catch (IOException e) {
             throw fail("forcing", e);
         }
-        if (written - marked >= ForcedMark.STRIDE_BYTES) {
+        if (options.forceSync() && written - marked >= ForcedMark.STRIDE_BYTES) {
             marked = written;
             ForcedMark.write(disk, path, written);
         }

@@ -36,6 +36,13 @@ class ForcedMarkTest {
     }
 
     @Test
+    void itDoesNotVouchForAnotherLogOfThatName() throws IOException {
+        log.close();
+        disk.flip(FIRST, LogFormat.HEADER_BYTES + Long.BYTES - 1, 1);
+        assertThat(ForcedMark.forcedBytes(disk, FIRST)).isZero();
+    }
+
+    @Test
     void itIsOfOneLogAndGoesWithTheNext() throws IOException {
         assertThat(ForcedMark.forcedBytes(disk, FIRST)).isGreaterThan(ForcedMark.STRIDE_BYTES);
         assertThat(ForcedMark.forcedBytes(disk, LogFile.in(LOGS, 2).path())).isZero();
