@@ -13,23 +13,36 @@ final class Histogram {
     private static final int PER_DOUBLING = EXACT / 2;
     private static final int BUCKETS = EXACT + (Long.SIZE - 1 - EXACT_BITS) * PER_DOUBLING;
 
-    private final AtomicIntegerArray counts = new AtomicIntegerArray(BUCKETS);
+    /** As far as values have needed them: each namespace has histograms in each loop. Replaced by the writer. */
+    private volatile AtomicIntegerArray counts = new AtomicIntegerArray(0);
 
     void record(long value) {
         int bucket = bucket(Math.max(0, value));
-        counts.setOpaque(bucket, counts.getPlain(bucket) + 1);
+        AtomicIntegerArray enough = bucket < counts.length() ? counts : growFor(bucket);
+        enough.setOpaque(bucket, enough.getPlain(bucket) + 1);
+    }
+
+    private AtomicIntegerArray growFor(int bucket) {
+        AtomicIntegerArray longer = new AtomicIntegerArray((bucket / PER_DOUBLING + 1) * PER_DOUBLING);
+        for (int i = 0; i < counts.length(); i++) {
+            longer.setPlain(i, counts.getPlain(i));
+        }
+        counts = longer;
+        return longer;
     }
 
     void clear() {
-        for (int i = 0; i < BUCKETS; i++) {
-            counts.setOpaque(i, 0);
+        AtomicIntegerArray now = counts;
+        for (int i = 0; i < now.length(); i++) {
+            now.setOpaque(i, 0);
         }
     }
 
     /** Adds these counts to the sum of several histograms. */
     void addTo(long[] sums) {
-        for (int i = 0; i < BUCKETS; i++) {
-            sums[i] += counts.getOpaque(i);
+        AtomicIntegerArray now = counts;
+        for (int i = 0; i < now.length(); i++) {
+            sums[i] += now.getOpaque(i);
         }
     }
 
