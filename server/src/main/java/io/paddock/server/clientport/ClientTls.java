@@ -21,8 +21,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *
  * @param plainToo connections without it are served as well
  * @param login of those who show a certificate
+ * @param dropsEarly while this server does not serve, connections are closed before their handshakes: also those of operators
  */
-public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login) {
+public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, boolean dropsEarly) {
+
+    /** With handshakes at any time. */
+    public ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login) {
+        this(tls, plainToo, login, false);
+    }
 
     /** Puts what decrypts in front of the handlers that are there. */
     void install(ChannelPipeline pipeline, InetSocketAddress client, Consumer<String> onFailure) {

@@ -103,6 +103,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             ctx.close(); // The client left before we looked.
             return;
         }
+        if (tls != null && tls.dropsEarly() && loop.shard() == null) {
+            loop.meter().droppedEarly();
+            ctx.close();
+            return;
+        }
         String refusal = limits.enter(remote.getAddress());
         if (refusal != null) {
             LIMIT_WARNINGS.warn(refusal);

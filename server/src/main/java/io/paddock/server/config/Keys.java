@@ -171,6 +171,7 @@ final class Keys {
     /** The client port takes TLS, too. */
     static final Key CLIENT_UNIFICATION = property(Form.FLAG, "client.portUnification", "false");
 
+    static final Key EARLY_DROP = property(Form.FLAG, "netty.server.earlyDropSecureConnectionHandshakes", "false");
     static final Key TLS_ENGINE = property(Form.TEXT, "ssl.sslProvider", "JDK");
 
     /** By which clients are known that show a certificate. */

@@ -15,6 +15,7 @@ import io.paddock.common.tls.TlsSettings.ClientCertificate;
  * @param serversDial connections that this server makes to others speak it ({@code sslQuorum})
  * @param serverUnification connections of other servers are taken with it and without
  * @param nativeEngine is asked for, for clients
+ * @param dropsEarly while this server does not serve, {@code secureClientPort} closes connections before their handshakes
  */
 public record TlsConfig(
         TlsSettings clients,
@@ -23,9 +24,22 @@ public record TlsConfig(
         TlsSettings servers,
         boolean serversDial,
         boolean serverUnification,
-        boolean nativeEngine) {
+        boolean nativeEngine,
+        boolean dropsEarly) {
 
     private static final String SCHEME = "x509";
+
+    /** With handshakes at any time. */
+    public TlsConfig(
+            TlsSettings clients,
+            boolean clientUnification,
+            AlternativeNameConfig clientName,
+            TlsSettings servers,
+            boolean serversDial,
+            boolean serverUnification,
+            boolean nativeEngine) {
+        this(clients, clientUnification, clientName, servers, serversDial, serverUnification, nativeEngine, false);
+    }
 
     static TlsConfig read(Settings settings, Members members) {
         boolean member = members.ensemble() != null;
@@ -63,7 +77,8 @@ public record TlsConfig(
                 servers,
                 serversDial,
                 serverUnification,
-                wantsNativeEngine(settings));
+                wantsNativeEngine(settings),
+                settings.flag(Keys.EARLY_DROP));
     }
 
     private static boolean wantsNativeEngine(Settings settings) {

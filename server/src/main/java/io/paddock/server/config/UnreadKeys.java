@@ -157,10 +157,6 @@ final class UnreadKeys {
                 "-1",
                 "how many handshakes may be under way; here they hold up nobody else",
                 "outstandingHandshake.limit");
-        server(
-                "netty.server.earlyDropSecureConnectionHandshakes",
-                "false",
-                "when connections are refused; here that is before the handshake");
     }
 
     /** Of every server. */

@@ -27,6 +27,9 @@ public interface ShardMeter {
     /** A connection was closed because it had no TLS, or none that could be accepted. */
     default void handshakeFailed() {}
 
+    /** A connection was closed before its handshake, as this server does not serve. */
+    default void droppedEarly() {}
+
     /**
      * @param type null for a type that does not exist
      * @param bytes of the reply, without its length

@@ -39,7 +39,7 @@ public final class LiveTls {
     /** Also when very many come at once. Who says nothing at all is closed sooner, by the port that it came to. */
     private static final long HANDSHAKE_MS_MAX = 30_000;
 
-    /** Of those who calculate, where they wait for answers of others most of the time. */
+    /** Of those who calculate, at least, where they wait for answers of others most of the time. */
     private static final int ASKING_THREADS = 8;
 
     /** To read a store takes much longer than to look whether it has changed. */
@@ -77,7 +77,8 @@ public final class LiveTls {
         this.members = members;
         // A name service or an authority may be asked about certificates, and be slow.
         boolean asking = members != null || settings.asksOthers();
-        int threads = asking ? ASKING_THREADS : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        int cores = Runtime.getRuntime().availableProcessors();
+        int threads = asking ? Math.max(ASKING_THREADS, 2 * cores) : Math.max(1, cores / 2);
         calculator = calculator("paddock-tls-" + whom, threads);
         queue = new HandshakeQueue(calculator, threads);
         inForce = FileState.of(settings.files());

@@ -165,7 +165,15 @@ final class ClientPortBench implements AfterEachCallback {
         loop.use(shard);
     }
 
+    void stopServing() {
+        loop.use(null);
+    }
+
     ClientChannel channel(String address) {
+        return channel(address, null);
+    }
+
+    ClientChannel channel(String address, ClientTls tls) {
         try {
             byte[] ip = InetAddress.getByName(address).getAddress();
             ClientChannel channel = new ClientChannel(new InetSocketAddress(InetAddress.getByAddress(ip), 4711));
@@ -175,7 +183,7 @@ final class ClientPortBench implements AfterEachCallback {
                             limits,
                             new ClientPortOptions(FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true),
                             new LoginDesk(ClientLogins.NONE),
-                            null));
+                            tls));
             channel.register();
             channel.freezeTime();
             channels.add(channel);

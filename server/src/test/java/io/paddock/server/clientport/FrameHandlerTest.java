@@ -135,4 +135,13 @@ class FrameHandlerTest {
         port.settle();
         assertThat(channel.config().isAutoRead()).isTrue();
     }
+
+    @Test
+    void aServerThatDoesNotServeMayBeToldToBeginNoHandshake() {
+        port.stopServing();
+        assertThat(port.channel("127.0.0.1", new ClientTls(null, false, null, true))
+                        .isOpen())
+                .isFalse();
+        assertThat(port.channel().isOpen()).as("without TLS").isTrue();
+    }
 }

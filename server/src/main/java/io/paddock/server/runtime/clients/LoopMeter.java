@@ -62,6 +62,11 @@ final class LoopMeter implements ShardMeter {
     }
 
     @Override
+    public void droppedEarly() {
+        counters.increment(Metric.CNXN_CLOSED_WITHOUT_ZK_SERVER_RUNNING);
+    }
+
+    @Override
     public void handshakeFailed() {
         counters.increment(Metric.UNSUCCESSFUL_HANDSHAKE);
     }

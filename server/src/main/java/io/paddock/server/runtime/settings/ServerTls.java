@@ -105,7 +105,8 @@ public final class ServerTls implements AutoCloseable {
     }
 
     private ClientTls clientTls(boolean plainToo) {
-        return new ClientTls(clients, plainToo, login());
+        return new ClientTls(
+                clients, plainToo, login(), !plainToo && config.tls().dropsEarly());
     }
 
     /** What those are called who show a certificate, clients and operators alike. */
