@@ -201,6 +201,11 @@ public final class Replica {
         return participation.role().serves();
     }
 
+    /** By clients: with a quorum, or in read-only mode. */
+    public boolean mayBeRead() {
+        return serves() || readOnly;
+    }
+
     public Tree tree() {
         return tree;
     }
@@ -217,7 +222,7 @@ public final class Replica {
         participation.onTick();
         serving.afterCommits();
         serving.onTick();
-        if (!stopping && (serves() || readOnly)) { // Or nobody of them could be heard.
+        if (!stopping && mayBeRead()) { // Or nobody of them could be heard.
             locals.onTick();
         }
     }

@@ -102,6 +102,7 @@ public final class Database {
                 files,
                 changes);
         schedule = SnapshotSchedule.of(config, snapshotThread::tryRequest);
+        snapshotThread.captureForOperatorBy(replicaThread::captureIfShown);
         snapshotThread.giveWayWhile(schedule::hasTime);
         snapshotThread.passCacheWhile(schedule::logIsUncached);
         schedule.onRecovered(

@@ -51,6 +51,7 @@ public final class SnapshotThread {
     /** For all who have asked while the present one is being written; null if nobody has. */
     private CompletableFuture<DataAccess.Taken> next;
 
+    private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
     private BooleanSupplier passesCache = () -> false;
 
@@ -78,6 +79,7 @@ public final class SnapshotThread {
         this.retention = retention;
         this.keep = keep;
         this.capture = capture;
+        this.captureForOperator = capture;
         this.counters = counters;
         this.executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "paddock-snapshot");
@@ -102,6 +104,15 @@ public final class SnapshotThread {
     /** Snapshots that nobody waits for pass the cache of the system while that is true. To be called before the first one. */
     void passCacheWhile(BooleanSupplier condition) {
         passesCache = condition;
+    }
+
+    /**
+     * For those that somebody waits for. To be called before the first one.
+     *
+     * @param ifShown answers null if the tree is not for clients to see: it may hold what is never committed
+     */
+    void captureForOperatorBy(Supplier<CompletableFuture<TreeCapture>> ifShown) {
+        captureForOperator = ifShown;
     }
 
     /** False while another one is being written. Any thread; answers at once. */
@@ -138,7 +149,8 @@ public final class SnapshotThread {
     @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are passed on.
     private void begin(boolean awaited, CompletableFuture<DataAccess.Taken> taken) {
         long history = changes.current();
-        capture.get()
+        (awaited ? captureForOperator : capture)
+                .get()
                 .thenApplyAsync(image -> write(image, history, awaited), executor)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
@@ -164,6 +176,10 @@ public final class SnapshotThread {
 
     /** Null if there is none; the log says why. */
     private DataAccess.Taken write(TreeCapture image, long history, boolean awaited) {
+        if (image == null) {
+            LOG.info("The snapshot that was asked for is not written: this server has ceased to serve");
+            return null;
+        }
         long startNanos = System.nanoTime();
         try (image) {
             Path file;

@@ -276,6 +276,11 @@ public final class ReplicaThread implements Runnable {
         return ask(current -> current.tree().capture());
     }
 
+    /** The same; null unless clients may read it. */
+    public CompletableFuture<TreeCapture> captureIfShown() {
+        return ask(current -> current.mayBeRead() ? current.tree().capture() : null);
+    }
+
     /**
      * Ends when all that was submitted before has been committed and answered. What is submitted later is dropped: clients
      * that never pause would keep the end away.

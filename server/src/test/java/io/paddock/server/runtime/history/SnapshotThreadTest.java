@@ -74,6 +74,17 @@ class SnapshotThreadTest {
         expect("snapshot.100000007", "snapshot.100000009");
     }
 
+    @Test
+    void anOperatorGetsNothingOfATreeThatIsNotShown() throws Exception {
+        thread.captureForOperatorBy(() -> CompletableFuture.completedFuture(null));
+        thread.tryRequest();
+        CompletableFuture<DataAccess.Taken> asked = thread.take();
+        captured.complete(tree.capture());
+
+        assertThat(asked.get(30, TimeUnit.SECONDS)).isNull();
+        expect("snapshot.100000007");
+    }
+
     @ParameterizedTest(name = "log uncached {0}, awaited {1}: {2}")
     @CsvSource({"true, false, true", "true, true, false", "false, false, false"})
     void itPassesTheCacheWithTheLogUnlessSomebodyIsAboutToReadIt(boolean logDoes, boolean awaited, boolean passes)
