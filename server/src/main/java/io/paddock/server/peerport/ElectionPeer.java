@@ -72,8 +72,8 @@ final class ElectionPeer {
     private ScheduledFuture<?> redial;
     /** Where it says that it is; empty if it has said nothing. */
     private List<Endpoint> announced = List.of();
-    /** The last dial went there, and nothing has been heard since: behind a NAT or a proxy it may not know where it is. */
-    private boolean announcedInVain;
+    /** What the last dial took of that, if nothing has been heard since: behind a NAT or a proxy it may not know where it is. */
+    private List<Endpoint> announcedInVain = List.of();
     /** Why it could not be reached, so that the log tells each reason once. */
     private String trouble = "";
 
@@ -172,7 +172,7 @@ final class ElectionPeer {
         if (where.isEmpty()) {
             return; // A stranger: it can only come by itself.
         }
-        announcedInVain = !announced.isEmpty();
+        announcedInVain = announced;
         dialledMs = port.nowMs();
         knocked = false;
         dialling = port.dial(where, new Dialler.Outcome() {
@@ -243,7 +243,7 @@ final class ElectionPeer {
         if (connection != null && nowMs - connectedMs < KNOCK_MS || dialIsYoung) {
             return; // They have crossed.
         }
-        announced = announcedInVain && !port.configured(sid).isEmpty() ? List.of() : where;
+        announced = where.equals(announcedInVain) && !port.configured(sid).isEmpty() ? List.of() : where;
         failures = 0;
         cancelRedial();
         if (dialling != null) {
@@ -294,7 +294,7 @@ final class ElectionPeer {
         if (channel == connection) {
             unansweredSinceMs = 0;
             failures = 0;
-            announcedInVain = false;
+            announcedInVain = List.of();
             port.tell(sid, notification);
         }
     }
