@@ -192,8 +192,8 @@ final class Sequencer {
         long nowMs = time.nowMs();
         long pauseMs = ticks.pauseMs(nowMs);
         if (pauseMs > 0) {
-            sessions.onPause(
-                    pauseMs, nowMs); // What was said meanwhile still waits in buffers, here and at the learners.
+            // What was said meanwhile still waits in buffers, here and at the learners.
+            sessions.onPause(pauseMs, nowMs);
         }
         if (portionEnd == 0) {
             expirePortion();
