@@ -1,5 +1,5 @@
 /**
- * The buffers room: what the ports of clients and of peers both have to know about Netty's buffers.
+ * The buffers room: what the ports of clients and of peers have to know about Netty's buffers, and about the memory that these have.
  *
  * <p><b>Owner:</b> none; a buffer belongs to the loop of its connection. <b>Uses:</b> Netty.
  */

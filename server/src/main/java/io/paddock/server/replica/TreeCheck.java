@@ -49,7 +49,7 @@ final class TreeCheck {
         onMixture(Long.MAX_VALUE);
     }
 
-    /** The tree is another one, which knows what it is if it is of the own disk. */
+    /** Another tree is in use. One that recovery has made knows whether it is ahead of its log. */
     void onRestored(Tree tree) {
         if (tree.mixedUpToZxid() > 0) {
             onMixture(tree.mixedUpToZxid());

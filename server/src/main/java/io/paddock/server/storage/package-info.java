@@ -5,9 +5,9 @@
  * <ul>
  *   <li>{@link Disk} is all that this room knows of the outside: {@link FileDisk} in production, one in memory in tests.
  *   <li>{@link TxnLog} appends records and forces them in batches; {@link TxnLogReader} reads them back, {@link LogDiff} those that a
- *       learner lacks.
+ *       learner lacks. {@link ForcedMark} spares a start most of {@link LogRepair}.
  *   <li>{@link SnapshotWriter} and {@link SnapshotReader} move a whole tree to and from a file. {@link SnapshotIntake} takes one from a leader,
- *       into a {@link SnapshotSpool} if the heap has no room for it yet.
+ *       into a {@link SnapshotSpool} if the heap has no room for it yet. {@link SnappyPacker} and {@link SnappyUnpacker} are one of their codecs.
  *   <li>{@link Recovery} makes a tree of what is on disk, {@link MemberRecovery} does so for a member of an ensemble, whose data
  *       may go into {@link Quarantine} instead, {@link Retention} removes what recovery no longer needs, and
  *       {@link DataDirs} checks the directories before either. {@link DirectoryLock} locks them, and knows whether other

@@ -4,7 +4,7 @@
  * <p>{@link WatchTable} is the door: a relation of paths and watchers with up to four kinds of watches on each pair, kept
  * in arrays of numbers because a server holds hundreds of thousands of them. {@code PathNumbers} gives a watched path a
  * number, over {@code PathText}, which keeps the bytes; {@code Watchers} does the same for connections; {@code Links} is
- * one direction of the relation, and {@code WatchersByPath} has the other one for each kind apart. The table does not know what a
+ * one direction of the relation, with a {@code DenseRow} of bits where many watch the same, and {@code WatchersByPath} has the other one for each kind apart. The table does not know what a
  * connection is, whether a node exists or who may read it. Operators see a {@link WatchList}, which another thread makes of
  * captures.
  *

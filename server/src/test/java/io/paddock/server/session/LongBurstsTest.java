@@ -332,7 +332,7 @@ class LongBurstsTest {
     /** As the loop does. */
     private void finish() {
         do {
-            bench.shard.endOfBurst();
+            bench.shard.onDue();
         } while (bench.shard.callAtNanos() != 0);
     }
 }
