@@ -194,6 +194,11 @@ final class ServingAsLeader implements Serving {
     }
 
     @Override
+    public int shortestSessionTimeoutMs() {
+        return sequencer.sessions().shortestTimeoutMs();
+    }
+
+    @Override
     public void onSynced(WriteRequest.Origin origin) {
         stream.synced(origin);
     }

@@ -19,6 +19,7 @@ final class SessionTable {
 
     private static final class Session {
         private final long id;
+        private final int loggedTimeoutMs;
         private int timeoutMs;
         private long bucketMs;
 
@@ -34,8 +35,10 @@ final class SessionTable {
         /** The {@link SessionOwner#token}; null until somebody takes it. */
         private Object owner;
 
-        Session(long id) {
+        Session(long id, int timeoutMs) {
             this.id = id;
+            this.loggedTimeoutMs = timeoutMs;
+            this.timeoutMs = timeoutMs;
         }
     }
 
@@ -50,8 +53,7 @@ final class SessionTable {
 
     void add(long id, int timeoutMs, SessionOwner owner, long nowMs) {
         remove(id);
-        Session session = new Session(id);
-        session.timeoutMs = timeoutMs;
+        Session session = new Session(id, timeoutMs);
         session.owner = owner == null ? null : owner.token();
         sessions.put(id, session);
         move(session, nowMs);
@@ -176,6 +178,14 @@ final class SessionTable {
     int timeoutMs(long id) {
         Session session = sessions.get(id);
         return session == null ? 0 : session.timeoutMs;
+    }
+
+    /** Of the timeouts with which the sessions were opened: the log knows no others. {@link Integer#MAX_VALUE} without one. */
+    int shortestTimeoutMs() {
+        return sessions.values().stream()
+                .mapToInt(session -> session.loggedTimeoutMs)
+                .min()
+                .orElse(Integer.MAX_VALUE);
     }
 
     /** Deadlines and the sessions that they concern, for operators. */

@@ -17,6 +17,11 @@ public interface ClientSide {
     /** The leader answers a learner: SYNC or REVALIDATE. An observer master may also give a REQUEST back. */
     default void onAnswered(QuorumPacket packet) {}
 
+    /** Of all sessions, as the next leader would count it; {@link Integer#MAX_VALUE} if there is none. Takes a look at each. */
+    default int shortestSessionTimeoutMs() {
+        return Integer.MAX_VALUE;
+    }
+
     /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */
     default void onSynced(WriteRequest.Origin origin) {}
 }

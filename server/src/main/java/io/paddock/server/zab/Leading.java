@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * ours ({@link SilenceLimit}).
  *
  * <p>It leaves when it has no quorum that makes progress: a follower counts while it answers and acknowledges (hazard H30);
- * at once, if the followers that it has lost look for another leader, as they do when it has stood still for too long. And
+ * at once, if the followers that it has lost look for another leader, as they do when it has stood still for too long; and before
+ * another leader could end the sessions of its clients ({@link QuorumSilence}). And
  * it leaves when its own disk does not write, even if the others could do without: what waits for the disk would grow
  * without end, and one of them leads better (H32). And it gives way to a voter that has promised a later epoch.
  */
@@ -32,6 +33,7 @@ public final class Leading implements EnsembleRole {
     private final Agreement agreement;
     private final SyncRounds syncs;
     private final LeaderAcks ownAcks;
+    private final QuorumSilence silence;
     private ClientSide clients = ClientSide.NOBODY;
     private long epoch;
     /** On its way; null as long as there are numbers left. */
@@ -65,6 +67,7 @@ public final class Leading implements EnsembleRole {
         this.agreement = new Agreement(self, learners);
         this.syncs = new SyncRounds(self, learners);
         this.ownAcks = new LeaderAcks(history, learners, agreement);
+        this.silence = new QuorumSilence(self, learners, agreement, nowMs);
         this.lastZxid = lastZxid;
         this.diskMovedMs = nowMs;
         this.durableSeen = history.durable();
@@ -394,9 +397,12 @@ public final class Leading implements EnsembleRole {
             return resign("the disk wrote nothing for " + (nowMs - diskMovedMs) + " ms", true, effects);
         }
         learners.dropIdle(nowMs, true, effects);
+        boolean cutOff = silence.tryDropSilent(nowMs, clients, effects);
         if (agreement.isQuorum(this::isInSync, sid -> markOfAny(sid) > 0)) {
             lookElsewhere.clear();
             aloneSinceMs = NEVER;
+        } else if (cutOff) {
+            return resign("no quorum is heard, and another leader could soon end the sessions", true, effects);
         } else if (aloneSinceMs == NEVER) {
             aloneSinceMs = nowMs;
         }

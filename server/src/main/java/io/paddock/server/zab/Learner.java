@@ -51,6 +51,9 @@ final class Learner {
     private long ackMovedMs;
 
     private long lastHeardMs;
+    /** Since then, while it served and the leader ran. */
+    private long silentMs;
+
     private final long acceptedMs;
     private final Pings pings = new Pings();
 
@@ -124,6 +127,17 @@ final class Learner {
 
     void heard(long nowMs) {
         lastHeardMs = nowMs;
+    }
+
+    /** The leader has run for {@code watchedMs} of the time between the two. */
+    void awaited(long watchedMs, long sinceMs, long nowMs) {
+        if (phase == Phase.SERVING) {
+            silentMs = lastHeardMs >= sinceMs ? Math.min(watchedMs, nowMs - lastHeardMs) : silentMs + watchedMs;
+        }
+    }
+
+    long silentMs() {
+        return silentMs;
     }
 
     void pinged() {

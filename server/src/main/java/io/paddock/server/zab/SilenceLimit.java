@@ -6,7 +6,7 @@ package io.paddock.server.zab;
  * pause longer than others are not left again and again. Where such pauses recur, the longer of the last two is
  * remembered for several times what lay between them.
  *
- * <p>Only speed depends on it, never safety: leaving a leader that lives costs an election.
+ * <p>Leaving a leader that lives costs an election. It counts on never being left sooner than the least limit ({@link QuorumSilence}).
  *
  * <p>Owned by the replica thread.
  */

@@ -7,7 +7,10 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leaders that are silent, and others that only seem to be. With the default timing of operators: tickTime 2000, syncLimit 5. */
 class SilenceScenarioTest {
@@ -137,6 +140,60 @@ class SilenceScenarioTest {
         second.pause(FOR_EVER);
         leaderBeside(stage, second);
         assertThat(stage.nowMs() - start).isBetween(700L, 1_499L);
+    }
+
+    /** Its client holds a lock. It has to be sent away while the others still keep that lock for it, with time to get to them. */
+    @ParameterizedTest
+    @CsvSource({"3, 4000", "3, 6000", "3, 9000", "5, 4000"})
+    void aLeaderThatIsCutOffSendsItsClientsAwayBeforeTheirSessionsEnd(int voters, int timeoutMs) {
+        Stage stage = new Stage(voters, 0, DEFAULTS);
+        long[] all = LongStream.rangeClosed(1, voters).toArray();
+        stage.boot(all);
+        SimPeer old = stage.leaderOf(all);
+        List<SimPeer> minority =
+                voters == 3 ? List.of(old) : List.of(old, others(stage, old).get(0));
+        Probe holder = Probe.at(minority.get(minority.size() - 1), timeoutMs);
+        stage.await("a session", holder::isOpen);
+        stage.done(holder.createEphemeral("/lock"));
+        stage.part(minority);
+        SimPeer next = leaderBeside(stage, old);
+        stage.await("they stop serving", () -> minority.stream().noneMatch(SimPeer::serves));
+        stage.pass(timeoutMs / 3);
+        assertThat(stage.has(next, "/lock")).isTrue();
+        stage.await("the session ends", () -> !stage.has(next, "/lock"));
+    }
+
+    /** No session can end elsewhere before the sync limit, so there is no reason to give up sooner than any leader does. */
+    @Test
+    void aLeaderOfLongSessionsWaitsForFollowersThatStandStill() {
+        Stage stage = started();
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        stage.session(leader);
+        others(stage, leader).forEach(peer -> peer.pause(9_000));
+        stage.pass(12_000);
+        assertThat(stage.simulation().world().witness().establishedCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderOfShortSessionsTakesNoPauseOfItsOwnForTheSilenceOfItsFollowers() {
+        Stage stage = started();
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        Probe client = Probe.at(leader, 4_000);
+        stage.await("a session", client::isOpen);
+        stage.simulation().peers().values().forEach(peer -> peer.pause(peer == leader ? 5_000 : 5_300));
+        stage.pass(10_000);
+        assertThat(stage.simulation().world().witness().establishedCount()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderOfShortSessionsNeedsOnlyAQuorumToAnswer() {
+        Stage stage = started();
+        SimPeer leader = stage.leaderOf(1, 2, 3);
+        Probe client = Probe.at(leader, 4_000);
+        stage.await("a session", client::isOpen);
+        others(stage, leader).get(0).pause(9_000);
+        stage.pass(12_000);
+        assertThat(stage.simulation().world().witness().establishedCount()).isEqualTo(1);
     }
 
     /** Three that have been serving long enough to know each other. */

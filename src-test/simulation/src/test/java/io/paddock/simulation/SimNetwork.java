@@ -98,6 +98,9 @@ final class SimNetwork {
     private final TreeMap<Long, Party> peers;
     private final TreeMap<Long, Link> links = new TreeMap<>();
     private final TreeSet<Way> cut = new TreeSet<>();
+    /** By the number of the link: the way by which its other end would have learned of it. */
+    private final TreeMap<Long, Way> closedBehindCut = new TreeMap<>();
+
     private final TreeSet<Way> blocked = new TreeSet<>();
     private final TreeMap<Way, Long> lastNotificationMs = new TreeMap<>();
     /** What was said last on each way. */
@@ -244,7 +247,11 @@ final class SimNetwork {
         Link link = links.get(number);
         if (link == null || link.broken) {
             // The other end is gone: its machine answers so, if it can be reached.
-            agenda.after(delayMs() + 1, () -> peers.get(from).unlinked(number, "connection reset"));
+            Way back = closedBehindCut.get(number);
+            if (back == null || !(isCut(back.from, back.to) || isCut(back.to, back.from))) {
+                closedBehindCut.remove(number);
+                agenda.after(delayMs() + 1, () -> peers.get(from).unlinked(number, "connection reset"));
+            }
             return;
         }
         WireOutput out = new WireOutput();
@@ -265,7 +272,9 @@ final class SimNetwork {
     private void end(Link link, long survivor, boolean unnoticed) {
         link.broken = true;
         links.remove(link.number);
-        if (!unnoticed) {
+        if (unnoticed) {
+            closedBehindCut.put(link.number, new Way(link.from(survivor).to, survivor));
+        } else {
             peers.get(survivor).unlinked(link.number, "closed by the other end");
         }
     }

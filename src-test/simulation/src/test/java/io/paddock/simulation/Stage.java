@@ -156,6 +156,18 @@ final class Stage {
         }
     }
 
+    /** Nothing passes between these peers and the others. */
+    void part(List<SimPeer> side) {
+        for (SimPeer one : side) {
+            for (SimPeer other : simulation.peers().values()) {
+                if (!side.contains(other)) {
+                    simulation.world().network().cut(one.sid(), other.sid());
+                    simulation.world().network().cut(other.sid(), one.sid());
+                }
+            }
+        }
+    }
+
     void mend() {
         simulation.world().network().mend();
     }
