@@ -1,6 +1,6 @@
 package io.paddock.server.metrics;
 
-import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * How often each value occurred, for percentiles. Values below 64 are exact, larger ones within 1/32. Written by one
@@ -14,16 +14,16 @@ final class Histogram {
     private static final int BUCKETS = EXACT + (Long.SIZE - 1 - EXACT_BITS) * PER_DOUBLING;
 
     /** As far as values have needed them: each namespace has histograms in each loop. Replaced by the writer. */
-    private volatile AtomicIntegerArray counts = new AtomicIntegerArray(0);
+    private volatile AtomicLongArray counts = new AtomicLongArray(0);
 
     void record(long value) {
         int bucket = bucket(Math.max(0, value));
-        AtomicIntegerArray enough = bucket < counts.length() ? counts : growFor(bucket);
+        AtomicLongArray enough = bucket < counts.length() ? counts : growFor(bucket);
         enough.setOpaque(bucket, enough.getPlain(bucket) + 1);
     }
 
-    private AtomicIntegerArray growFor(int bucket) {
-        AtomicIntegerArray longer = new AtomicIntegerArray((bucket / PER_DOUBLING + 1) * PER_DOUBLING);
+    private AtomicLongArray growFor(int bucket) {
+        AtomicLongArray longer = new AtomicLongArray((bucket / PER_DOUBLING + 1) * PER_DOUBLING);
         for (int i = 0; i < counts.length(); i++) {
             longer.setPlain(i, counts.getPlain(i));
         }
@@ -32,7 +32,7 @@ final class Histogram {
     }
 
     void clear() {
-        AtomicIntegerArray now = counts;
+        AtomicLongArray now = counts;
         for (int i = 0; i < now.length(); i++) {
             now.setOpaque(i, 0);
         }
@@ -40,7 +40,7 @@ final class Histogram {
 
     /** Adds these counts to the sum of several histograms. */
     void addTo(long[] sums) {
-        AtomicIntegerArray now = counts;
+        AtomicLongArray now = counts;
         for (int i = 0; i < now.length(); i++) {
             sums[i] += now.getOpaque(i);
         }

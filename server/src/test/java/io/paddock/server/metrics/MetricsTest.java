@@ -151,4 +151,17 @@ class MetricsTest {
                 (name, value) -> assertThat(values.put(name, value)).as(name).isNull());
         return values;
     }
+
+    /** A day of 30,000 requests a second, all as quick as each other. */
+    @Test
+    void aValueMayOccurMoreOftenThanAnIntCounts() {
+        Histogram histogram = new Histogram();
+        for (long i = 0; i <= Integer.MAX_VALUE; i++) {
+            histogram.record(1);
+        }
+        histogram.record(50);
+        long[] sums = Histogram.emptySums();
+        histogram.addTo(sums);
+        assertThat(Histogram.percentile(sums, 0.99)).isEqualTo(1);
+    }
 }
