@@ -68,6 +68,7 @@ final class ServingAsLearner implements Serving {
     @Override
     public void resumeSession(long id, int timeoutMs, ClientConnection connection) {
         owners.put(id, connection.token());
+        heard.resumed(id, timeoutMs, sessions.get(id));
         Resumption resumption = new Resumption(connection, id, timeoutMs);
         send(forwarded.resume(resumption));
         // The leader says at once whether the session lives; what it has decided for it by then comes before this is
@@ -141,7 +142,9 @@ final class ServingAsLearner implements Serving {
     }
 
     private void relayRevalidation(long link, QuorumPacket packet) {
-        long id = Revalidation.Question.read(packet.data()).sessionId();
+        Revalidation.Question question = Revalidation.Question.read(packet.data());
+        long id = question.sessionId();
+        heard.resumed(id, question.timeoutMs(), sessions.get(id));
         SessionOwner observer = new SessionOwner.AtLearner(link);
         owners.put(id, observer.token());
         forwarded.relayedRevalidation(new Forwarded.OfObserver(link, id));
@@ -185,7 +188,7 @@ final class ServingAsLearner implements Serving {
     private void onRevalidated(QuorumPacket packet) {
         Revalidation.Answer answer = Revalidation.Answer.read(packet.data());
         if (!answer.valid()) {
-            owners.remove(answer.sessionId());
+            onSessionClosed(answer.sessionId());
         }
         Forwarded.OfObserver asker = forwarded.observerOf(answer);
         if (asker != null) {

@@ -65,6 +65,8 @@ final class Overtaking {
     /** Bytes, for all loops. */
     private SpareRoom spare = SpareRoom.NONE;
 
+    private boolean sessionsMayBeLocal;
+
     /** What the long replies are expected to take that are not answered. */
     private long expectedLongBytes;
 
@@ -189,9 +191,18 @@ final class Overtaking {
                 : asItIs;
     }
 
-    /** Whether this write, the first that waits, may go now. The end of a local session is no transaction: nothing would be looked up. */
-    static boolean mayGo(Pending write) {
-        return write.type != OpCode.CLOSE_SESSION || write.connection.overtakenBytes == 0;
+    void expectLocalSessions() {
+        sessionsMayBeLocal = true;
+    }
+
+    /**
+     * Whether this write, the first that waits, may go now. The end of a local session is no transaction: nothing would be looked up, and its connection
+     * would end before the writes that wait for a quorum are answered.
+     */
+    boolean mayGo(Pending write) {
+        Connection connection = write.connection;
+        return write.type != OpCode.CLOSE_SESSION
+                || (sessionsMayBeLocal ? connection.inFlight.isEmpty() : connection.overtakenBytes == 0);
     }
 
     /** Before the replica gets it. */

@@ -160,7 +160,7 @@ final class RequestOrder {
             return tryRead(first);
         }
         Pending next = connection.waiting.peek();
-        if (next == null || !(next.isWrite() ? Overtaking.mayGo(next) : tryOvertake(next, inGate))) {
+        if (next == null || !(next.isWrite() ? overtaking.mayGo(next) : tryOvertake(next, inGate))) {
             return false;
         }
         connection.removeWaiting();

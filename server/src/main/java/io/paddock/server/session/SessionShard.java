@@ -151,6 +151,11 @@ public final class SessionShard {
         nodes.keepListings(listingBytes);
     }
 
+    /** Sessions that begin here may be known to this server alone. Before its first client. */
+    public void expectLocalSessions() {
+        overtaking.expectLocalSessions();
+    }
+
     /** A client has connected. */
     public Connection accept(ClientLink link, List<AuthId> identities) {
         Connection connection = new Connection(this, link, identities);
@@ -169,6 +174,7 @@ public final class SessionShard {
             connection.outsideThrottle = 0;
             connection.waiting.stream().filter(Pending::isWrite).forEach(this::submit);
             connection.waiting.removeIf(Pending::isWrite);
+            connection.newestWaitingWrite = null;
             urgent = true;
         }
     }
@@ -196,7 +202,7 @@ public final class SessionShard {
         connection.gone = true;
         gathering.left(connection);
         due.onGone(connection);
-        connection.dropped |= !connection.waiting.isEmpty();
+        connection.dropped |= connection.newestWaitingWrite != null;
         backlog.forget(connection);
         // What the replica has stays inside the throttle until its answer comes.
         throttle.left(connection.waiting.size() - connection.outsideThrottle);
@@ -548,6 +554,7 @@ public final class SessionShard {
     /** Nothing new is read: what was taken is to be answered before the end. */
     public void stopReading() {
         backlog.stopReading();
+        signsOfLife.onDeaf();
         connections.forEach(connection -> connection.link.wantFrames(false));
     }
 

@@ -20,9 +20,16 @@ final class SignsOfLife {
 
     private final List<Long> departedHeardMs = new ArrayList<>();
 
+    private boolean deaf;
+
     SignsOfLife(ShardClock clock, DueConnections due) {
         this.clock = clock;
         this.due = due;
+    }
+
+    /** No connection is read any more: the server ends, and may take long to answer what it has. */
+    void onDeaf() {
+        deaf = true;
     }
 
     /** Of a connection with a session. */
@@ -41,7 +48,7 @@ final class SignsOfLife {
         departedIds.clear();
         departedHeardMs.clear();
         for (Connection connection : connections) {
-            if (connection.link.tookOutput() || waitsForThisServer(connection)) {
+            if (connection.link.tookOutput() || deaf || waitsForThisServer(connection)) {
                 // Its pings may stand behind requests that are not read until those before are answered and taken.
                 connection.heard(clock.nowMs());
             }

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,9 @@ public final class HeardSessions {
 
     private final Map<Long, Integer> timeoutsMs = new LinkedHashMap<>();
 
+    /** Of sessions that came back with another timeout than the log has. A leader of another make takes over each that it is told. */
+    private final Map<Long, Integer> renegotiatedMs = new HashMap<>();
+
     /**
      * The session was heard, or opened.
      *
@@ -27,12 +31,29 @@ public final class HeardSessions {
      */
     public void heard(long sessionId, Integer timeoutMs) {
         if (timeoutMs != null) {
-            timeoutsMs.put(sessionId, timeoutMs);
+            timeoutsMs.put(
+                    sessionId,
+                    renegotiatedMs.isEmpty() ? timeoutMs : renegotiatedMs.getOrDefault(sessionId, timeoutMs));
         }
+    }
+
+    /**
+     * A client comes back to its session here.
+     *
+     * @param loggedMs the timeout with which it was opened; null if it is not known (yet)
+     */
+    public void resumed(long sessionId, int timeoutMs, Integer loggedMs) {
+        if (loggedMs != null && loggedMs == timeoutMs) {
+            renegotiatedMs.remove(sessionId);
+        } else {
+            renegotiatedMs.put(sessionId, timeoutMs);
+        }
+        timeoutsMs.replace(sessionId, timeoutMs);
     }
 
     public void closed(long sessionId) {
         timeoutsMs.remove(sessionId);
+        renegotiatedMs.remove(sessionId);
     }
 
     /** The answer to a PING. From here on sessions are collected for the next one. */

@@ -71,4 +71,25 @@ class ForeignClientsTest {
         assertThat(bench.submitted)
                 .containsExactly(new Submission.Touched(List.of(client.session), List.of(bench.nowMs)));
     }
+
+    /** A program closes its client behind asynchronous writes. The end of a local session needs no quorum, and would be there first. */
+    @Test
+    void whereSessionsMayBeLocalTheirEndWaitsForTheAnswersBeforeIt() {
+        bench.shard.expectLocalSessions();
+        client.send(1, Client.create("/a"));
+        client.send(2, new CloseSession());
+        client.endBurst();
+        assertThat(bench.submitted).hasSize(1);
+
+        bench.settle();
+        assertThat(client.taken()).containsExactly("1:OK", "2:OK");
+        assertThat(bench.tree.sessions()).doesNotContainKey(client.session);
+    }
+
+    @Test
+    void aClientThatIsNotReadBecauseItsServerEndsKeepsItsSession() {
+        bench.shard.stopReading();
+        bench.pass(30_000);
+        assertThat(bench.tree.sessions()).containsKey(client.session);
+    }
 }

@@ -133,6 +133,21 @@ class RequestThrottleTest {
     }
 
     @Test
+    void closeSessionOutlivesAReadThatWasWaitingWhenItsClientHungUp() {
+        HandDrivenShard server = throttled(2, true, false, true, 0);
+        HandDrivenClient client = server.client();
+        client.send(1, create("/a"));
+        client.send(2, exists());
+        client.send(3, new CloseSession());
+        server.shard.endOfBurst();
+        server.shard.onLeaving(client.connection);
+        server.shard.disconnected(client.connection);
+        server.sync();
+        server.sync();
+        assertThat(server.tree.sessions()).isEmpty();
+    }
+
+    @Test
     void closeSessionIsNeverThrottled() {
         HandDrivenShard server = throttled(1, true, false, true, 50);
         HandDrivenClient client = server.client();

@@ -19,4 +19,16 @@ class HeardSessionsTest {
         assertThat(Touch.readAll(sessions.answer(1).data()))
                 .containsExactly(new Touch(HeardSessions.TOUCHES_MAX, 4_000), new Touch(0, 4_000));
     }
+
+    @Test
+    void theLeaderIsToldTheTimeoutWithWhichASessionCameBack() {
+        HeardSessions told = new HeardSessions();
+        told.resumed(1, 40_000, 4_000);
+        told.heard(1, 4_000);
+        assertThat(Touch.readAll(told.answer(0).data())).containsExactly(new Touch(1, 40_000));
+
+        told.heard(1, 4_000);
+        told.resumed(1, 4_000, 4_000);
+        assertThat(Touch.readAll(told.answer(0).data())).containsExactly(new Touch(1, 4_000));
+    }
 }

@@ -43,10 +43,14 @@ final class ClientLimits {
         this.loops = loops;
         this.connectionThrottle = new ConnectionThrottle(
                 config.connectionThrottle(),
-                config.ensemble() != null && config.sessions().local(),
+                hasLocalSessions(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 new SplittableRandom()::nextDouble);
         use(new Tuning(config));
+    }
+
+    boolean hasLocalSessions() {
+        return config.ensemble() != null && config.sessions().local();
     }
 
     Tuning tuning() {

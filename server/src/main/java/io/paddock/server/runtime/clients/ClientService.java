@@ -134,6 +134,9 @@ public final class ClientService {
             shard.reportCursorTo(ofTerm.ofNextLoop());
             shard.borrowFrom(spare);
             shard.allowLongReplies(spareReplyBytes, limits.listingBytes());
+            if (limits.hasLocalSessions()) {
+                shard.expectLocalSessions();
+            }
             return shard;
         });
     }
