@@ -484,7 +484,10 @@ public final class Leading implements EnsembleRole {
             throw new ProtocolViolation("server " + voter.sid() + " has promised epoch " + voter.acceptedEpoch()
                     + ", and its vote was not heard yet");
         }
-        if (vote.isAheadOf(new HistoryEnd(epoch, Math.max(lastZxid, history.end())))) {
+        // Its files of epochs may be older than data that were copied beside them.
+        boolean isAhead = vote.isAheadOf(new HistoryEnd(epoch, Math.max(lastZxid, history.end())))
+                || Zxid.epoch(vote.zxid()) > epoch;
+        if (isAhead) {
             throw new ProtocolViolation(
                     "server " + voter.sid() + " votes for " + vote + ", which is ahead of this leader in" + " epoch "
                             + epoch + ". Are its data, or those of its candidate, of another ensemble? It stays out");

@@ -521,9 +521,24 @@ class ElectionScenarioTest {
         }
     }
 
+    /** Snapshots and logs of another ensemble were copied to it, and its own files of epochs stayed. */
+    @Test
+    void whoHasLaterDataThanItsEpochsTellStaysOut() {
+        Stage stage = new Stage(3);
+        stage.boot(2, 3);
+        SimPeer leader = stage.leaderOf(2, 3);
+        Stranger foreigner = stage.stranger(1);
+        foreigner.looks(leader.sid(), Zxid.of(50, 7), 0);
+        isSentAway(stage, foreigner, leader, 50);
+    }
+
     /** It comes to the leader with that history, and has promised that epoch. The leader stays what it was. */
     private static void isSentAway(Stage stage, Stranger visitor, SimPeer leader, long zxid, long promised) {
         visitor.looks(leader.sid(), zxid, Zxid.epoch(zxid));
+        isSentAway(stage, visitor, leader, promised);
+    }
+
+    private static void isSentAway(Stage stage, Stranger visitor, SimPeer leader, long promised) {
         visitor.dial(leader.sid());
         stage.await("a link", visitor::isLinked);
         stage.pass(100);

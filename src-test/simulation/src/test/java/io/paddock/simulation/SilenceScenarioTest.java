@@ -143,9 +143,14 @@ class SilenceScenarioTest {
     }
 
     /** Its client holds a lock. It has to be sent away while the others still keep that lock for it, with time to get to them. */
+    @Test
+    void aLeaderThatIsCutOffSendsItsClientsAwayBeforeTheirSessionsEnd() {
+        keepsItsLockWhileItMoves(3, 4_000);
+    }
+
     @ParameterizedTest
-    @CsvSource({"3, 4000", "3, 6000", "3, 9000", "5, 4000"})
-    void aLeaderThatIsCutOffSendsItsClientsAwayBeforeTheirSessionsEnd(int voters, int timeoutMs) {
+    @CsvSource({"3, 6000", "3, 9000", "5, 4000"})
+    void keepsItsLockWhileItMoves(int voters, int timeoutMs) {
         Stage stage = new Stage(voters, 0, DEFAULTS);
         long[] all = LongStream.rangeClosed(1, voters).toArray();
         stage.boot(all);
