@@ -158,9 +158,9 @@ public final class FourLetterWords {
         return word == Word.HASH ? NOT_SERVING : NOT_SERVING + "\n";
     }
 
-    /** Scripts find the leader by {@code stat | grep leader}: a server that has none must not pass for it. */
+    /** Scripts find the leader by {@code stat | grep leader}: a server that has none must not pass for it. Names of hosts and quoted lines stay. */
     private static String withoutRoles(String text) {
-        return text.replaceAll("\\b(lead|follow|observ)er(s?)\\b", "$1ing server$2");
+        return text.replaceAll("(?<![^\\s(])(lead|follow|observ)er(s?)(?![\\w-]|[.:]\\w)", "$1ing server$2");
     }
 
     private static Set<Word> enabled(List<String> whitelist, boolean readOnlyMode) {

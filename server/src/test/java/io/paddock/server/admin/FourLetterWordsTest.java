@@ -311,6 +311,9 @@ class FourLetterWordsTest {
         assertThat(words.answer(Word.SRVR, 0)).isEqualTo(sentence + "It has no leading server since 7 s\n");
         assertThat(words.answer(Word.STAT, 0)).isEqualTo(sentence + "It has no leading server since 7 s\n");
         assertThat(words.answer(Word.MNTR, 0)).as("for programs").isEqualTo(sentence);
+
+        server.whyNotServing = "It has server.4=zk-leader-0:2888:3888:observer and no leader.";
+        assertThat(words.answer(Word.SRVR, 0)).endsWith("=zk-leader-0:2888:3888:observer and no leading server.\n");
     }
 
     @Test
