@@ -104,7 +104,7 @@ public final class MemberRecovery {
         RecoveredState state = recovery().run();
         if (state.lastZxid() == -1 && othersRestore) {
             quarantine.declare(WITHOUT_DATA);
-        } else if (othersRestore) {
+        } else if (othersRestore || votes) {
             requireFirstLog(state.statistics());
         }
         return state;
@@ -124,7 +124,8 @@ public final class MemberRecovery {
         if (!logs.isEmpty() && Zxid.epoch(logs.get(0).zxid()) > Zxid.epoch(snapshotZxid)) {
             throw DamagedData.lost(
                     "Transactions are missing between " + found.snapshot() + " and "
-                            + logs.get(0).path() + ": no digest in the log fits the tree. A log may have been removed",
+                            + logs.get(0).path() + ": no digest in the log fits the tree. A log may have been removed."
+                            + " If none was, start with -Dzookeeper.digest.enabled=false until the next snapshot",
                     "");
         }
     }
