@@ -51,7 +51,7 @@ final class Learner {
     private long ackMovedMs;
 
     private long lastHeardMs;
-    /** Since then, while it served and the leader ran. */
+    /** Since then, while the leader ran and this one might have left it early. */
     private long silentMs;
 
     private final long acceptedMs;
@@ -131,8 +131,10 @@ final class Learner {
 
     /** The leader has run for {@code watchedMs} of the time between the two. */
     void awaited(long watchedMs, long sinceMs, long nowMs) {
-        if (phase == Phase.SERVING) {
+        if (ours && (phase == Phase.SERVING || phase == Phase.ASKED)) {
             silentMs = lastHeardMs >= sinceMs ? Math.min(watchedMs, nowMs - lastHeardMs) : silentMs + watchedMs;
+        } else {
+            silentMs = 0; // It leaves no sooner than at the sync limit.
         }
     }
 

@@ -6,7 +6,7 @@ package io.paddock.server.zab;
  * <p>Followers leave a leader of ours long before the sync limit ({@link LeaderSilence}), and the one that they elect ends each session a timeout later.
  * A leader that is cut off would go on answering PINGs until then, and its client would hold a lock that somebody else has too. So it gives up when the
  * followers' limit and half of the shortest timeout have passed: the other half is for the client to get to another server. With long timeouts the sync
- * limit comes first.
+ * limit comes first. Followers of Apache stay until then, and so count as heard.
  *
  * <p>Owned by the replica thread.
  */
@@ -22,7 +22,10 @@ final class QuorumSilence {
     private final Agreement agreement;
     private long lookedMs;
 
-    /** Of the present silence: finding it takes a look at each session. */
+    /** How long this leader has run since its quorum may have left. */
+    private long overdueMs;
+
+    /** Of that: finding it takes a look at each session. */
     private long limitMs = UNKNOWN;
 
     QuorumSilence(Self self, Learners learners, Agreement agreement, long nowMs) {
@@ -40,22 +43,29 @@ final class QuorumSilence {
             learner.awaited(watchedMs, lookedMs, nowMs);
         }
         lookedMs = nowMs;
-        if (isQuorumHeardWithin(options.silenceMs())) {
+        if (isQuorumHeard() || !mayOthersElect()) {
             limitMs = UNKNOWN;
             return false;
         } else if (limitMs == UNKNOWN) {
-            limitMs = options.silenceMs() + clients.shortestSessionTimeoutMs() / 2;
+            limitMs = clients.shortestSessionTimeoutMs() / 2;
+            overdueMs = 0;
+        } else {
+            overdueMs += watchedMs;
         }
-        return !isQuorumHeardWithin(limitMs) && learners.tryDropSilentFollowers(limitMs, effects);
+        return overdueMs >= limitMs && learners.tryDropSilentFollowers(options.silenceMs(), effects);
     }
 
-    private boolean isQuorumHeardWithin(long ms) {
+    private boolean isQuorumHeard() {
         return agreement.isQuorum(
-                sid -> sid == self.sid() || isHeard(learners.follower(sid), ms),
-                sid -> sid == self.sid() || isHeard(learners.anybody(sid), ms));
+                sid -> sid == self.sid() || isHeard(learners.follower(sid)),
+                sid -> sid == self.sid() || isHeard(learners.anybody(sid)));
     }
 
-    private static boolean isHeard(Learner learner, long withinMs) {
-        return learner != null && learner.silentMs() < withinMs;
+    private boolean isHeard(Learner learner) {
+        return learner != null && learner.silentMs() < self.options().silenceMs();
+    }
+
+    private boolean mayOthersElect() {
+        return self.oracle().exists() || agreement.changes() || self.quorums().isQuorum(sid -> sid != self.sid());
     }
 }
