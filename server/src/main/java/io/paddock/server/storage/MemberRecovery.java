@@ -124,8 +124,10 @@ public final class MemberRecovery {
         if (!logs.isEmpty() && Zxid.epoch(logs.get(0).zxid()) > Zxid.epoch(snapshotZxid)) {
             throw DamagedData.lost(
                     "Transactions are missing between " + found.snapshot() + " and "
-                            + logs.get(0).path() + ": no digest in the log fits the tree. A log may have been removed."
-                            + " If none was, start with -Dzookeeper.digest.enabled=false until the next snapshot",
+                            + logs.get(0).path() + ": no digest in the log fits the tree. A log may have been removed"
+                            + (othersRestore
+                                    ? ""
+                                    : ". If none was, start with -Dzookeeper.digest.enabled=false until the next snapshot"),
                     "");
         }
     }

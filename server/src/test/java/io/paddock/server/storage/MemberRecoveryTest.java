@@ -3,6 +3,7 @@ package io.paddock.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.runtime.LogLines;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
@@ -154,6 +155,23 @@ class MemberRecoveryTest {
     }
 
     @Test
+    void aMemberThatLacksItsFirstLogRefusesWhereNobodyCouldRestoreIt() throws Exception {
+        snapshotWithDigest(7);
+        try (TxnLog log = new TxnLog(disk, Records.LOGS, 7, Records.small(), TxnLogListener.NONE)) {
+            for (long zxid = Zxid.of(2, 1); zxid <= Zxid.of(2, 3); zxid++) {
+                byte[] error = Records.error(zxid);
+                ByteBuffer withDigest = ByteBuffer.allocate(error.length + Integer.BYTES + Long.BYTES);
+                log.append(zxid, withDigest.put(error).putInt(2).putLong(4711).array());
+            }
+            log.force();
+        }
+        assertThatThrownBy(() -> run(false, true))
+                .isInstanceOf(DamagedData.class)
+                .hasMessageContainingAll("A log may have been removed", "-Dzookeeper.digest.enabled=false");
+        assertThat(run(false, false).lastZxid()).isEqualTo(Zxid.of(2, 3));
+    }
+
+    @Test
     void theFirstReasonStays() throws Exception {
         quarantine.declare("one");
         quarantine.declare("two");
@@ -162,8 +180,12 @@ class MemberRecoveryTest {
     }
 
     private RecoveredState run(boolean othersRestore) throws IOException {
+        return run(othersRestore, true);
+    }
+
+    private RecoveredState run(boolean othersRestore, boolean digests) throws IOException {
         RecoveryOptions options =
-                new RecoveryOptions(false, true, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+                new RecoveryOptions(false, true, digests, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
         return new MemberRecovery(disk, Records.LOGS, Records.LOGS, options, othersRestore, true).run();
     }
 
