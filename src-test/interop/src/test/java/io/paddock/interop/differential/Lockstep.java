@@ -43,6 +43,7 @@ final class Lockstep {
     private final Wording paddockWords;
     private final Deque<String> story = new ArrayDeque<>();
     private final SortedMap<Integer, Integer> repliesByError = new TreeMap<>();
+    private final EventsOwed owed = new EventsOwed();
     private int requests;
     private int events;
 
@@ -112,6 +113,7 @@ final class Lockstep {
 
     /** Connects on both sides; gives whether a session was granted. */
     private boolean connect(int slot, byte[] toApache, byte[] toPaddock, boolean remember) throws IOException {
+        owed.newConnection(slot);
         Session expected = apache.connect(slot, toApache);
         Session found = paddock.connect(slot, toPaddock);
         assertThat(found == null).as("closed instead of answering").isEqualTo(expected == null);
@@ -159,6 +161,9 @@ final class Lockstep {
     private void send(Send step) throws IOException {
         List<Request> sent = step.requests();
         requests += sent.size();
+        if (sent.stream().anyMatch(request -> request.type() == Op.AUTH)) {
+            owed.loginBegins(step.slot());
+        }
         apache.say(step.slot(), sent.stream().map(Request::forApache).toList());
         paddock.say(step.slot(), sent.stream().map(Request::forPaddock).toList());
         Heard expected = apache.hear(step.slot(), sent.size());
@@ -168,6 +173,7 @@ final class Lockstep {
         remember(sent, expected);
         awaitTheEndThatIsDue(step.slot(), expected);
         compareEverywhere(drift, false);
+        owed.stepEnds();
     }
 
     /** Both close after UNIMPLEMENTED; what Apache still answers before that is chance. */
@@ -296,6 +302,7 @@ final class Lockstep {
         if (sent.size() == 1 && sent.get(0).difference() == Difference.EVENTS_OF_UNREADABLE_NODES) {
             dropUnreadable(slot, theirs, ours, expected);
         }
+        owed.settle(slot, ours);
         assertThat(ours)
                 .as("slot %d: what Paddock said, compared with Apache", slot)
                 .isEqualTo(theirs);
@@ -323,6 +330,7 @@ final class Lockstep {
                 Heard answer = apache.hear(slot, 1);
                 if (answer.frames().get(answer.frames().size() - 1).err() == NO_AUTH) {
                     theirs.remove(event);
+                    owed.withheld(slot, event);
                 }
             }
         }
