@@ -70,11 +70,11 @@ final class OcspResponder implements AutoCloseable {
                 ? Base64.getDecoder().decode(URLDecoder.decode(path, StandardCharsets.US_ASCII))
                 : exchange.getRequestBody().readAllBytes();
         byte[] response = answer(new OCSPReq(request));
+        answers.incrementAndGet(); // Before it is sent: whoever has got it may ask for the count.
         exchange.getResponseHeaders().set("Content-Type", "application/ocsp-response");
         exchange.sendResponseHeaders(200, response.length);
         exchange.getResponseBody().write(response);
         exchange.close();
-        answers.incrementAndGet();
     }
 
     private byte[] answer(OCSPReq request) throws IOException {
