@@ -132,13 +132,11 @@ final class Learners {
         effects.unlink(learner.link(), why);
     }
 
-    /** Whether there were any. */
-    boolean tryDropSilentFollowers(long limitMs, EnsembleEffects effects) {
+    void dropSilentFollowers(long limitMs, EnsembleEffects effects) {
         List<Learner> silent = all().stream()
                 .filter(learner -> learner.follower() && learner.silentMs() >= limitMs)
                 .toList();
         silent.forEach(learner -> drop(learner, learner + " is silent for " + learner.silentMs() + " ms", effects));
-        return !silent.isEmpty();
     }
 
     void dropAll(String why, EnsembleEffects effects) {

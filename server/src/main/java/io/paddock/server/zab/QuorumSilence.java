@@ -35,7 +35,7 @@ final class QuorumSilence {
         this.lookedMs = nowMs;
     }
 
-    /** Drops the followers that are silent, if it is time to give up; whether there were any. An oracle may let the leader go on without them. */
+    /** Whether it is time to give up; if so, the followers that are silent are dropped. An oracle may let the leader go on without them. */
     boolean tryDropSilent(long nowMs, ClientSide clients, EnsembleEffects effects) {
         ZabOptions options = self.options();
         long watchedMs = Math.min(nowMs - lookedMs, options.pingMs() + LATE_MS_MAX);
@@ -52,7 +52,11 @@ final class QuorumSilence {
         } else {
             overdueMs += watchedMs;
         }
-        return overdueMs >= limitMs && learners.tryDropSilentFollowers(options.silenceMs(), effects);
+        if (overdueMs < limitMs) {
+            return false;
+        }
+        learners.dropSilentFollowers(options.silenceMs(), effects);
+        return true;
     }
 
     private boolean isQuorumHeard() {

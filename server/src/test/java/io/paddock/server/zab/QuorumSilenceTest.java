@@ -14,6 +14,7 @@ class QuorumSilenceTest {
     private final Recorder world = new Recorder(() -> history);
     private EnsembleRole role;
     private long nowMs;
+    private int sessionTimeoutMs = 4_000;
 
     @Test
     void followersOfOursAreGivenTheirLimitAndHalfATimeout() {
@@ -24,13 +25,13 @@ class QuorumSilenceTest {
     @Test
     void followersOfApacheElectNobodyBeforeTheSyncLimit() {
         lead(3, false);
-        assertThat(msUntilItResigns()).isGreaterThan(10_000);
+        assertThat(msUntilItResigns()).isBetween(10_000L, 12_300L);
     }
 
     @Test
     void theOtherOfTwoElectsNobody() {
         lead(2, true);
-        assertThat(msUntilItResigns()).isGreaterThan(10_000);
+        assertThat(msUntilItResigns()).isBetween(10_000L, 12_300L);
     }
 
     @Test
@@ -54,6 +55,14 @@ class QuorumSilenceTest {
         assertThat(msUntilItResigns()).isBetween(1_900L, 2_200L);
     }
 
+    @Test
+    void aSessionShorterThanATickIsNotOutwaitedWhenAllLinksBreak() {
+        sessionTimeoutMs = 1_000;
+        lead(3, true);
+        role = role.onUnlinked(2, "test", nowMs, world);
+        assertThat(msUntilItResigns()).isBetween(500L, 700L);
+    }
+
     private void lead(int voters, boolean ours) {
         Self self = new Self(1, Zab.self(1, voters, history).configuration(), ZabOptions.of(2_000, 10, 5), history);
         role = new Establishing(self, nowMs).begin(nowMs, world);
@@ -65,7 +74,7 @@ class QuorumSilenceTest {
         ((Leading) role).tell(new ClientSide() {
             @Override
             public int shortestSessionTimeoutMs() {
-                return 4_000;
+                return sessionTimeoutMs;
             }
         });
     }
