@@ -58,6 +58,7 @@ final class BenchedServer implements AutoCloseable {
     private final Path directory;
     private final Options options;
     private final Map<String, String> config = new LinkedHashMap<>();
+    private final Map<String, String> environment = new LinkedHashMap<>();
     private final List<String> properties = new ArrayList<>();
     private final int port;
     private final Thread reaper = new Thread(this::end, "benchmark-reaper");
@@ -98,6 +99,11 @@ final class BenchedServer implements AutoCloseable {
     /** A system property. */
     BenchedServer property(String key, String value) {
         properties.add("-D" + key + "=" + value);
+        return this;
+    }
+
+    BenchedServer environment(String name, String value) {
+        environment.put(name, value);
         return this;
     }
 
@@ -145,6 +151,7 @@ final class BenchedServer implements AutoCloseable {
             case ECHO, FORCING, LOGGING, STORING, APPLYING -> echo(jvm);
         };
         SlowDisk.give(builder, options);
+        builder.environment().putAll(environment);
         Runtime.getRuntime().addShutdownHook(reaper);
         launchedNanos = System.nanoTime();
         process = builder.directory(directory.toFile())
@@ -206,6 +213,11 @@ final class BenchedServer implements AutoCloseable {
         } catch (IOException notYet) {
             return false;
         }
+    }
+
+    /** Apache's process may stay when its threads have ended by that. */
+    boolean ranOutOfMemory() throws IOException {
+        return Files.readString(directory.resolve("server.out")).contains("java.lang.OutOfMemoryError");
     }
 
     /** CPU time of the process so far. */

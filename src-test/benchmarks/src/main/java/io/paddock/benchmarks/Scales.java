@@ -47,6 +47,7 @@ final class Scales {
         all.addAll(QuietScales.all(connectionsMax));
         all.addAll(EnsembleScales.all());
         all.addAll(HeapScales.all());
+        all.addAll(FailingDisk.scales());
         all.addAll(RestartScales.all());
         all.addAll(Acls.scales());
         all.addAll(HugeData.scales());

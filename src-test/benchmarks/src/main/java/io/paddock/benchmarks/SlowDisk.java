@@ -6,39 +6,47 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 
 /** Forces that take as long as those of a disk in a cloud, or of one that turns: the same for every server. Needs Linux and a C compiler. */
 final class SlowDisk {
+
+    private static final String NAME = "slow-disk";
 
     private SlowDisk() {}
 
     /** Does nothing unless the options ask for it. */
     static void prepare(Options options) throws IOException {
-        if (options.forceMs() == 0) {
-            return;
+        if (options.forceMs() > 0) {
+            compile(NAME, options, "-DFORCE_MICROS=" + Math.round(1000 * options.forceMs()));
         }
-        Path source = Files.createDirectories(options.directory()).resolve("slow-disk.c");
-        try (InputStream in = SlowDisk.class.getResourceAsStream("slow-disk.c")) {
+    }
+
+    /** Answers the library that is made of the C file with that name. */
+    static Path compile(String name, Options options, String... flags) throws IOException {
+        Path source = Files.createDirectories(options.directory()).resolve(name + ".c");
+        try (InputStream in = SlowDisk.class.getResourceAsStream(name + ".c")) {
             Files.copy(in, source, StandardCopyOption.REPLACE_EXISTING);
         }
-        String micros = "-DFORCE_MICROS=" + Math.round(1000 * options.forceMs());
-        Process compiler = new ProcessBuilder(
-                        "cc", "-shared", "-fPIC", micros, "-o", library(options).toString(), source.toString())
-                .redirectErrorStream(true)
-                .start();
+        Path library = library(name, options);
+        ProcessBuilder command =
+                new ProcessBuilder("cc", "-shared", "-fPIC", "-o", library.toString(), source.toString());
+        command.command().addAll(List.of(flags));
+        Process compiler = command.redirectErrorStream(true).start();
         String said = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (compiler.onExit().join().exitValue() != 0) {
-            throw new IOException("--force-ms: " + source + " cannot be compiled: " + said);
+            throw new IOException(source + " cannot be compiled: " + said);
         }
+        return library;
     }
 
     static void give(ProcessBuilder server, Options options) {
         if (options.forceMs() > 0) {
-            server.environment().put("LD_PRELOAD", library(options).toString());
+            server.environment().put("LD_PRELOAD", library(NAME, options).toString());
         }
     }
 
-    private static Path library(Options options) {
-        return options.directory().resolve("slow-disk.so").toAbsolutePath();
+    private static Path library(String name, Options options) {
+        return options.directory().resolve(name + ".so").toAbsolutePath();
     }
 }
