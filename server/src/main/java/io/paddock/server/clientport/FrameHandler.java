@@ -46,6 +46,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     /** So much is read of a client while it does not take its replies: pings, above all, which say that it lives. */
     private static final int READ_BEHIND_OUTPUT_BYTES = 1 << 16;
 
+    /** Behind so many frames of one client the loop goes to the sockets of the others. */
+    static final int TURN_FRAMES = 256;
+
+    /** So much is read ahead of a client's next turn: to stop and go on are two system calls. */
+    static final int READ_AHEAD_BYTES = 1 << 16;
+
     /** A handshake begins with its type and the main number of the version; no frame is so long. */
     private static final int TLS_BEGINNING = FirstByte.HANDSHAKE << Byte.SIZE | 3;
 
@@ -76,6 +82,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private boolean framesWanted = true;
     private int readBehindOutput;
     private boolean closing;
+
+    private int turnFramesLeft = TURN_FRAMES;
+    private boolean awaitsTurn;
 
     /** Cancelled when it has no more use: it would keep all of an ended connection in memory until its time. */
     private ScheduledFuture<?> deadline;
@@ -201,6 +210,13 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 ? ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(ctx.alloc(), collected, incoming)
                 : replaceCollected(incoming);
         takeFrames();
+        keepRest();
+        if (awaitsTurn) {
+            readIfWanted();
+        }
+    }
+
+    private void keepRest() {
         if (!collected.isReadable()) {
             replaceCollected(Unpooled.EMPTY_BUFFER);
             return;
@@ -238,6 +254,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 LongFrames.makeRoom(collected, (long) Integer.BYTES + length);
                 return;
             }
+            if (turnFramesLeft == 0) {
+                awaitTurn();
+                return;
+            }
+            turnFramesLeft--;
             if (connection == null) {
                 enter();
                 if (connection == null) {
@@ -256,6 +277,34 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 reject(problem);
             }
         }
+    }
+
+    /** A task that is scheduled runs behind the next look at the sockets; one that is executed would run before it. */
+    private void awaitTurn() {
+        if (!awaitsTurn) {
+            awaitsTurn = true;
+            context.executor().schedule(this::takeTurn, 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void takeTurn() {
+        try {
+            awaitsTurn = false;
+            turnFramesLeft = TURN_FRAMES;
+            takeFrames();
+            keepRest();
+            readIfWanted();
+            endTurn();
+        } catch (RuntimeException | Error broken) {
+            loop.fail(broken);
+        }
+    }
+
+    private void endTurn() {
+        if (!awaitsTurn) {
+            turnFramesLeft = TURN_FRAMES;
+        }
+        loop.endBurstLater();
     }
 
     /** True if the connection carries a four-letter word, known or still incomplete. */
@@ -343,7 +392,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        loop.endBurstLater();
+        endTurn();
     }
 
     @Override
@@ -374,6 +423,11 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         cancelDeadline();
+        if (awaitsTurn) { // Its last frame may end its session.
+            turnFramesLeft = Integer.MAX_VALUE;
+            takeFrames();
+            loop.endBurstLater();
+        }
         replaceCollected(Unpooled.EMPTY_BUFFER);
         if (connection != null) {
             output.nothingWaits();
@@ -488,6 +542,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     /** A client that does not read its replies is not read either, but for its pings. */
     private void readIfWanted() {
         boolean room = context.channel().isWritable() || readBehindOutput < READ_BEHIND_OUTPUT_BYTES;
-        context.channel().config().setAutoRead(framesWanted && room);
+        boolean farAhead = awaitsTurn && collected.readableBytes() >= READ_AHEAD_BYTES;
+        context.channel().config().setAutoRead(framesWanted && room && !farAhead);
     }
 }

@@ -1,0 +1,83 @@
+package io.paddock.server.clientport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.server.replica.Submission;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A client that sends much at once shares its loop. Bytes go to the pipeline itself here, since {@code writeInbound} would run the next turns too. */
+class TurnsTest {
+
+    private static final int REQUESTS = 3 * FrameHandler.TURN_FRAMES + 1;
+
+    @RegisterExtension
+    final ClientPortBench port = new ClientPortBench();
+
+    private final EmbeddedChannel channel = port.connected();
+
+    @Test
+    void aTurnEndsAfterItsFramesHoweverManyReadsBringThem() {
+        for (int xid = 1; xid <= REQUESTS; xid++) {
+            channel.pipeline().fireChannelRead(reads(xid, xid));
+        }
+        assertThat(port.shard.outstanding()).isEqualTo(FrameHandler.TURN_FRAMES);
+        assertThat(channel.config().isAutoRead()).isTrue();
+        assertAllAreAnswered(REQUESTS);
+    }
+
+    @Test
+    void whatIsFarAheadOfItsTurnStaysInTheSocket() {
+        int requests = FrameHandler.READ_AHEAD_BYTES / RequestHeader.BYTES;
+        channel.pipeline().fireChannelRead(reads(1, requests));
+        assertThat(port.shard.outstanding()).isEqualTo(FrameHandler.TURN_FRAMES);
+        assertThat(channel.config().isAutoRead()).isFalse();
+        assertAllAreAnswered(requests);
+        assertThat(channel.config().isAutoRead()).isTrue();
+    }
+
+    @Test
+    void aClientThatHangsUpBeforeItsTurnStillEndsItsSession() {
+        channel.pipeline()
+                .fireChannelRead(frames(new Delete(Path.ROOT, -1), 1, REQUESTS)
+                        .writeInt(RequestHeader.BYTES)
+                        .writeInt(REQUESTS + 1)
+                        .writeInt(OpCode.CLOSE_SESSION.code()));
+        channel.unsafe().close(channel.voidPromise());
+        channel.runPendingTasks();
+        assertThat(port.submitted)
+                .extracting(
+                        submission -> ((Submission.Write) submission).request().type())
+                .hasSize(REQUESTS + 1)
+                .endsWith(OpCode.CLOSE_SESSION);
+    }
+
+    private void assertAllAreAnswered(int requests) {
+        channel.flushInbound();
+        assertThat(ClientPortBench.xids(channel))
+                .isEqualTo(IntStream.rangeClosed(1, requests).boxed().toList());
+    }
+
+    private static ByteBuf reads(int firstXid, int lastXid) {
+        return frames(new GetData(Path.of("/none"), false), firstXid, lastXid);
+    }
+
+    private static ByteBuf frames(ClientRequest body, int firstXid, int lastXid) {
+        ByteBuf stream = Unpooled.buffer();
+        for (int xid = firstXid; xid <= lastXid; xid++) {
+            byte[] request = ClientPortBench.request(xid, body);
+            stream.writeInt(request.length).writeBytes(request);
+        }
+        return stream;
+    }
+}
