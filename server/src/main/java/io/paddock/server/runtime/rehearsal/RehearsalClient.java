@@ -5,6 +5,7 @@ import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.ConnectRequest;
@@ -61,6 +62,7 @@ final class RehearsalClient implements AutoCloseable {
 
     void writeAndRead() throws IOException {
         Path path = Path.of("/rehearsal");
+        ask(new Auth(0, "digest", "rehearsal:none".getBytes(StandardCharsets.US_ASCII)));
         ask(new Create(OpCode.CREATE, path, new byte[] {1}, Acl.OPEN, CreateMode.EPHEMERAL));
         ask(new GetData(path, true));
         ask(new GetChildren2(Path.ROOT, false));
