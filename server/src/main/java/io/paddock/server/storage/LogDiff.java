@@ -1,10 +1,10 @@
 package io.paddock.server.storage;
 
-import io.paddock.common.OpCode;
 import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.TxnFootprint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -38,15 +38,6 @@ public final class LogDiff {
     /** The heads of a PROPOSAL and of a COMMIT. */
     private static final int SENT_BYTES = 40;
 
-    /** What a learner keeps of a transaction besides its payload, about. */
-    private static final int KEPT_BYTES = 320;
-
-    /** Parts, paths and ACLs are decoded to objects, several for each: what a byte of them takes, about. */
-    private static final int DECODED_BYTES = 5;
-
-    /** The open ACL, which is shared, and what may follow it in a transaction. */
-    private static final int OPEN_END_BYTES = 51;
-
     private final LoggedSpans logged;
     private final Lack lack;
 
@@ -65,10 +56,10 @@ public final class LogDiff {
             throws IOException {
         long count = lack.count();
         long sentBytes = count * SENT_BYTES;
-        long heapBytes = count * KEPT_BYTES;
+        long heapBytes = count * TxnFootprint.KEPT_BYTES;
         for (Proposal newer : lack.newer()) {
             sentBytes += newer.bytes();
-            heapBytes += heapBytes(ByteBuffer.wrap(newer.payload()));
+            heapBytes += TxnFootprint.decoded(ByteBuffer.wrap(newer.payload()));
         }
         if (!limits.allow(sentBytes, heapBytes)) {
             return null;
@@ -79,37 +70,10 @@ public final class LogDiff {
             }
             while (limits.allow(sentBytes, heapBytes) && logged.next(inTime)) {
                 sentBytes += logged.payloadBytes();
-                heapBytes += heapBytes(logged.payloadInPlace());
+                heapBytes += TxnFootprint.decoded(logged.payloadInPlace());
             }
             return limits.allow(sentBytes, heapBytes) ? new LogDiff(logged, lack) : null;
         }
-    }
-
-    private static long heapBytes(ByteBuffer payload) {
-        int type = payload.getInt(LogFormat.TYPE_OFFSET);
-        long bytes = payload.limit();
-        if (type == OpCode.MULTI.code() || type == OpCode.CLOSE_SESSION.code()) {
-            return DECODED_BYTES * bytes;
-        }
-        long aclFrom = bytes;
-        if (type == OpCode.SET_ACL.code()) {
-            aclFrom = behindBuffer(payload, LogFormat.TXN_HEADER_BYTES);
-        } else if (isCreate(type)) {
-            aclFrom = behindBuffer(payload, behindBuffer(payload, LogFormat.TXN_HEADER_BYTES));
-        }
-        return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_END_BYTES);
-    }
-
-    private static boolean isCreate(int type) {
-        return type == OpCode.CREATE.code()
-                || type == OpCode.CREATE2.code()
-                || type == OpCode.CREATE_CONTAINER.code()
-                || type == OpCode.CREATE_TTL.code();
-    }
-
-    /** Where the path or data ends whose length stands there. */
-    private static long behindBuffer(ByteBuffer payload, long at) {
-        return at + Integer.BYTES > payload.limit() ? at : at + Integer.BYTES + Math.max(0, payload.getInt((int) at));
     }
 
     /** Throws also if the log has lost some of it meanwhile; what was sent is a true beginning then. */

@@ -47,6 +47,15 @@ final class Generations {
         displacedBytes += bytes;
     }
 
+    /** The most that one open image keeps beside a tree with blobs of that size, about. */
+    long keptBytes(long packedBytes) {
+        long most = 0;
+        for (Image image : images) {
+            most = Math.max(most, image.closed ? 0 : image.keptBytes(packedBytes));
+        }
+        return most;
+    }
+
     final class Image {
 
         private final int generation;
@@ -56,13 +65,21 @@ final class Generations {
 
         private final long displacedBefore = displacedBytes;
 
+        /** Of blobs that the reader has let go of. Written by it, read by the writer too. */
+        private volatile long forgottenBytes;
+
         private Image(int generation) {
             this.generation = generation;
         }
 
         /** Of blobs that the tree has no more; too much if a later image is open as well. */
-        long displacedBytes() {
-            return displacedBytes - displacedBefore;
+        long keptBytes(long packedBytes) {
+            return Math.min(displacedBytes - displacedBefore, packedBytes - forgottenBytes);
+        }
+
+        @SuppressWarnings("NonAtomicVolatileUpdate") // One reader.
+        void onForgotten(long bytes) {
+            forgottenBytes += bytes;
         }
 
         void close() {

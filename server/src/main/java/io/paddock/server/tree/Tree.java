@@ -565,6 +565,11 @@ public final class Tree {
         return heapBytes(size(), znodes.packedBytes()) + acls.heapBytes();
     }
 
+    /** What captures keep in the heap besides, of znodes that have changed since; about. */
+    public long capturedBytes() {
+        return generations.keptBytes(znodes.packedBytes());
+    }
+
     /** What the ACLs take in a snapshot. */
     public long aclBytes() {
         return acls.snapshotBytes();

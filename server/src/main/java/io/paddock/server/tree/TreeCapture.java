@@ -51,7 +51,6 @@ public final class TreeCapture implements AutoCloseable {
 
     private long keptBytesMax = Long.MAX_VALUE;
     private boolean forgets;
-    private long forgottenBytes;
 
     /** Takes the image in time that depends on the number of chunks, sessions and ACL lists only. */
     TreeCapture(
@@ -123,7 +122,7 @@ public final class TreeCapture implements AutoCloseable {
 
     /** What stays in the heap for this image alone, at most. For its reader. */
     public long keptBytes() {
-        return Math.min(image.displacedBytes(), packedBytes - forgottenBytes);
+        return image.keptBytes(packedBytes);
     }
 
     /** Shows every znode to the visitor, in pre-order; siblings in order of creation. */
@@ -178,7 +177,7 @@ public final class TreeCapture implements AutoCloseable {
 
     private void leave(int n) {
         if (forgets) {
-            forgottenBytes += znodes.packed(n).length;
+            image.onForgotten(znodes.packed(n).length);
             znodes.forget(n);
         }
         requireRoom();

@@ -74,6 +74,16 @@ final class FollowedLeader {
         clients = newClients;
     }
 
+    /** Null if this peer stays. A leader that can do without it cannot be slowed down, so it leaves one that its disk does not keep up with. */
+    Looking onTick(long nowMs, EnsembleEffects effects) {
+        if (history.lag().isTooLong()) {
+            String why = history.lag().toString();
+            effects.unlink(link, why);
+            return new Looking(why, true);
+        }
+        return silence.onTick(nowMs, effects);
+    }
+
     /** What it says to all learners alike. */
     void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {

@@ -35,6 +35,8 @@ public final class History {
 
     private long unappliedBytes;
 
+    private final DiskLag lag = new DiskLag();
+
     /** The newest epoch that this peer has promised to serve. On disk. Never goes back. */
     private long acceptedEpoch;
     /** The newest epoch whose initial history this peer has completely. On disk. Never goes back. */
@@ -170,6 +172,15 @@ public final class History {
         recent.uselessBeyond(Math.max(bytes, SHORT_DIFF_BYTES));
     }
 
+    /** So much of the heap may go to transactions that wait for the disk, or for the end of a synchronization. Until it is said there is no bound. */
+    public void allowWaiting(long heapBytes) {
+        lag.allow(heapBytes);
+    }
+
+    DiskLag lag() {
+        return lag;
+    }
+
     RecentTxns recent() {
         return recent;
     }
@@ -204,6 +215,9 @@ public final class History {
         recent.add(proposal);
         unapplied.add(proposal);
         unappliedBytes += sentBytes(proposal);
+        if (committed > durable && !skipsLog) {
+            lag.add(proposal);
+        }
     }
 
     /** Of their payloads, as far as they have any. */
@@ -275,6 +289,7 @@ public final class History {
 
     public void onLogSynced(long zxid) {
         durable = zxid;
+        lag.onLogSynced(zxid);
     }
 
     public void onTruncated(long zxid) {

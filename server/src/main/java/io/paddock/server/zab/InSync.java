@@ -65,7 +65,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
 
     @Override
     default EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
-        return orThis(leader().silence().onTick(nowMs, effects));
+        return orThis(leader().onTick(nowMs, effects));
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.util.TreeSet;
  * <p>It leaves when it has no quorum that makes progress: a follower counts while it answers and acknowledges (hazard H30);
  * at once, if the followers that it has lost look for another leader, as they do when it has stood still for too long; and before
  * another leader could end the sessions of its clients ({@link QuorumSilence}). And
- * it leaves when its own disk does not write, even if the others could do without: what waits for the disk would grow
- * without end, and one of them leads better (H32). And it gives way to a voter that has promised a later epoch.
+ * it leaves when its own disk does not write, or is far too slow, even if the others could do without: one of them leads better
+ * ({@link LeaderDisk}). And it gives way to a voter that has promised a later epoch.
  */
 public final class Leading implements EnsembleRole {
 
@@ -34,6 +34,7 @@ public final class Leading implements EnsembleRole {
     private final SyncRounds syncs;
     private final LeaderAcks ownAcks;
     private final QuorumSilence silence;
+    private final LeaderDisk disk;
     private ClientSide clients = ClientSide.NOBODY;
     private long epoch;
     /** On its way; null as long as there are numbers left. */
@@ -46,10 +47,7 @@ public final class Leading implements EnsembleRole {
     private final TreeMap<Long, HistoryEnd> votes = new TreeMap<>();
     /** Since when there has been no quorum. */
     private long aloneSinceMs = NEVER;
-    /** When our disk last moved, or had nothing to do. */
-    private long diskMovedMs;
 
-    private long durableSeen;
     private long nextPingMs;
 
     Leading(Self self, long epoch, Learners learners, long nowMs, EnsembleEffects effects) {
@@ -69,8 +67,7 @@ public final class Leading implements EnsembleRole {
         this.ownAcks = new LeaderAcks(history, learners, agreement);
         this.silence = new QuorumSilence(self, learners, agreement, nowMs);
         this.lastZxid = lastZxid;
-        this.diskMovedMs = nowMs;
-        this.durableSeen = history.durable();
+        this.disk = new LeaderDisk(self, nowMs);
         this.nextPingMs = nowMs;
     }
 
@@ -116,10 +113,12 @@ public final class Leading implements EnsembleRole {
 
     /**
      * Whether more should be proposed before some is committed. All that is outstanding may wait in each link, and a link that holds too
-     * much is ended (hazard H47): without this a burst of long writes would cost a leader all of its followers.
+     * much is ended (hazard H47): without this a burst of long writes would cost a leader all of its followers. Nor
+     * may these run too far ahead of its own disk.
      */
     public boolean hasRoom() {
-        return history.outstandingBytes() < OUTSTANDING_BYTES_MAX;
+        return history.outstandingBytes() < OUTSTANDING_BYTES_MAX
+                && !history.lag().holdsWritesBack();
     }
 
     public long committed() {
@@ -141,9 +140,7 @@ public final class Leading implements EnsembleRole {
             throw new IllegalStateException(
                     "proposed " + Zxid.toHex(proposal.zxid()) + " after " + Zxid.toHex(lastZxid));
         }
-        if (history.end() == history.durable()) {
-            diskMovedMs = nowMs;
-        }
+        disk.onProposed(nowMs);
         lastZxid = proposal.zxid();
         syncs.onProposed(proposal.txn().header().sessionId(), lastZxid);
         if (!learners.all().isEmpty()) {
@@ -389,12 +386,9 @@ public final class Leading implements EnsembleRole {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
-        if (history.durable() != durableSeen || history.end() == history.durable()) {
-            durableSeen = history.durable();
-            diskMovedMs = nowMs;
-        }
-        if (nowMs - diskMovedMs > self.options().syncLimitMs()) {
-            return resign("the disk wrote nothing for " + (nowMs - diskMovedMs) + " ms", true, effects);
+        String diskTrouble = disk.onTick(nowMs);
+        if (diskTrouble != null) {
+            return resign(diskTrouble, true, effects);
         }
         learners.dropIdle(nowMs, true, effects);
         boolean cutOff = silence.tryDropSilent(nowMs, clients, effects);

@@ -20,6 +20,8 @@ import java.util.ArrayDeque;
  *   <li>Nothing is applied before UPTODATE: until then the leader's history is not known to be committed. A tree that was
  *       received replaces ours, but nobody is served from it.
  *   <li>The leader sends a commit for each transaction that it sent, in order; whatever is not in order ends the link (H5).
+ *   <li>The one exception to 3: a commit behind NEWLEADER is that of an established leader. If the heap has no room for what comes until UPTODATE,
+ *       this peer ends the link, applies up to that commit when all is on disk, and comes back for the rest (H47).
  * </ol>
  */
 public final class Synchronizing implements EnsembleRole {
@@ -31,8 +33,13 @@ public final class Synchronizing implements EnsembleRole {
         /** All of the initial history is here, and on its way to the disk. */
         WRITING,
         /** Waits for UPTODATE. */
-        ACKNOWLEDGED
+        ACKNOWLEDGED,
+        /** Has ended the link, and waits for the disk. */
+        OVERRUN
     }
+
+    private static final String NO_ROOM =
+            "more was written while this server caught up than its heap has room for; it comes back for the rest";
 
     private final Self self;
     private final History history;
@@ -59,6 +66,15 @@ public final class Synchronizing implements EnsembleRole {
     /** The members that NEWLEADER has brought; null before it, or if it brought none. */
     private Ensemble announced;
 
+    /** Whether something was committed behind NEWLEADER. */
+    private boolean leaderIsEstablished;
+
+    /** What the outstanding transactions take of the heap, about. */
+    private long keptBytes;
+
+    /** The same for {@link #held}. */
+    private long heldBytes;
+
     private long lastHeardMs;
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
@@ -76,17 +92,20 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link ? this : new Looking(master + " left in synchronization: " + why, true);
+        return lost != link || progress == Progress.OVERRUN
+                ? this
+                : new Looking(master + " left in synchronization: " + why, true);
     }
 
     @Override
     public EnsembleRole onPacket(long from, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
-        if (from != link) {
+        if (from != link || progress == Progress.OVERRUN) {
             return this;
         }
         lastHeardMs = nowMs;
         if (held != null) {
             held.add(packet);
+            heldBytes += TxnFootprint.encoded(packet.data() == null ? 0 : packet.data().length);
             return this;
         }
         return onPacket(packet, nowMs, effects);
@@ -163,7 +182,12 @@ public final class Synchronizing implements EnsembleRole {
             }
             default -> throw ProtocolViolation.unexpected(packet, "at the beginning of synchronization");
         }
+        history.outstanding().forEach(this::count);
         progress = Progress.RECEIVING;
+    }
+
+    private void count(Proposal kept) {
+        keptBytes += TxnFootprint.outstanding(kept.payload());
     }
 
     private void truncate(long zxid, EnsembleEffects effects) {
@@ -187,6 +211,7 @@ public final class Synchronizing implements EnsembleRole {
         self.configuration().onAppended(proposal, effects);
         toAck.add(packet.zxid());
         uncommitted.add(packet.zxid());
+        count(proposal);
     }
 
     private void onCommit(long zxid) {
@@ -201,6 +226,8 @@ public final class Synchronizing implements EnsembleRole {
         committedUpTo = zxid;
         if (progress == Progress.RECEIVING) {
             toAck.remove();
+        } else {
+            leaderIsEstablished = true;
         }
     }
 
@@ -288,10 +315,7 @@ public final class Synchronizing implements EnsembleRole {
             throw ProtocolViolation.unexpected(packet, "before the acknowledgement of NEWLEADER");
         }
         effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
-        while (history.oldestOutstanding() != null
-                && history.oldestOutstanding().zxid() <= committedUpTo) {
-            history.commitOldest();
-        }
+        commitConfirmed();
         if (announced != null && isAgreed(announced.version())) {
             EnsembleRole next = activate(announced, master.leader(), effects);
             if (next != this) {
@@ -304,6 +328,13 @@ public final class Synchronizing implements EnsembleRole {
         return new Following(self, master, link, epoch, leader, toAck, nowMs, effects);
     }
 
+    private void commitConfirmed() {
+        while (history.oldestOutstanding() != null
+                && history.oldestOutstanding().zxid() <= committedUpTo) {
+            history.commitOldest();
+        }
+    }
+
     /** Members may have been proposed and not agreed to when we came. Numbered by an epoch they are those it began with. */
     private boolean isAgreed(long version) {
         return version <= committedUpTo || Zxid.counter(version) == 0;
@@ -311,11 +342,35 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
+        if (progress != Progress.OVERRUN && isOverrun()) {
+            effects.unlink(link, NO_ROOM);
+            if (held != null) {
+                return new Looking(NO_ROOM, true); // None of it was appended.
+            }
+            progress = Progress.OVERRUN;
+        }
+        if (progress == Progress.OVERRUN) {
+            return leaveIfWritten();
+        }
         if (nowMs - lastHeardMs < self.options().initLimitMs()) {
             return this;
         }
         effects.unlink(link, "silence in synchronization");
         return new Looking(master + " is silent for " + (nowMs - lastHeardMs) + " ms in synchronization", true);
+    }
+
+    private boolean isOverrun() {
+        long roomBytes = history.lag().roomBytes();
+        return held != null ? heldBytes > roomBytes : leaderIsEstablished && keptBytes > roomBytes;
+    }
+
+    /** Not sooner: a tree that was received takes the place of ours only when it is on disk. */
+    private EnsembleRole leaveIfWritten() {
+        if (!history.atRest()) {
+            return this;
+        }
+        commitConfirmed();
+        return new Looking(NO_ROOM, true);
     }
 
     /** The epoch of the leader. */

@@ -378,6 +378,41 @@ class LearnerRolesTest {
         assertThat(world.take()).isEmpty();
     }
 
+    @Test
+    void withoutRoomItAppliesOnlyWhatAnEstablishedLeaderHasCommitted() {
+        history.allowWaiting(1);
+        synchronize();
+        receive(PacketType.DIFF, "1.4");
+        receive(proposal(z("1.4")));
+        receive(PacketType.COMMIT, "1.4");
+        receive(PacketType.NEW_LEADER, "2.0");
+        synced("1.4");
+        persisted(2, 2);
+        world.take();
+        assertThat(role.onTick(0, world)).isSameAs(role);
+        assertThat(world.take()).isEmpty();
+
+        receive(proposal(z("2.1")));
+        receive(proposal(z("2.2")));
+        receive(PacketType.COMMIT, "2.1");
+        assertThat(role.onTick(0, world)).isSameAs(role);
+        receive(PacketType.UP_TO_DATE, "-1");
+        assertThat(world.take()).containsExactly("append 2.1", "append 2.2", "unlink 5");
+        synced("2.2");
+        assertThat(role.onTick(0, world)).isInstanceOf(Looking.class);
+        assertThat(world.take()).containsExactly("commit 1.4", "commit 2.1");
+    }
+
+    @Test
+    void withoutRoomForWhatComesDuringACutItLeaves() {
+        history.allowWaiting(1);
+        synchronize();
+        receive(PacketType.TRUNC, "1.2");
+        receive(proposal(z("2.1")));
+        assertThat(role.onTick(0, world)).isInstanceOf(Looking.class);
+        assertThat(world.take()).containsExactly("truncate 1.2", "unlink 5");
+    }
+
     private void discover() {
         role = new Discovering(Zab.self(1, 3, history), 3, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);

@@ -33,6 +33,7 @@ final class SimPeer implements Party {
     private final SimStorage storage;
     private final LongReaders longReaders;
     private boolean rests;
+    private long waitingBytesMax = Long.MAX_VALUE;
     private long restsUntilMs;
     private long ticks;
     private final SimClock clock;
@@ -480,5 +481,14 @@ final class SimPeer implements Party {
     @Override
     public String toString() {
         return "p" + sid;
+    }
+
+    /** Its next processes have so much heap for transactions that wait. */
+    void allowWaiting(long bytes) {
+        waitingBytesMax = bytes;
+    }
+
+    long waitingBytesMax() {
+        return waitingBytesMax;
     }
 }

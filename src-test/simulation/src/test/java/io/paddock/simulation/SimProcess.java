@@ -113,6 +113,7 @@ final class SimProcess implements PeerWorld {
         this.history = state.fresh() && epochs.accepted() == 0
                 ? History.fresh(recent)
                 : new History(epochs.accepted(), epochs.current(), state.lastZxid(), recent);
+        history.allowWaiting(peer.waitingBytesMax());
         var ensemble = peer.ensemble();
         Configuration members = world.membersChange()
                 ? Configuration.changeable(ensemble, peer.proposed(), 1)

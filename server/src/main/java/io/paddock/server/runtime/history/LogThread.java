@@ -29,6 +29,9 @@ public final class LogThread implements Runnable {
      */
     static final long QUICK_BATCH_BYTES = 1 << 20;
 
+    /** Ends it otherwise. Only by a force does the replica learn that a disk with a backlog gets on. */
+    private static final long SLOW_BATCH_BYTES = 32 << 20;
+
     /**
      * A forced batch is told of in parts of at least so many transactions, which were handed over together. The replica of a server that is
      * alone takes a step for each, and clients are answered while it applies the next.
@@ -155,7 +158,8 @@ public final class LogThread implements Runnable {
                 bytes += proposal.bytes();
             }
             linger.onAppended(batch.proposals.size(), batch.postedNanos);
-            if ((0 < batchMax && batchMax <= appended) || (diskIsQuick && bytes >= QUICK_BATCH_BYTES)) {
+            if ((0 < batchMax && batchMax <= appended)
+                    || bytes >= (diskIsQuick ? QUICK_BATCH_BYTES : SLOW_BATCH_BYTES)) {
                 break;
             }
             entry = hasLeftOvers ? mailbox.poll() : pollOrLinger();

@@ -88,6 +88,8 @@ final class Membership implements RunMode, PeerWorld {
     private final OwnClientPorts clientPorts;
     private final ServerTls tls;
     private final Replica replica;
+    private final Self self;
+    private final WaitingRoom waitingRoom = new WaitingRoom(Runtime.getRuntime().maxMemory());
 
     /** Whether clients of the last term may still see what they were told: the leader has changed as it was planned. */
     private boolean finishes;
@@ -125,7 +127,7 @@ final class Membership implements RunMode, PeerWorld {
         this.wrongData = new WrongData(history, counters, parts.onFailure());
         this.questions =
                 new RoleQuestions(sid, memory::current, config.observers().hasMasters(), replicaThread);
-        Self self = MemberParts.self(configuration, recovered, history.loadEpochs(recovered.lastZxid()));
+        this.self = MemberParts.self(configuration, recovered, history.loadEpochs(recovered.lastZxid()));
         this.times = new RoleTimes(counters, System.nanoTime());
         this.events = new LinkEvents(replicaThread, times, this::replica);
         // It has threads: behind what can fail.
@@ -246,6 +248,7 @@ final class Membership implements RunMode, PeerWorld {
 
     private void afterStep() {
         port.flush();
+        self.history().allowWaiting(waitingRoom.bytesBeside(replica.tree()));
         if (!replica.serves()) {
             roleLog.look(replica.role(), System.nanoTime());
         }
@@ -342,7 +345,7 @@ final class Membership implements RunMode, PeerWorld {
             gauges.proposed(proposal.payload().length);
             times.proposed();
         }
-        replicaThread.append(proposal);
+        replicaThread.append(proposal.toBeSent()); // The disk may keep it long after it was carried out.
     }
 
     @Override
@@ -383,10 +386,17 @@ final class Membership implements RunMode, PeerWorld {
                 ? new ReceivedSnapshot(new Tree(new Random().nextLong()), new byte[0])
                 : events.takeReceived(link);
         if (received.spool() != null) {
+            waitingRoom.onTreeReceived(replica.tree().heapBytes()); // The best guess before it is read.
             saveSpooled(received.spool(), zxid);
         } else {
-            save(received.tree(), received.draft(), zxid, () -> replica.onSnapshotSaved(zxid, received.tree()));
+            waitingRoom.onTreeReceived(received.tree().heapBytes());
+            save(received.tree(), received.draft(), zxid, () -> onSaved(zxid, received.tree()));
         }
+    }
+
+    private void onSaved(long zxid, Tree received) {
+        waitingRoom.onTreeSaved();
+        replica.onSnapshotSaved(zxid, received);
     }
 
     /** There is no way back to the tree: if the new one cannot be made the process ends, and the next start finds the old files. */
@@ -403,7 +413,7 @@ final class Membership implements RunMode, PeerWorld {
                 zxid,
                 tree -> replicaThread.post(() -> {
                     changes.end();
-                    replica.onSnapshotSaved(zxid, tree);
+                    onSaved(zxid, tree);
                 }));
     }
 

@@ -1,0 +1,64 @@
+package io.paddock.server.zab;
+
+import io.paddock.common.OpCode;
+import io.paddock.server.txn.TxnHeader;
+import java.nio.ByteBuffer;
+
+/** Estimates, from its payload, how many bytes of the heap a transaction takes while it waits. */
+public final class TxnFootprint {
+
+    /** What a learner keeps of a transaction besides its payload, about. */
+    public static final int KEPT_BYTES = 320;
+
+    /** Parts, paths and ACLs are decoded to objects, several for each: what a byte of them takes, about. */
+    private static final int DECODED_BYTES = 5;
+
+    /** The open ACL, which is shared, and what may follow it in a transaction. */
+    private static final int OPEN_END_BYTES = 51;
+
+    /** The objects around a payload in a queue. */
+    private static final int QUEUED_BYTES = 160;
+
+    /** Half of G1's smallest region. A longer array may get regions of its own, and leave up to half of them empty. */
+    private static final int HUMONGOUS_BYTES = 512 << 10;
+
+    private TxnFootprint() {}
+
+    /** Of one that is only kept to be written. */
+    static long encoded(int payloadBytes) {
+        return QUEUED_BYTES + (payloadBytes < HUMONGOUS_BYTES ? payloadBytes : 2L * payloadBytes);
+    }
+
+    /** Of one that is still to be written and to be applied. */
+    static long outstanding(byte[] payload) {
+        return encoded(payload.length) + KEPT_BYTES + decoded(ByteBuffer.wrap(payload)) - payload.length;
+    }
+
+    /** Without {@link #KEPT_BYTES}. */
+    public static long decoded(ByteBuffer payload) {
+        int type = payload.getInt(TxnHeader.BYTES - Integer.BYTES);
+        long bytes = payload.limit();
+        if (type == OpCode.MULTI.code() || type == OpCode.CLOSE_SESSION.code()) {
+            return DECODED_BYTES * bytes;
+        }
+        long aclFrom = bytes;
+        if (type == OpCode.SET_ACL.code()) {
+            aclFrom = behindBuffer(payload, TxnHeader.BYTES);
+        } else if (isCreate(type)) {
+            aclFrom = behindBuffer(payload, behindBuffer(payload, TxnHeader.BYTES));
+        }
+        return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_END_BYTES);
+    }
+
+    private static boolean isCreate(int type) {
+        return type == OpCode.CREATE.code()
+                || type == OpCode.CREATE2.code()
+                || type == OpCode.CREATE_CONTAINER.code()
+                || type == OpCode.CREATE_TTL.code();
+    }
+
+    /** Where the path or data ends whose length stands there. */
+    private static long behindBuffer(ByteBuffer payload, long at) {
+        return at + Integer.BYTES > payload.limit() ? at : at + Integer.BYTES + Math.max(0, payload.getInt((int) at));
+    }
+}
