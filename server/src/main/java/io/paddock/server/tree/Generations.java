@@ -24,8 +24,9 @@ final class Generations {
         return current;
     }
 
-    Image capture() {
-        Image image = new Image(current++);
+    /** Of a tree whose blobs have that size. */
+    Image capture(long packedBytes) {
+        Image image = new Image(current++, packedBytes);
         images.addLast(image);
         return image;
     }
@@ -47,11 +48,11 @@ final class Generations {
         displacedBytes += bytes;
     }
 
-    /** The most that one open image keeps beside a tree with blobs of that size, about. */
-    long keptBytes(long packedBytes) {
+    /** The most that one open image keeps beside the tree, about. */
+    long keptBytes() {
         long most = 0;
         for (Image image : images) {
-            most = Math.max(most, image.closed ? 0 : image.keptBytes(packedBytes));
+            most = Math.max(most, image.closed ? 0 : image.keptBytes());
         }
         return most;
     }
@@ -59,6 +60,7 @@ final class Generations {
     final class Image {
 
         private final int generation;
+        private final long packedBytes;
 
         /** Written by the reader when it will touch the image no more, read by the writer. */
         private volatile boolean closed;
@@ -68,12 +70,13 @@ final class Generations {
         /** Of blobs that the reader has let go of. Written by it, read by the writer too. */
         private volatile long forgottenBytes;
 
-        private Image(int generation) {
+        private Image(int generation, long packedBytes) {
+            this.packedBytes = packedBytes;
             this.generation = generation;
         }
 
         /** Of blobs that the tree has no more; too much if a later image is open as well. */
-        long keptBytes(long packedBytes) {
+        long keptBytes() {
             return Math.min(displacedBytes - displacedBefore, packedBytes - forgottenBytes);
         }
 

@@ -470,7 +470,7 @@ public final class Tree {
     public EphemeralsCapture captureEphemerals() {
         Map<Long, int[]> bySession = new LinkedHashMap<>();
         owned.sessions().forEach(session -> bySession.put(session, owned.ephemeralsOf(session)));
-        return new EphemeralsCapture(generations.capture(), znodes.frozen(), bySession);
+        return new EphemeralsCapture(generations.capture(znodes.packedBytes()), znodes.frozen(), bySession);
     }
 
     /** The sessions that own ephemerals, in the table or not: a copy. */
@@ -550,7 +550,7 @@ public final class Tree {
     /** The tree as it is now, readable on any thread while it goes on changing. */
     public TreeCapture capture() {
         return new TreeCapture(
-                generations.capture(),
+                generations.capture(znodes.packedBytes()),
                 znodes.frozen(),
                 acls.frozen(),
                 sessions,
@@ -567,7 +567,7 @@ public final class Tree {
 
     /** What captures keep in the heap besides, of znodes that have changed since; about. */
     public long capturedBytes() {
-        return generations.keptBytes(znodes.packedBytes());
+        return generations.keptBytes();
     }
 
     /** What the ACLs take in a snapshot. */

@@ -122,7 +122,7 @@ public final class TreeCapture implements AutoCloseable {
 
     /** What stays in the heap for this image alone, at most. For its reader. */
     public long keptBytes() {
-        return image.keptBytes(packedBytes);
+        return image.keptBytes();
     }
 
     /** Shows every znode to the visitor, in pre-order; siblings in order of creation. */

@@ -26,6 +26,7 @@ final class DiskLag {
     private long openBytes;
 
     private long lastZxid;
+    private long addedBytes;
 
     void allow(long heapBytes) {
         roomBytes = heapBytes;
@@ -38,6 +39,7 @@ final class DiskLag {
     /** That one is committed, and not on disk. */
     void add(Proposal proposal) {
         long kept = TxnFootprint.encoded(proposal.bytes());
+        addedBytes += kept;
         bytes += kept;
         openBytes += kept;
         lastZxid = proposal.zxid();
@@ -57,18 +59,24 @@ final class DiskLag {
         }
     }
 
+    /** Of all that it ever was behind. */
+    long writtenBytes() {
+        return addedBytes - bytes;
+    }
+
     /** A leader needs the other half for its links, and loses nothing by waiting. */
     boolean holdsWritesBack() {
         return bytes > roomBytes / 2;
     }
 
+    /** Not by one transaction, however long. */
     boolean isTooLong() {
-        return bytes > roomBytes;
+        return bytes > roomBytes && runs.size() > 1;
     }
 
     @Override
     public String toString() {
-        return "the disk of this server is " + (bytes >> 20)
-                + " MB behind the ensemble, and its heap has no room for more";
+        return "the disk of this server is behind the ensemble, and up to " + (bytes >> 20)
+                + " MB of the heap wait for it";
     }
 }

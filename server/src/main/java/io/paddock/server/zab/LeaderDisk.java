@@ -7,6 +7,12 @@ package io.paddock.server.zab;
  */
 final class LeaderDisk {
 
+    /** A disk that is worth waiting for writes one batch of a backlog in less. */
+    private static final long BATCH_MS_MAX = 2_000;
+
+    /** And so much within {@code syncLimit}, or all that waited: a larger heap asks for no faster disk. */
+    private static final long ENOUGH_BYTES = 256 << 20;
+
     private final History history;
     private final ZabOptions options;
 
@@ -19,6 +25,7 @@ final class LeaderDisk {
     private long timedZxid;
 
     private long timedSinceMs;
+    private long writtenBeforeBytes;
 
     LeaderDisk(Self self, long nowMs) {
         this.history = self.history();
@@ -41,7 +48,9 @@ final class LeaderDisk {
             durableSeen = history.durable();
             movedMs = nowMs;
         }
-        if (history.durable() >= timedZxid) {
+        long writtenBytes = history.lag().writtenBytes();
+        if (history.durable() >= timedZxid || writtenBytes - writtenBeforeBytes >= ENOUGH_BYTES) {
+            writtenBeforeBytes = writtenBytes;
             timedZxid = history.end();
             timedSinceMs = nowMs;
         }
@@ -49,7 +58,7 @@ final class LeaderDisk {
             return "the disk wrote nothing for " + (nowMs - movedMs) + " ms";
         }
         // All writes wait for this disk alone then, which is borne while it is only a little slower than the others.
-        boolean isSlow = nowMs - movedMs > options.tickMs() || nowMs - timedSinceMs > options.syncLimitMs();
+        boolean isSlow = nowMs - movedMs > BATCH_MS_MAX || nowMs - timedSinceMs > options.syncLimitMs();
         return isSlow && history.lag().holdsWritesBack() ? history.lag().toString() : null;
     }
 }

@@ -52,7 +52,7 @@ class SlabsTest {
         Random random = new Random(seed);
         List<Integer> numbers = new ArrayList<>();
         for (int round = 0; round < 60; round++) {
-            Generations.Image image = generations.capture();
+            Generations.Image image = generations.capture(0);
             Slabs frozen = slabs.frozen();
             Map<Integer, Integer> before = Map.copyOf(values);
             if (random.nextBoolean()) {

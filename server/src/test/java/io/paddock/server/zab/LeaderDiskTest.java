@@ -13,12 +13,14 @@ class LeaderDiskTest {
 
     private final History history = Zab.history(1);
     private final Recorder world = new Recorder(() -> history);
+    private byte[] payload = new byte[36];
 
-    @ParameterizedTest(name = "it writes its backlog in {0} steps")
-    @CsvSource({"5, false", "20, true"})
-    void aDiskThatMovesIsBorneUnlessItIsMoreThanSyncLimitBehind(int steps, boolean resigns) {
-        history.allowWaiting(1 << 20);
+    @ParameterizedTest(name = "room of {0} MB, whose backlog it writes in {1} steps")
+    @CsvSource({"16, 5, false", "16, 20, true", "4096, 20, false", "4096, 200, true"})
+    void aDiskThatMovesIsBorneUnlessItWritesTooLittleInSyncLimit(long roomMb, int steps, boolean resigns) {
+        history.allowWaiting(roomMb << 20);
         LeaderDisk disk = new LeaderDisk(Zab.self(1, 3, history), 0);
+        payload = new byte[100_000];
         int backlog = fill();
         String trouble = null;
         for (int step = 1; step <= 50 && trouble == null; step++) {
@@ -39,10 +41,17 @@ class LeaderDiskTest {
         assertThat(fill()).isEqualTo(backlog);
     }
 
+    @Test
+    void oneTransactionIsNeverTooLongALag() {
+        history.allowWaiting(1);
+        assertThat(fill()).isEqualTo(1);
+        assertThat(history.lag().isTooLong()).isFalse();
+    }
+
     private int fill() {
         int committed = 0;
         for (; !history.lag().holdsWritesBack(); committed++) {
-            history.append(Zab.txn(history.end() + 1), world);
+            history.append(new Proposal(Zab.txn(history.end() + 1).txn(), payload, null), world);
             history.commitOldest();
             world.take();
         }

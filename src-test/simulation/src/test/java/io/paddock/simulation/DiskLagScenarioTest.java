@@ -82,7 +82,7 @@ class DiskLagScenarioTest {
     }
 
     @Test
-    void thatLeaderResignsIfItsDiskStandsStillForATick() {
+    void thatLeaderResignsIfItsDiskStandsStillForTwoSeconds() {
         beginWith(1);
         hang(leader, HANG_MS);
         writeUntilOneWaits();

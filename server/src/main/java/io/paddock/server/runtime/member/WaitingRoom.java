@@ -10,8 +10,8 @@ import io.paddock.server.zab.Leading;
  */
 final class WaitingRoom {
 
-    /** A healthy disk is behind by one burst of its leader now and then. */
-    private static final long BYTES_MIN = 2 * Leading.OUTSTANDING_BYTES_MAX;
+    /** A healthy disk is behind by one burst of its leader now and then, and long transactions count twice. */
+    private static final long BYTES_MIN = 3 * Leading.OUTSTANDING_BYTES_MAX;
 
     private final long heapBytes;
     private long nextTreeBytes;

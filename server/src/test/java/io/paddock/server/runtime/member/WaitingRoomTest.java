@@ -12,33 +12,35 @@ class WaitingRoomTest {
 
     private static final int MB = 1 << 20;
 
-    private final WaitingRoom room = new WaitingRoom(100 * MB);
+    private final WaitingRoom room = new WaitingRoom(200 * MB);
     private final Tree tree = new Tree(1);
 
     @Test
     void itIsHalfOfWhatTheTreeAndAnOpenCaptureLeave() {
         writeTwoMegabytes();
-        assertMegabytes(49);
+        assertMegabytes(99);
         TreeCapture capture = tree.capture();
-        assertMegabytes(49);
+        assertMegabytes(99);
         writeTwoMegabytes();
-        assertMegabytes(48);
+        assertMegabytes(98);
+        tree.setData(tree.find(Path.ROOT), new byte[0], 2, 2, 0);
+        assertMegabytes(99);
         capture.close();
-        assertMegabytes(49);
+        assertMegabytes(100);
     }
 
     @Test
     void aLeadersTreeCountsUntilItHasReplacedOurs() {
         room.onTreeReceived(20 * MB);
-        assertMegabytes(40);
+        assertMegabytes(90);
         room.onTreeSaved();
-        assertMegabytes(50);
+        assertMegabytes(100);
     }
 
     @Test
     void aFullHeapStillBearsABurst() {
-        room.onTreeReceived(99 * MB);
-        assertMegabytes(32);
+        room.onTreeReceived(199 * MB);
+        assertMegabytes(48);
     }
 
     private void writeTwoMegabytes() {
