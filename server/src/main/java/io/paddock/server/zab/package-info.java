@@ -9,6 +9,7 @@
  * its epochs. {@link SilenceLimit} and {@link LookingVoters} tell when a leader that is silent, or gets no quorum, is given up. {@link
  * Configuration} is who the members are, and who they are to be if a change is under way.
  * A follower may be an {@link ObserverMaster}, which an observer finds by its {@link MasterSearch}; one that is far commits by {@link LeaderAcks}.
+ * {@link DiskLag} and {@link LeaderDisk} tell when a peer's own disk is too far behind.
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code ensemble}, {@code txn}, {@code common}. <b>Rules:</b>
  * specification, quorum protocol 6 to 11, and its hazards, which are named where they are avoided. <b>Invariants</b>

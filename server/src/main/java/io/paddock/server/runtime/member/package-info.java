@@ -6,7 +6,8 @@
  * <p>{@link Membership} carries out what the replica asks of the network and of the disk; {@link LinkEvents} tells it
  * what the network brings. {@link CatchUpSources} gives a learner that is far behind the log or the tree.
  * {@link MemberParts} makes what a member begins with, {@link RoleRehearsal} makes it ready to
- * lead. The others tell operators of it: {@link RoleQuestions} asks the replica, {@link RoleGauges} and {@link
+ * lead, {@link WaitingRoom} knows how much heap may wait for its disk.
+ * The others tell operators of it: {@link RoleQuestions} asks the replica, {@link RoleGauges} and {@link
  * RoleTimes} measure, {@link ReadyLines} says that clients may come, {@link RoleLog} tells of changes of role and why
  * nobody leads ({@link FlapDetector}: why it does not last), {@link WrongData} that it must not go on with its data.
  *
