@@ -14,9 +14,6 @@ final class QuorumSilence {
 
     private static final long UNKNOWN = -1;
 
-    /** Beyond its rest until the next PING a leader is not late for a tick, unless it stands still itself. */
-    private static final long LATE_MS_MAX = 100;
-
     private final Self self;
     private final Learners learners;
     private final Agreement agreement;
@@ -38,7 +35,7 @@ final class QuorumSilence {
     /** Whether it is time to give up; if so, the followers that are silent are dropped. An oracle may let the leader go on without them. */
     boolean tryDropSilent(long nowMs, ClientSide clients, EnsembleEffects effects) {
         ZabOptions options = self.options();
-        long watchedMs = Math.min(nowMs - lookedMs, options.pingMs() + LATE_MS_MAX);
+        long watchedMs = options.watchedMs(nowMs - lookedMs);
         for (Learner learner : learners.all()) {
             learner.awaited(watchedMs, lookedMs, nowMs);
         }

@@ -370,7 +370,7 @@ public final class Synchronizing implements EnsembleRole {
             return this;
         }
         commitConfirmed();
-        return new Looking(NO_ROOM, true);
+        return new Looking(NO_ROOM, false); // It has got further, and with each pause it would lack more.
     }
 
     /** The epoch of the leader. */

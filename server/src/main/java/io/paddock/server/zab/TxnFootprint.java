@@ -19,14 +19,17 @@ public final class TxnFootprint {
     /** The objects around a payload in a queue. */
     private static final int QUEUED_BYTES = 160;
 
-    /** Half of G1's smallest region. A longer array may get regions of its own, and leave up to half of them empty. */
+    /** Half of G1's smallest region. A longer array may get regions of its own, whose size is a power of two. */
     private static final int HUMONGOUS_BYTES = 512 << 10;
+
+    private static final int ARRAY_HEAD_BYTES = 16;
 
     private TxnFootprint() {}
 
     /** Of one that is only kept to be written. */
     static long encoded(int payloadBytes) {
-        return QUEUED_BYTES + (payloadBytes < HUMONGOUS_BYTES ? payloadBytes : 2L * payloadBytes);
+        long arrayBytes = (long) ARRAY_HEAD_BYTES + payloadBytes;
+        return QUEUED_BYTES + (arrayBytes <= HUMONGOUS_BYTES ? payloadBytes : 2 * Long.highestOneBit(arrayBytes - 1));
     }
 
     /** Of one that is still to be written and to be applied. */
@@ -38,7 +41,9 @@ public final class TxnFootprint {
     public static long decoded(ByteBuffer payload) {
         int type = payload.getInt(TxnHeader.BYTES - Integer.BYTES);
         long bytes = payload.limit();
-        if (type == OpCode.MULTI.code() || type == OpCode.CLOSE_SESSION.code()) {
+        if (type == OpCode.MULTI.code()) {
+            return bytes + (DECODED_BYTES - 1) * (bytes - dataOfParts(payload));
+        } else if (type == OpCode.CLOSE_SESSION.code()) {
             return DECODED_BYTES * bytes;
         }
         long aclFrom = bytes;
@@ -50,6 +55,23 @@ public final class TxnFootprint {
         return bytes + (DECODED_BYTES - 1) * Math.max(0, bytes - aclFrom - OPEN_END_BYTES);
     }
 
+    /** Of a multi. Its parts refer to their data in the payload. */
+    private static long dataOfParts(ByteBuffer payload) {
+        long dataBytes = 0;
+        long part = TxnHeader.BYTES + Integer.BYTES;
+        int count = part > payload.limit() ? 0 : payload.getInt(TxnHeader.BYTES);
+        for (int i = 0; i < count && part + Integer.BYTES <= payload.limit(); i++) {
+            int type = payload.getInt((int) part);
+            long end = Math.min(payload.limit(), behindBuffer(payload, part + Integer.BYTES));
+            if (type == OpCode.SET_DATA.code() || isCreate(type)) {
+                long data = behindBuffer(payload, part + 2 * Integer.BYTES);
+                dataBytes += Math.max(0, Math.min(end, behindBuffer(payload, data)) - data - Integer.BYTES);
+            }
+            part = end;
+        }
+        return dataBytes;
+    }
+
     private static boolean isCreate(int type) {
         return type == OpCode.CREATE.code()
                 || type == OpCode.CREATE2.code()
@@ -57,7 +79,7 @@ public final class TxnFootprint {
                 || type == OpCode.CREATE_TTL.code();
     }
 
-    /** Where the path or data ends whose length stands there. */
+    /** Where the path, data or part ends whose length stands there. */
     private static long behindBuffer(ByteBuffer payload, long at) {
         return at + Integer.BYTES > payload.limit() ? at : at + Integer.BYTES + Math.max(0, payload.getInt((int) at));
     }

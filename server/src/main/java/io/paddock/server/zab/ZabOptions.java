@@ -34,6 +34,9 @@ public record ZabOptions(
 
     private static final long PING_MS_MAX = 200;
 
+    /** Beyond its rest until the next PING a leader is not late for a tick, unless it stands still itself. */
+    private static final long LATE_MS_MAX = 100;
+
     /** Sums of such limits are limits, too. */
     private static final long FOR_EVER_MS = Long.MAX_VALUE / 64;
 
@@ -65,5 +68,10 @@ public record ZabOptions(
     /** How often a leader of ours sends PINGs. */
     long pingMs() {
         return Math.max(1, Math.min(PING_MS_MAX, tickMs / 8));
+    }
+
+    /** Of that time between two of its ticks, what a leader can hold against others. */
+    long watchedMs(long betweenTicksMs) {
+        return Math.min(betweenTicksMs, pingMs() + LATE_MS_MAX);
     }
 }

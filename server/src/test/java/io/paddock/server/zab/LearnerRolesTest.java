@@ -399,7 +399,9 @@ class LearnerRolesTest {
         receive(PacketType.UP_TO_DATE, "-1");
         assertThat(world.take()).containsExactly("append 2.1", "append 2.2", "unlink 5");
         synced("2.2");
-        assertThat(role.onTick(0, world)).isInstanceOf(Looking.class);
+        assertThat(((Looking) role.onTick(0, world)).failed())
+                .as("a pause before it comes back")
+                .isFalse();
         assertThat(world.take()).containsExactly("commit 1.4", "commit 2.1");
     }
 

@@ -10,7 +10,7 @@ import io.paddock.server.zab.Leading;
  */
 final class WaitingRoom {
 
-    /** A healthy disk is behind by one burst of its leader now and then, and long transactions count twice. */
+    /** A healthy disk is behind by one burst of its leader now and then, and long transactions count up to twice. */
     private static final long BYTES_MIN = 3 * Leading.OUTSTANDING_BYTES_MAX;
 
     private final long heapBytes;
