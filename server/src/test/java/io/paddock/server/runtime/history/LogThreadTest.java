@@ -118,6 +118,19 @@ class LogThreadTest {
     }
 
     @Test
+    void aBacklogShowsProgressHoweverSlowTheDiskIs() throws Exception {
+        LogThread thread = thread(Integer.MAX_VALUE);
+        Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, new byte[16 << 20], 1);
+        for (long zxid = 1; zxid <= 4; zxid++) {
+            thread.append(List.of(
+                    Proposal.forLogOnly(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
+        }
+        thread.start();
+        assertThat(reportsUpTo(4)).hasSizeGreaterThan(2);
+        thread.stop();
+    }
+
+    @Test
     void aLongBatchIsReportedInPartsThatWereHandedOverTogether() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         for (long zxid = 1; zxid <= 400; zxid += 50) {
@@ -131,7 +144,8 @@ class LogThreadTest {
 
     @Test
     void aLimitOfZeroEndsNoBatch() throws Exception {
-        LogThread thread = thread(0);
+        LogThread thread = thread(Integer.MAX_VALUE);
+        thread.limitBatches(0);
         for (long zxid = 1; zxid <= 20; zxid++) {
             thread.append(proposals(zxid, zxid));
         }
