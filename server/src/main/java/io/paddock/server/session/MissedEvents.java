@@ -29,7 +29,6 @@ final class MissedEvents {
     private final int recursiveBytesMax;
     private final Set<Path> told = new HashSet<>();
     private final Set<Path> toldOfChildren = new HashSet<>();
-    private int lookedAt;
 
     MissedEvents(Pending asker, SetWatches set, AclRules acls, WireOutput out) {
         this.asker = asker;
@@ -42,14 +41,10 @@ final class MissedEvents {
 
     /** Answers how many changes it has looked at. */
     int tell(RecentChanges changes, long since) {
-        if (!persistent.isEmpty() || !recursive.isEmpty()) {
-            changes.forEachBehind(since, this::tell);
-        }
-        return lookedAt;
+        return changes.forEachWatched(persistent, recursive, since, this::tell);
     }
 
     private void tell(Change change) {
-        lookedAt++;
         if ((persistent.contains(change.path()) || isBelow(change.path())) && mayKnow(change.acl())) {
             Replies.event(out, change.type(), change.path(), change.zxid());
             told.add(change.path());

@@ -95,9 +95,9 @@ final class Reads {
                         : tree.childCount(node) > LONG_CHILDREN);
     }
 
-    /** It takes as long as a long reply. */
-    static boolean setsManyWatches(Pending asker) {
-        return asker.frameBytes > LONG_BYTES && asker.body instanceof SetWatches;
+    /** It may take as long as a long reply: by the number of its watches, or of the events that they have missed. */
+    static boolean setsCostlyWatches(Pending asker) {
+        return asker.body instanceof SetWatches set && (asker.frameBytes > LONG_BYTES || set.changesSince() >= 0);
     }
 
     /** Data that belongs into the reply which was served last, and is not written there; null for none. */

@@ -423,7 +423,7 @@ public final class SessionShard {
 
     private boolean hasLongReadDue(Connection connection) {
         Pending next = connection.due();
-        return next != null && (reads.mayBeLong(next) || Reads.setsManyWatches(next));
+        return next != null && (reads.mayBeLong(next) || Reads.setsCostlyWatches(next));
     }
 
     private void open(Connection connection) {

@@ -9,7 +9,12 @@ import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.txn.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecentChangesTest {
 
@@ -102,5 +107,63 @@ class RecentChangesTest {
 
     private void addChange(long zxid, List<Acl> acl) {
         recent.add(List.of(new Change(WatchEventType.NODE_DATA_CHANGED, Path.of("/a"), acl, null, null, zxid)));
+    }
+
+    @Test
+    void changesElsewhereAreNotLookedAt() {
+        for (long zxid = 8; zxid < 15_000; zxid++) {
+            add(zxid);
+        }
+        List<Long> zxids = new ArrayList<>();
+        int lookedAt = recent.forEachWatched(
+                List.of(Path.ROOT, Path.of("/a20")), List.of(Path.of("/a10")), 7, change -> zxids.add(change.zxid()));
+        assertThat(zxids).containsExactly(10L, 10L, 20L, 20L);
+        assertThat(lookedAt).isEqualTo(4);
+    }
+
+    /** So many changes that pages which were searched are used again. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void aSearchShowsAllThatFiresItsWatchesOnceAndInOrder(long seed) {
+        Random random = new Random(seed);
+        List<Change> all = new ArrayList<>();
+        for (long zxid = 8; zxid < 2 * MANY; zxid++) {
+            Change next = anyChange(random, zxid);
+            all.add(next);
+            recent.add(List.of(next));
+            if (random.nextInt(400) == 0) {
+                int missed = 1 + random.nextInt(Math.min(all.size(), 1_000));
+                List<Path> persistent = somePaths(random);
+                List<Path> recursive = somePaths(random);
+                Predicate<Change> fires = change -> persistent.contains(change.path())
+                        || persistent.contains(change.parent())
+                        || recursive.stream().anyMatch(top -> top.isPrefixOf(change.path()));
+                List<Change> shown = new ArrayList<>();
+                recent.forEachWatched(persistent, recursive, zxid - missed, shown::add);
+                assertThat(shown.stream().filter(fires).toList())
+                        .isEqualTo(all.subList(all.size() - missed, all.size()).stream()
+                                .filter(fires)
+                                .toList());
+            }
+        }
+    }
+
+    private static Change anyChange(Random random, long zxid) {
+        Path path = anyPath(random);
+        return path.isRoot() || random.nextBoolean()
+                ? new Change(WatchEventType.NODE_DATA_CHANGED, path, Acl.OPEN, null, null, zxid)
+                : new Change(WatchEventType.NODE_CREATED, path, Acl.OPEN, path.parent(), Acl.OPEN, zxid);
+    }
+
+    private static List<Path> somePaths(Random random) {
+        return Stream.generate(() -> anyPath(random)).limit(random.nextInt(4)).toList();
+    }
+
+    private static Path anyPath(Random random) {
+        Path path = Path.ROOT;
+        for (int depth = random.nextInt(6); depth > 0; depth--) {
+            path = path.child(List.of("a", "ab", "é").get(random.nextInt(3)));
+        }
+        return path;
     }
 }

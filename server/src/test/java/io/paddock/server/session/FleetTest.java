@@ -39,6 +39,23 @@ class FleetTest {
     }
 
     @Test
+    void itPassesThoseThatHaveMissedMuchToo() {
+        MISSING.forEach(path -> other.ok(Client.create(path.toString())));
+        List<Path> none = List.of();
+        fleet.forEach(each ->
+                each.send(new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(Path.ROOT), 0)));
+        bench.shard.endOfBurst();
+
+        other.send(Client.getData("/"));
+        bench.shard.endOfBurst();
+
+        assertThat(other.takenFrames()).hasSize(1);
+        assertThat(fleet.get(CLIENTS - 1).takenFrames()).isEmpty();
+        finish();
+        assertThat(fleet.get(CLIENTS - 1).takenFrames()).hasSize(PATHS + 1);
+    }
+
+    @Test
     void theWatchesOfThoseThatLeaveGoInPortionsAndTellNobody() {
         fleet.forEach(each -> each.ok(ALL));
         other.ok(ALL);

@@ -18,6 +18,7 @@ final class WatchScales {
     private static final int HERD_ROUNDS = 5;
     private static final int WRITES_BESIDE_HERD = 50_000;
     private static final int RECURSIVE_WATCHERS = 1_000;
+    private static final int MISSED_CHANGES = 30_000;
     private static final int LISTED_PATHS = 10_000;
     /** About the 128 KB to which Apache's client keeps such a request. */
     private static final int PATHS_OF_A_REQUEST = 2_500;
@@ -35,7 +36,8 @@ final class WatchScales {
                 new Scale("herd", connectionsMax, WatchScales::herd),
                 new Scale("events", 10_000, WatchScales::events),
                 new Scale("lists", 3_000_000, WatchScales::lists),
-                new Scale("fleet", 20_000_000, WatchScales::fleet));
+                new Scale("fleet", 20_000_000, WatchScales::fleet),
+                new Scale("missed", connectionsMax, WatchScales::missed));
     }
 
     /** One client watches a whole tree, ends, and its successor does the same. */
@@ -135,6 +137,16 @@ final class WatchScales {
                     awaitFewConnections(server);
                 });
             }
+        }
+    }
+
+    /** All clients come back to a recursive watch. While they were away much has changed, none of it there. */
+    private static void missed(Trial trial) throws IOException {
+        Paths paths = LargeData.paths(MISSED_CHANGES);
+        try (BenchedServer server = trial.startServer();
+                Audience fleet = Audience.of(server.port(), trial.size())) {
+            Scales.create(server, paths, NO_DATA);
+            trial.time("set", server, () -> fleet.ask(Frames.watchBelowAgain(paths.folder(paths.folders()))));
         }
     }
 

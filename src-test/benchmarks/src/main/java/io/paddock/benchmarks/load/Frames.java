@@ -87,6 +87,12 @@ public final class Frames {
                 new SetWatches(OpCode.SET_WATCHES, Long.MAX_VALUE, data, List.of(), List.of(), List.of(), List.of()));
     }
 
+    /** A recursive watch, as Paddock's client sets it again: it asks for all that has happened there. Apache's server passes over that. */
+    public static byte[] watchBelowAgain(String path) {
+        List<Path> none = List.of();
+        return request(new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(Path.of(path)), 0));
+    }
+
     /** Two frames. The login keeps the xid of logins: Apache's server answers it out of turn. */
     public static byte[] withLoginBehind(byte[] frame, String userAndPassword) {
         byte[] login = request(new Auth(0, "digest", userAndPassword.getBytes(StandardCharsets.UTF_8)));
