@@ -28,4 +28,15 @@ public final class BigEndian {
         out[at + 2] = (byte) (value >>> 8);
         out[at + 3] = (byte) value;
     }
+
+    public static void setInt64(byte[] out, int at, long value) {
+        out[at + 7] = (byte) value;
+        out[at + 6] = (byte) (value >>> 8);
+        out[at + 5] = (byte) (value >>> 16);
+        out[at + 4] = (byte) (value >>> 24);
+        out[at + 3] = (byte) (value >>> 32);
+        out[at + 2] = (byte) (value >>> 40);
+        out[at + 1] = (byte) (value >>> 48);
+        out[at] = (byte) (value >>> 56);
+    }
 }

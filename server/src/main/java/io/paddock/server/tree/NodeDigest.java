@@ -104,17 +104,6 @@ public final class NodeDigest {
         return Integer.toUnsignedLong(~crc);
     }
 
-    /** The same of a znode that lies in a snapshot, whose {@link StatPersisted} starts there. */
-    static int ofPersisted(CRC32 crc, byte[] in, int path, int pathLength, int data, int dataLength, int stat) {
-        crc.reset();
-        crc.update(in, path, pathLength);
-        crc.update(in, data, dataLength);
-        crc.update(in, stat, StatPersisted.CTIME);
-        crc.update(in, stat + StatPersisted.PZXID, Long.BYTES);
-        crc.update(in, stat + StatPersisted.CTIME, StatPersisted.PZXID - StatPersisted.CTIME);
-        return (int) crc.getValue();
-    }
-
     /** The bits of a digest that flip if those of cversion and pzxid do. */
     public static int ofFamilyChange(int cversionBits, long pzxidBits) {
         return flipped(Integer.toUnsignedLong(cversionBits), BEHIND_CVERSION) ^ flipped(pzxidBits, BEHIND_PZXID);

@@ -6,7 +6,6 @@ import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.WireInput;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32;
 
 /**
  * Fills a tree with the znodes of a snapshot, a million in less than a second: from the bytes of the file straight into
@@ -30,7 +29,7 @@ public final class TreeLoader {
     private final Znodes znodes;
     private final PathIndex index;
     private final long nameZxid;
-    private final CRC32 crc = new CRC32();
+    private final Digester digester = new Digester();
 
     /** The parent of the znode before, under its path. */
     private byte[] parentPath = new byte[128];
@@ -93,7 +92,8 @@ public final class TreeLoader {
         long owner = BigEndian.int64(in, stat + StatPersisted.OWNER);
         newestTimeMs = Math.max(newestTimeMs, BigEndian.int64(in, stat + StatPersisted.MTIME));
         int dataBytes = Math.max(0, dataLength);
-        int digest = NodeDigest.ofPersisted(crc, in, path, pathLength, data, dataBytes, stat);
+        digester.stat(in, stat);
+        int digest = digester.digest(in, path, pathLength, in, data, dataBytes);
         byte[] packed = Znode.packPersisted(
                 in,
                 path + slash + 1,

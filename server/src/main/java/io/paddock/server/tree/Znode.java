@@ -32,6 +32,8 @@ final class Znode {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
+    private final Digester digester = new Digester();
+
     /** Array that holds the name, not owned. */
     byte[] nameIn;
 
@@ -91,8 +93,8 @@ final class Znode {
         if (leftOut) {
             return 0;
         }
-        int prefix = NodeDigest.prefix(in, path, pathLength, dataIn, dataFrom, dataLength);
-        return (int) NodeDigest.of(prefix, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
+        digester.stat(this, cversion, pzxid);
+        return digester.digest(in, path, pathLength, dataIn, dataFrom, dataLength);
     }
 
     void unpack(byte[] packed) {
@@ -120,8 +122,8 @@ final class Znode {
                 | (leftOut ? LEFT_OUT : 0);
         byte[] packed = withoutStat(flags, nameIn, nameFrom, nameLength, dataIn, dataFrom, dataLength);
         int at = fields(packed);
-        LONG.set(packed, at, czxid);
-        LONG.set(packed, at + 8, ctime);
+        BigEndian.setInt64(packed, at, czxid);
+        BigEndian.setInt64(packed, at + 8, ctime);
         if ((flags & ACL) != 0) {
             INT.set(packed, at + 16, aclId);
         }

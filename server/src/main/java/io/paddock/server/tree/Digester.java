@@ -1,0 +1,66 @@
+package io.paddock.server.tree;
+
+import io.paddock.common.wire.BigEndian;
+import java.util.zip.CRC32;
+
+/**
+ * Computes the {@link NodeDigest} of one znode after the other. Java's CRC goes byte by byte at both ends of each range, which takes longer than to copy a short
+ * znode: so its parts are laid side by side, and summed as one.
+ *
+ * <p>Owned by who changes the tree.
+ */
+final class Digester {
+
+    /** Path and data that are longer together are summed where they lie. With the stat it is a multiple of eight, which leaves least to the bytewise end. */
+    static final int JOINED_BYTES_MAX = 1020;
+
+    /** The digest has the pzxid third, where a snapshot has it last. */
+    private static final int PZXID = StatPersisted.CTIME;
+
+    private static final int MOVED = Long.BYTES;
+
+    private final CRC32 crc = new CRC32();
+
+    /** The stat lies at its end, with path and data just before. */
+    private final byte[] joined = new byte[JOINED_BYTES_MAX + StatPersisted.BYTES];
+
+    /** The next znode has the {@link StatPersisted} that is encoded there. */
+    void stat(byte[] in, int from) {
+        System.arraycopy(in, from, joined, JOINED_BYTES_MAX, PZXID);
+        System.arraycopy(in, from + StatPersisted.PZXID, joined, JOINED_BYTES_MAX + PZXID, Long.BYTES);
+        System.arraycopy(in, from + PZXID, joined, JOINED_BYTES_MAX + PZXID + MOVED, StatPersisted.PZXID - PZXID);
+    }
+
+    /** The next znode has the stat of this one, with that family. */
+    void stat(Znode znode, int cversion, long pzxid) {
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.OWNER, znode.owner);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.AVERSION, znode.aversion);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.CVERSION, cversion);
+        BigEndian.setInt32(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.VERSION, znode.version);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.MTIME, znode.mtime);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + MOVED + StatPersisted.CTIME, znode.ctime);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + PZXID, pzxid);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + StatPersisted.MZXID, znode.mzxid);
+        BigEndian.setInt64(joined, JOINED_BYTES_MAX + StatPersisted.CZXID, znode.czxid);
+    }
+
+    /** Of the znode whose stat was given last; unsigned. The array of empty data may be null. */
+    int digest(byte[] pathIn, int path, int pathLength, byte[] dataIn, int data, int dataLength) {
+        crc.reset();
+        int from = JOINED_BYTES_MAX;
+        if (dataLength <= JOINED_BYTES_MAX - pathLength) {
+            from -= pathLength + dataLength;
+            System.arraycopy(pathIn, path, joined, from, pathLength);
+            if (dataLength > 0) {
+                System.arraycopy(dataIn, data, joined, from + pathLength, dataLength);
+            }
+        } else {
+            crc.update(pathIn, path, pathLength);
+            if (dataLength > 0) {
+                crc.update(dataIn, data, dataLength);
+            }
+        }
+        crc.update(joined, from, joined.length - from);
+        return (int) crc.getValue();
+    }
+}
