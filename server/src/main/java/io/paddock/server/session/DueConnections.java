@@ -3,7 +3,6 @@ package io.paddock.server.session;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * The connections that a shard has to look at, in their order. Each is here once at most, and {@link Connection#dirty} meanwhile.
@@ -28,7 +27,7 @@ final class DueConnections {
     }
 
     boolean isEmpty() {
-        return dirty.isEmpty() && longReaders.isEmpty();
+        return dirty.isEmpty() && !hasLongReaders();
     }
 
     /** Without the long readers. */
@@ -52,11 +51,17 @@ final class DueConnections {
     }
 
     boolean hasLongReaders() {
-        return !longReaders.isEmpty();
+        return !longReaders.isEmpty() || hasRoomForOneThatWaits();
     }
 
+    /** Those that have waited for room come first, one by one: there may be thousands, and room for one. */
     Connection takeLongReader() {
-        return taken(longReaders.remove());
+        if (!longReaders.isEmpty() && !hasRoomForOneThatWaits()) {
+            return taken(longReaders.remove());
+        }
+        Connection first = waitingForRoom.iterator().next(); // Also if another loop has just taken the room.
+        waitingForRoom.remove(first);
+        return first;
     }
 
     private static Connection taken(Connection connection) {
@@ -69,6 +74,7 @@ final class DueConnections {
         longReaders.forEach(DueConnections::taken);
         dirty.clear();
         longReaders.clear();
+        waitingForRoom.clear();
     }
 
     void waitForRoom(Connection connection) {
@@ -83,12 +89,9 @@ final class DueConnections {
         return !waitingForRoom.isEmpty();
     }
 
-    /** All of them try again if there is room, which is the same for each. */
-    void admitIfRoom(Consumer<Connection> admit) {
-        if (doesAnyWaitForRoom() && waitingForRoom.iterator().next().link.hasRoomForLongReply()) {
-            waitingForRoom.forEach(admit);
-            waitingForRoom.clear();
-        }
+    /** It is the same for each. */
+    private boolean hasRoomForOneThatWaits() {
+        return doesAnyWaitForRoom() && waitingForRoom.iterator().next().link.hasRoomForLongReply();
     }
 
     void onGone(Connection connection) {

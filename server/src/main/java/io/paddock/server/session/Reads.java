@@ -82,11 +82,11 @@ final class Reads {
         }
     }
 
-    /** Whether the reply may be longer than a socket takes at once. */
+    /** Whether the reply, with its events, may be longer than a socket takes at once. */
     boolean mayBeLong(Pending asker) {
         ClientRequest request = asker.verdict == null ? asker.body : null;
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
-            return request instanceof MultiRead;
+            return request instanceof MultiRead || (request instanceof SetWatches set && mayHaveMissedMuch(asker, set));
         }
         int node = tree.find(request.path());
         return node != Tree.NONE
@@ -95,9 +95,8 @@ final class Reads {
                         : tree.childCount(node) > LONG_CHILDREN);
     }
 
-    /** It may take as long as a long reply: by the number of its watches, or of the events that they have missed. */
-    static boolean setsCostlyWatches(Pending asker) {
-        return asker.body instanceof SetWatches set && (asker.frameBytes > LONG_BYTES || set.changesSince() >= 0);
+    private static boolean mayHaveMissedMuch(Pending asker, SetWatches set) {
+        return asker.frameBytes > LONG_BYTES || set.changesSince() >= 0;
     }
 
     /** Data that belongs into the reply which was served last, and is not written there; null for none. */

@@ -277,7 +277,6 @@ public final class SessionShard {
     public void endOfBurst() {
         boolean crowded = paused;
         budget.beginBurst();
-        due.admitIfRoom(this::onWritable);
         do {
             if (throttle.isOn()) {
                 admit();
@@ -417,13 +416,15 @@ public final class SessionShard {
 
     private void serveLongReaders() {
         while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
-            order.drain(due.takeLongReader(), true);
+            Connection reader = due.takeLongReader();
+            backlog.unblock(reader); // If it still has to wait, it is blocked again.
+            order.drain(reader, true);
         }
     }
 
     private boolean hasLongReadDue(Connection connection) {
         Pending next = connection.due();
-        return next != null && (reads.mayBeLong(next) || Reads.setsCostlyWatches(next));
+        return next != null && reads.mayBeLong(next);
     }
 
     private void open(Connection connection) {

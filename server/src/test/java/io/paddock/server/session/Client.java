@@ -85,6 +85,7 @@ final class Client implements ClientLink {
         buffered.clear();
         while (in.remaining() > 0) {
             byte[] frame = in.buffer();
+            bench.sentBytes += frame.length;
             if (greeted) {
                 frames.add(frame(new WireInput(frame)));
             } else {
@@ -125,7 +126,8 @@ final class Client implements ClientLink {
 
     @Override
     public boolean hasRoomForLongReply() {
-        return bench.hasRoomForLongReplies;
+        bench.looksForRoom++;
+        return bench.hasRoomForLongReplies && bench.sentBytes <= bench.roomUpToSentBytes;
     }
 
     @Override

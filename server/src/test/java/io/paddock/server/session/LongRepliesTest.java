@@ -7,6 +7,7 @@ import io.paddock.common.protocol.ServerReply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Replies of hundreds of kilobytes: the arrays that they take, and how long they keep the gate. */
@@ -113,6 +114,25 @@ class LongRepliesTest {
         bench.hasRoomForLongReplies = true;
         bench.shard.endOfBurst();
         assertThat(waits.takenFrames()).hasSize(2);
+        assertThat(bench.shard.callAtNanos()).isZero();
+    }
+
+    @Test
+    void roomForOneGoesToTheOldestAndWakesNoOther() {
+        reader("/long", 300_000);
+        List<Client> herd = Stream.generate(bench::connected).limit(100).toList();
+        bench.roomUpToSentBytes = 0;
+        herd.forEach(each -> each.send(Client.getData("/long")));
+        bench.shard.endOfBurst();
+
+        for (Client oldest : herd) {
+            assertThat(oldest.takenFrames()).isEmpty();
+            bench.roomUpToSentBytes = bench.sentBytes;
+            bench.looksForRoom = 0;
+            bench.shard.onDue();
+            assertThat(oldest.takenFrames()).hasSize(1);
+            assertThat(bench.looksForRoom).isLessThan(10);
+        }
         assertThat(bench.shard.callAtNanos()).isZero();
     }
 

@@ -129,6 +129,9 @@ final class ShardBench {
     private final ShardOptions options;
     boolean hasRoomForLongReplies = true;
     boolean hasRoomForBursts = true;
+    long sentBytes;
+    long roomUpToSentBytes = Long.MAX_VALUE;
+    int looksForRoom;
     long nowMs = 10_000;
     long wallMs = 1_700_000_000_000L;
     private long lastZxid;

@@ -10,9 +10,11 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +39,14 @@ class ReplyFloodTest {
 
     /** More than a socket holds. */
     private static final int READS_EACH = 16;
+
+    private static final int RETURNING = 100;
+    private static final int ASKS_FOR_MISSED = 0x5041_4431;
+
+    /** With their paths these are nearly all that a server remembers, and more than a socket holds. */
+    private static final int MISSED = 30_000;
+
+    private static final String BUSY = "/" + "b".repeat(110);
 
     @TempDir
     private Path directory;
@@ -63,6 +73,36 @@ class ReplyFloodTest {
 
             for (Future<Integer> bytes : threads.invokeAll(takers)) {
                 assertThat(bytes.get()).isGreaterThan(READS_EACH * DATA_BYTES);
+            }
+        }
+    }
+
+    @Test
+    void soAreThoseThatComeBackAndHaveMissedMuch() throws Exception {
+        try (ServerProcess server = start("-Xmx64m");
+                RawClient other = RawClient.session(server.port())) {
+            missMuch(other);
+            for (int i = 0; i < RETURNING; i++) {
+                readers.add(RawClient.session(server.port()));
+            }
+            for (RawClient reader : readers) {
+                reader.send(Op.SET_WATCHES2, out -> {
+                    Requests.setWatches2(0, List.of(), List.of(), List.of(), List.of(), List.of("/"))
+                            .accept(out);
+                    out.int32(ASKS_FOR_MISSED).int64(0);
+                });
+            }
+            // A burst for each: by the end all are served that are going to be while none takes anything.
+            for (int i = 0; i < RETURNING; i++) {
+                assertThat(other.call(Op.EXISTS, Requests.read("/", false)).err())
+                        .isZero();
+            }
+            List<Callable<Integer>> takers = readers.stream()
+                    .<Callable<Integer>>map(reader -> () -> eventsBeforeTheReply(reader))
+                    .toList();
+
+            for (Future<Integer> events : threads.invokeAll(takers)) {
+                assertThat(events.get()).isEqualTo(MISSED);
             }
         }
     }
@@ -110,5 +150,21 @@ class ReplyFloodTest {
             bytes += reader.receive().length;
         }
         return bytes;
+    }
+
+    private static void missMuch(RawClient writer) throws IOException {
+        Requests.Part set = new Requests.Part(Op.SET_DATA, Requests.setData(BUSY, new byte[0], -1));
+        writer.call(Op.CREATE, Requests.create(BUSY, new byte[0], 0));
+        for (int left = MISSED - 1; left > 0; left -= 1_000) {
+            writer.call(Op.MULTI, Requests.multi(Collections.nCopies(Math.min(left, 1_000), set)));
+        }
+    }
+
+    private static int eventsBeforeTheReply(RawClient reader) throws IOException {
+        int events = 0;
+        while (ByteBuffer.wrap(reader.receive()).getInt() < 0) {
+            events++;
+        }
+        return events;
     }
 }
