@@ -7,7 +7,9 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -58,6 +60,9 @@ public final class ClientPort {
 
     /** A loop wakes for every so many links of the stream that have nothing for it: until then it keeps them in memory. */
     private static final int UNTOLD_MAX = 16;
+
+    /** A loop with thousands of busy clients has few turns in a second, and those of a lost server have to come in before their sessions end. */
+    private static final int TURN_ACCEPTS = 1024;
 
     /** One event loop and what it owns. */
     private static final class Loop {
@@ -254,6 +259,7 @@ public final class ClientPort {
                 .group(group)
                 .channel(serverChannel)
                 .option(ChannelOption.SO_REUSEADDR, true)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, acceptsOfATurn())
                 .handler(new AcceptPause())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, options.keepAlive())
@@ -271,6 +277,13 @@ public final class ClientPort {
             bootstrap.option(ChannelOption.SO_BACKLOG, options.backlog());
         }
         return bootstrap.bind(address);
+    }
+
+    /** Netty's epoll transport takes the new descriptor for the length of a read, finds that no buffer was filled, and would stop behind the first. */
+    private static RecvByteBufAllocator acceptsOfATurn() {
+        return new ServerChannelRecvByteBufAllocator()
+                .respectMaybeMoreData(false)
+                .maxMessagesPerRead(TURN_ACCEPTS);
     }
 
     private InetSocketAddress accepted(Channel channel) {

@@ -5,6 +5,7 @@ import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
 import io.paddock.benchmarks.load.Swarm;
+import io.paddock.benchmarks.load.Target;
 import io.paddock.benchmarks.load.Work;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -23,6 +24,9 @@ final class Scales {
     private static final int OUTSTANDING = 200;
     private static final int WATCHERS = 100;
     private static final int PING_MS = 10_000;
+    private static final int WARMING_READS = 500_000;
+    private static final int BUSY_READS_MAX = 50_000_000;
+    private static final int READS_EACH = 16;
     private static final int OTHER_FILES = 200;
 
     /** So many creations of this kind fill {@code jute.maxbuffer}. */
@@ -40,6 +44,7 @@ final class Scales {
                 new Scale("children", 1_000_000, Scales::children),
                 new Scale("watches", 1_000_000, Scales::watches),
                 new Scale("sessions", connectionsMax, Scales::sessions),
+                new Scale("arrivals", 4_000, Scales::arrivals),
                 new Scale("ephemerals", 50_000, Scales::ephemerals),
                 new Scale("multi", MULTI_PARTS, Scales::multi),
                 new Scale("quotas", 10_000, Scales::quotas)));
@@ -126,6 +131,26 @@ final class Scales {
                     swarm.awaitAnswers(2 * trial.size());
                 });
                 trial.note("sessions expired", swarm.expired());
+            }
+        }
+    }
+
+    /** Clients of a server that was lost come all at once to one that as many others keep busy. */
+    private static void arrivals(Trial trial) throws IOException {
+        byte[] read = Frames.getData("/");
+        try (BenchedServer server = new BenchedServer(trial.contender(), trial.options())) {
+            server.config("clientPortListenBacklog", Integer.toString(trial.size()))
+                    .start();
+            try (Loader busy = Loader.connect(server.port(), trial.size())) {
+                busy.finish(Work.counted(WARMING_READS, i -> read), READS_EACH);
+                try (Swarm swarm =
+                        new Swarm(List.of(Target.plain(server.port())), trial.size(), PING_MS, trial.size())) {
+                    Work reads = Work.counted(BUSY_READS_MAX, i -> swarm.answers() < trial.size() ? read : null);
+                    trial.time("all have a session", () -> {
+                        busy.finish(reads, READS_EACH);
+                        swarm.awaitAnswers(trial.size());
+                    });
+                }
             }
         }
     }

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -92,10 +94,18 @@ public final class EchoServer {
         new ServerBootstrap()
                 .group(loop)
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, acceptsOfATurn())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childHandler(initializer(accepted))
                 .bind(InetAddress.getLoopbackAddress(), port)
                 .syncUninterruptibly();
+    }
+
+    /** As on Paddock's client port. */
+    private static RecvByteBufAllocator acceptsOfATurn() {
+        return new ServerChannelRecvByteBufAllocator()
+                .respectMaybeMoreData(false)
+                .maxMessagesPerRead(1024);
     }
 
     private void dial(int port, Consumer<Channel> dialled) {

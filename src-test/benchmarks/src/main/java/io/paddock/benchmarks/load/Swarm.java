@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
  * the public methods are for the thread that made it.
  */
 public final class Swarm implements AutoCloseable {
-    /** New sessions on their way at a time. Those that come back do not wait for each other. */
+    /** New sessions on their way at a time, usually. Those that come back do not wait for each other. */
     private static final int OPENING_MAX = 40;
 
     private static final long LOOK_MS = 5;
@@ -32,6 +32,7 @@ public final class Swarm implements AutoCloseable {
 
     private final List<Target> targets;
     private final int size;
+    private final int openingMax;
     private final long pingNanos;
     private final List<Member> members = new ArrayList<>();
     private final SplittableRandom random = new SplittableRandom(1);
@@ -42,6 +43,11 @@ public final class Swarm implements AutoCloseable {
     private volatile boolean closed;
 
     public Swarm(List<Target> targets, int size, int pingMs) throws IOException {
+        this(targets, size, pingMs, OPENING_MAX);
+    }
+
+    public Swarm(List<Target> targets, int size, int pingMs, int openingMax) throws IOException {
+        this.openingMax = openingMax;
         this.targets = targets;
         this.size = size;
         this.pingNanos = TimeUnit.MILLISECONDS.toNanos(pingMs);
@@ -59,6 +65,11 @@ public final class Swarm implements AutoCloseable {
         }
     }
 
+    /** Connect requests that have been answered since the start. */
+    public int answers() {
+        return answers.get();
+    }
+
     /** Sessions that were gone when their client came back. */
     public int expired() {
         return expired.get();
@@ -68,7 +79,7 @@ public final class Swarm implements AutoCloseable {
         try (selector) {
             long nextLook = System.nanoTime();
             while (!closed) {
-                while (members.size() < Math.min(size, answers.get() + OPENING_MAX)) {
+                while (members.size() < Math.min(size, answers.get() + openingMax)) {
                     Member member = new Member();
                     members.add(member);
                     member.onDue();

@@ -1,0 +1,72 @@
+package io.paddock.server.clientport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.Channel;
+import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.session.SilentMeter;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** On real sockets: how many connections are accepted in a turn is decided by the transport. */
+@Timeout(30)
+class ArrivalsTest {
+
+    private static final int CLIENTS = 100;
+
+    private final List<Socket> clients = new ArrayList<>();
+    private final CompletableFuture<Void> loopIsBusy = new CompletableFuture<>();
+    private final CompletableFuture<Void> allHaveDialled = new CompletableFuture<>();
+    private final CompletableFuture<Integer> acceptedInATurn = new CompletableFuture<>();
+    private final ClientPort port = new ClientPort(
+            new ClientPortOptions(1_000, 60_000, 0, 0, CLIENTS + 1, 1, false),
+            SilentMeter::new,
+            new ClientPortBench.Words(),
+            ClientLogins.NONE,
+            1_000,
+            this::onAccepted,
+            acceptedInATurn::completeExceptionally);
+
+    /** Owned by the loop. */
+    private int accepted;
+
+    @Test
+    void thoseThatCameWhileTheLoopWasBusyDoNotWaitForATurnEach() throws Exception {
+        InetSocketAddress address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        port.serve(meter -> {
+            loopIsBusy.complete(null);
+            allHaveDialled.join();
+            return null;
+        });
+        loopIsBusy.get();
+        while (clients.size() < CLIENTS) {
+            clients.add(new Socket(address.getAddress(), address.getPort()));
+        }
+        allHaveDialled.complete(null);
+
+        // The system may still be at the handshakes of the last ones.
+        assertThat(acceptedInATurn.get()).isGreaterThan(CLIENTS / 2);
+    }
+
+    private void onAccepted(Channel channel) {
+        accepted++;
+        channel.eventLoop().execute(() -> acceptedInATurn.complete(accepted));
+    }
+
+    @AfterEach
+    void close() throws IOException, InterruptedException {
+        allHaveDialled.complete(null);
+        port.close();
+        for (Socket client : clients) {
+            client.close();
+        }
+    }
+}
