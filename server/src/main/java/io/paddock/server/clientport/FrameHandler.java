@@ -2,6 +2,7 @@ package io.paddock.server.clientport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -46,12 +47,6 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     /** So much is read of a client while it does not take its replies: pings, above all, which say that it lives. */
     private static final int READ_BEHIND_OUTPUT_BYTES = 1 << 16;
 
-    /** Behind so many frames of one client the loop goes to the sockets of the others. */
-    static final int TURN_FRAMES = 256;
-
-    /** So much is read ahead of a client's next turn: to stop and go on are two system calls. */
-    static final int READ_AHEAD_BYTES = 1 << 16;
-
     /** A handshake begins with its type and the main number of the version; no frame is so long. */
     private static final int TLS_BEGINNING = FirstByte.HANDSHAKE << Byte.SIZE | 3;
 
@@ -61,6 +56,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private final ConnectionLimits limits;
     private final ClientPortOptions options;
     private final LoginDesk desk;
+    private final Turn turn;
     /** Null on a port that takes none. */
     private final ClientTls tls;
 
@@ -83,9 +79,6 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private int readBehindOutput;
     private boolean closing;
 
-    private int turnFramesLeft = TURN_FRAMES;
-    private boolean awaitsTurn;
-
     /** Cancelled when it has no more use: it would keep all of an ended connection in memory until its time. */
     private ScheduledFuture<?> deadline;
 
@@ -102,6 +95,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         this.desk = desk;
         this.options = options;
         this.tls = tls;
+        this.turn = new Turn(loop.crowd(), this::takeTurnLater);
     }
 
     @Override
@@ -127,6 +121,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
         address = remote.getAddress();
         peer = remote;
         loop.entered();
+        ChannelConfig config = ctx.channel().config();
+        config.setRecvByteBufAllocator(BoundedReads.of(config.getRecvByteBufAllocator(), this::readBytesMax));
         if (tls != null) {
             tls.install(ctx.pipeline(), remote, this::onNoTls);
             ctx.pipeline().addFirst(new SocketWrites());
@@ -211,7 +207,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 : replaceCollected(incoming);
         takeFrames();
         keepRest();
-        if (awaitsTurn) {
+        if (turn.isAwaited()) {
             readIfWanted();
         }
     }
@@ -254,11 +250,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 LongFrames.makeRoom(collected, (long) Integer.BYTES + length);
                 return;
             }
-            if (turnFramesLeft == 0) {
-                awaitTurn();
+            if (!turn.tryTake(length)) {
                 return;
             }
-            turnFramesLeft--;
             if (connection == null) {
                 enter();
                 if (connection == null) {
@@ -280,30 +274,25 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     }
 
     /** A task that is scheduled runs behind the next look at the sockets; one that is executed would run before it. */
-    private void awaitTurn() {
-        if (!awaitsTurn) {
-            awaitsTurn = true;
-            context.executor().schedule(this::takeTurn, 0, TimeUnit.NANOSECONDS);
-        }
+    private void takeTurnLater() {
+        context.executor().schedule(this::takeTurn, 0, TimeUnit.NANOSECONDS);
     }
 
     private void takeTurn() {
         try {
-            awaitsTurn = false;
-            turnFramesLeft = TURN_FRAMES;
-            takeFrames();
-            keepRest();
-            readIfWanted();
-            endTurn();
+            if (turn.tryBeginNext(framesWanted)) {
+                takeFrames();
+                keepRest();
+                readIfWanted();
+                endTurn();
+            }
         } catch (RuntimeException | Error broken) {
             loop.fail(broken);
         }
     }
 
     private void endTurn() {
-        if (!awaitsTurn) {
-            turnFramesLeft = TURN_FRAMES;
-        }
+        turn.end();
         loop.endBurstLater();
     }
 
@@ -409,7 +398,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     private void serveOn() {
         if (loop.serves(shard)) {
             if (!shard.isPaused()) { // Else it is called anyway, when the loop has been to its sockets.
-                loop.guarded(SessionShard::endOfBurst);
+                loop.guarded(SessionShard::amidBurst);
             }
             return;
         }
@@ -423,8 +412,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         cancelDeadline();
-        if (awaitsTurn) { // Its last frame may end its session.
-            turnFramesLeft = Integer.MAX_VALUE;
+        if (turn.isAwaited()) { // Its last frame may end its session.
+            turn.beginLast();
             takeFrames();
             loop.endBurstLater();
         }
@@ -536,13 +525,24 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     @Override
     public void wantFrames(boolean wanted) {
         framesWanted = wanted;
+        if (wanted) {
+            turn.onFramesWanted();
+        }
         readIfWanted();
     }
 
     /** A client that does not read its replies is not read either, but for its pings. */
     private void readIfWanted() {
         boolean room = context.channel().isWritable() || readBehindOutput < READ_BEHIND_OUTPUT_BYTES;
-        boolean farAhead = awaitsTurn && collected.readableBytes() >= READ_AHEAD_BYTES;
+        boolean farAhead =
+                turn.isAwaited() && collected.readableBytes() >= loop.crowd().readBytes();
         context.channel().config().setAutoRead(framesWanted && room && !farAhead);
+    }
+
+    /** The rest of a long frame is needed anyway. */
+    private int readBytesMax() {
+        int bodyBytes = collected.readableBytes() - Integer.BYTES;
+        int missing = bodyBytes < 0 ? 0 : collected.getInt(collected.readerIndex()) - bodyBytes;
+        return Math.max(loop.crowd().readBytes(), missing);
     }
 }

@@ -27,6 +27,7 @@ final class LoopServices {
     private final Consumer<Throwable> onFailure;
     private final Runnable endBurst = this::endBurst;
     private final Runnable onDue = this::onDue;
+    private final Crowd crowd = new Crowd(this::shard);
     private byte[] scratch = new byte[1024];
     private boolean burstOpen;
     private int burstFrames;
@@ -95,6 +96,10 @@ final class LoopServices {
         return untakenOutput;
     }
 
+    Crowd crowd() {
+        return crowd;
+    }
+
     WordPort words() {
         return words;
     }
@@ -109,7 +114,8 @@ final class LoopServices {
             executor.execute(endBurst);
         }
         if (burstFrames >= BURST_FRAMES && (shard == null || !shard.isPaused())) {
-            endBurst();
+            burstFrames = 0;
+            guarded(SessionShard::amidBurst);
         }
     }
 
@@ -117,6 +123,7 @@ final class LoopServices {
     void endBurst() {
         if (burstOpen) {
             burstOpen = false;
+            crowd.onBurstEnded();
             burstFrames = 0;
             guarded(SessionShard::endOfBurst);
         }

@@ -24,6 +24,9 @@ final class Backlog {
     /** Room is borrowed in such pieces at least, so that loops seldom meet. */
     private static final int LOAN_REQUESTS = 64;
 
+    /** Connections that stall share so many times the limit beyond it: with one request each, system calls would be most of the work. */
+    private static final long EXCESS_LIMITS = 16;
+
     private final int outstandingMax;
     private final LargeRequests largeRequests;
 
@@ -55,6 +58,17 @@ final class Backlog {
 
     int outstanding() {
         return outstanding;
+    }
+
+    /** Without those that wait for their own clients. */
+    int stalled() {
+        return stalled.size();
+    }
+
+    /** Down to the one request that each connection may always have. */
+    int excessOfEach() {
+        long each = stalled.isEmpty() ? Integer.MAX_VALUE : EXCESS_LIMITS * outstandingMax / stalled.size();
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, each));
     }
 
     /** False if a request of that length is one large request too many. To be asked before {@link #add}. */

@@ -275,8 +275,13 @@ public final class SessionShard {
 
     /** All frames that had arrived have been given. */
     public void endOfBurst() {
-        boolean crowded = paused;
+        amidBurst();
         budget.beginBurst();
+    }
+
+    /** The same while the loop has further sockets to see to. All such parts of a burst share its budget, or a turn of the loop would have none. */
+    public void amidBurst() {
+        boolean crowded = paused;
         do {
             if (throttle.isOn()) {
                 admit();
@@ -595,6 +600,16 @@ public final class SessionShard {
 
     public int outstanding() {
         return backlog.outstanding();
+    }
+
+    /** Connections that are not read until this server has answered more. */
+    public int stalled() {
+        return backlog.stalled();
+    }
+
+    /** How many requests of one connection may be given in a row, although it stalls at the first. */
+    public int excessOfEach() {
+        return backlog.excessOfEach();
     }
 
     /** For what the transport counts. */

@@ -157,7 +157,7 @@ final class ClientPortBench implements AfterEachCallback {
     private final List<Throwable> failures = new ArrayList<>();
     final ConnectionLimits limits = new ConnectionLimits(2, 3);
     final UntakenOutput untaken = new UntakenOutput(UNTAKEN_BYTES_MAX, 2 * UNTAKEN_BYTES_MAX);
-    private final LoopServices loop =
+    final LoopServices loop =
             new LoopServices(new SilentMeter(), ImmediateEventExecutor.INSTANCE, limits, untaken, words, failures::add);
     private final List<EmbeddedChannel> channels = new ArrayList<>();
 
@@ -219,6 +219,8 @@ final class ClientPortBench implements AfterEachCallback {
             for (Submission submission : batch) {
                 if (submission instanceof Submission.OpenSession open) {
                     replica.onOpenSession(open.connection(), open.timeoutMs());
+                } else if (submission instanceof Submission.Write write) {
+                    replica.onWrite(write.request(), write.connection());
                 }
             }
             replica.onLogSynced(appended);

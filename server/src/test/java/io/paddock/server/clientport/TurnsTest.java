@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
@@ -19,7 +20,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A client that sends much at once shares its loop. Bytes go to the pipeline itself here, since {@code writeInbound} would run the next turns too. */
 class TurnsTest {
 
-    private static final int REQUESTS = 3 * FrameHandler.TURN_FRAMES + 1;
+    private static final int REQUESTS = 3 * Turn.FRAMES_MAX + 1;
+
+    private static final int OUTSTANDING_MAX = 1_000;
 
     @RegisterExtension
     final ClientPortBench port = new ClientPortBench();
@@ -31,16 +34,16 @@ class TurnsTest {
         for (int xid = 1; xid <= REQUESTS; xid++) {
             channel.pipeline().fireChannelRead(reads(xid, xid));
         }
-        assertThat(port.shard.outstanding()).isEqualTo(FrameHandler.TURN_FRAMES);
+        assertThat(port.shard.outstanding()).isEqualTo(Turn.FRAMES_MAX);
         assertThat(channel.config().isAutoRead()).isTrue();
         assertAllAreAnswered(REQUESTS);
     }
 
     @Test
     void whatIsFarAheadOfItsTurnStaysInTheSocket() {
-        int requests = FrameHandler.READ_AHEAD_BYTES / RequestHeader.BYTES;
+        int requests = Crowd.READ_BYTES_MAX / RequestHeader.BYTES;
         channel.pipeline().fireChannelRead(reads(1, requests));
-        assertThat(port.shard.outstanding()).isEqualTo(FrameHandler.TURN_FRAMES);
+        assertThat(port.shard.outstanding()).isEqualTo(Turn.FRAMES_MAX);
         assertThat(channel.config().isAutoRead()).isFalse();
         assertAllAreAnswered(requests);
         assertThat(channel.config().isAutoRead()).isTrue();
@@ -60,6 +63,61 @@ class TurnsTest {
                         submission -> ((Submission.Write) submission).request().type())
                 .hasSize(REQUESTS + 1)
                 .endsWith(OpCode.CLOSE_SESSION);
+    }
+
+    @Test
+    void aClientThatStallsHasNoFurtherTurnUntilItIsAnswered() {
+        int requests = 3 * OUTSTANDING_MAX;
+        channel.writeInbound(frames(new Delete(Path.of("/none"), -1), 1, requests));
+        assertThat(port.shard.outstanding()).isBetween(OUTSTANDING_MAX, OUTSTANDING_MAX + Turn.FRAMES_MAX);
+        assertThat(channel.config().isAutoRead()).isFalse();
+        while (!port.submitted.isEmpty()) {
+            port.settle();
+            channel.runPendingTasks();
+        }
+        assertAllAreAnswered(requests);
+        assertThat(channel.config().isAutoRead()).isTrue();
+        assertThat(port.loop.crowd().share()).isEqualTo(Crowd.SHARED_REQUESTS);
+    }
+
+    @Test
+    void inACrowdATurnIsShortAndLittleIsReadAhead() {
+        crowdTheLoop();
+        channel.pipeline().fireChannelRead(reads(1, REQUESTS));
+        assertThat(port.shard.outstanding()).isEqualTo(Crowd.SHARE_MIN);
+        assertThat(channel.config().isAutoRead()).isFalse();
+        assertThat(bytesOfARead()).isEqualTo(Crowd.READ_BYTES_MIN);
+        assertAllAreAnswered(REQUESTS);
+    }
+
+    @Test
+    void longRequestsTakeMoreOfTheShareAndAreReadWhole() {
+        crowdTheLoop();
+        ByteBuf frames = frames(new GetData(Path.of("/" + "n".repeat(3 * Turn.REQUEST_BYTES)), false), 1, 10);
+        int frameBytes = frames.getInt(0);
+        channel.pipeline().fireChannelRead(Unpooled.copyInt(frames.readInt()));
+        assertThat(bytesOfARead()).isEqualTo(frameBytes);
+        channel.pipeline().fireChannelRead(frames);
+        assertThat(port.shard.outstanding()).isEqualTo(Crowd.SHARE_MIN / 4);
+        assertAllAreAnswered(10);
+    }
+
+    private void crowdTheLoop() {
+        for (int i = 0; i < 20_000; i++) {
+            port.loop.crowd().onQueued();
+        }
+    }
+
+    /** Behind one that has filled its buffer, when Netty wants more. */
+    private int bytesOfARead() {
+        RecvByteBufAllocator sizes = channel.config().getRecvByteBufAllocator();
+        var reads = (RecvByteBufAllocator.ExtendedHandle) sizes.newHandle();
+        reads.attemptedBytesRead(reads.guess());
+        reads.lastBytesRead(reads.guess());
+        ByteBuf buffer = reads.allocate(channel.alloc());
+        int bytes = buffer.writableBytes();
+        buffer.release();
+        return bytes;
     }
 
     private void assertAllAreAnswered(int requests) {

@@ -137,6 +137,21 @@ class LongRepliesTest {
     }
 
     @Test
+    void thePartsOfABurstShareItsBudget() {
+        reader("/long", 900_000);
+        List<Client> herd = Stream.generate(bench::connected).limit(20).toList();
+        for (Client each : herd) {
+            each.send(Client.getData("/long"));
+            bench.shard.amidBurst();
+        }
+        assertThat(bench.shard.isPaused()).isTrue();
+
+        bench.shard.endOfBurst();
+        bench.shard.onDue();
+        assertThat(bench.shard.isPaused()).isFalse();
+    }
+
+    @Test
     void aShortReadPassesAHerdOfThem() {
         List<Client> herd = new ArrayList<>();
         reader("/long", 900_000);

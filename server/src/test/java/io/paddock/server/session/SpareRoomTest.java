@@ -2,6 +2,8 @@ package io.paddock.server.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two loops with a share of 10 outstanding requests each, and 150 to borrow. */
@@ -43,6 +45,18 @@ class SpareRoomTest {
     void aLimitThatWasRaisedFarIsThereForOneClientToo() {
         left = 10_000;
         assertThat(writeUntilStopped(one)).isEqualTo(SHARE + 10_000 + 1);
+    }
+
+    @Test
+    void theMoreClientsStallTheLessEachMaySendBeyondTheLimit() {
+        ShardBench alone = new ShardBench(new ShardOptions(2000, 20_000, SHARE));
+        List<Client> crowd = Stream.generate(alone::connected).limit(200).toList();
+        crowd.subList(0, 20).forEach(each -> writeUntilStopped(each));
+        assertThat(alone.shard.excessOfEach()).isEqualTo(8);
+        crowd.subList(20, 200).forEach(each -> writeUntilStopped(each));
+        assertThat(alone.shard.excessOfEach()).isOne();
+        alone.settle();
+        assertThat(alone.shard.excessOfEach()).isEqualTo(Integer.MAX_VALUE);
     }
 
     @Test

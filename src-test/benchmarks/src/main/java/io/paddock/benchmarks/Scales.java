@@ -45,6 +45,7 @@ final class Scales {
                 new Scale("watches", 1_000_000, Scales::watches),
                 new Scale("sessions", connectionsMax, Scales::sessions),
                 new Scale("arrivals", 4_000, Scales::arrivals),
+                new Scale("overload", 4_000, Scales::overload),
                 new Scale("ephemerals", 50_000, Scales::ephemerals),
                 new Scale("multi", MULTI_PARTS, Scales::multi),
                 new Scale("quotas", 10_000, Scales::quotas)));
@@ -151,6 +152,19 @@ final class Scales {
                         swarm.awaitAnswers(trial.size());
                     });
                 }
+            }
+        }
+    }
+
+    /** Each of many clients of a leader sends all of its writes at once. */
+    private static void overload(Trial trial) throws IOException {
+        try (BenchedEnsemble ensemble = trial.startEnsemble()) {
+            BenchedServer leader = ensemble.leader();
+            byte[] write = Frames.setData("/", new byte[LargeData.DATA_BYTES]);
+            Work writes = Work.counted(trial.size() * OUTSTANDING, i -> write);
+            try (Loader writers = Loader.connect(leader.port(), trial.size())) {
+                trial.time("write", leader, () -> writers.finish(writes, OUTSTANDING));
+                trial.note("resident leader, MB", leader.residentBytes() / 1e6);
             }
         }
     }
