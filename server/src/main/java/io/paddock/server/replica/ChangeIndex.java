@@ -48,8 +48,9 @@ final class ChangeIndex {
         return keys;
     }
 
-    /** Sets the numbers of the changes under these {@linkplain #keysOf keys}. Passes no entry twice. */
-    void find(int[] keys, BitSet numbers) {
+    /** The numbers of the changes under these {@linkplain #keysOf keys}. Passes no entry twice. */
+    BitSet find(int[] keys) {
+        BitSet numbers = new BitSet();
         int at = 0;
         for (int key : keys) {
             if (filter.get(placeOf(key))) {
@@ -61,6 +62,7 @@ final class ChangeIndex {
                 }
             }
         }
+        return numbers;
     }
 
     private static long hash(Path path) {

@@ -44,7 +44,7 @@ final class ChangePage {
     private int count;
     private long lastZxid;
 
-    /** Made by the first reader that needs it, so that writes pay nothing. Several may do that at once: it is immutable, and any of them will do. */
+    /** Made by the first reader that needs it, so that writes pay nothing. Several may do that at once: it is immutable, and any of them will do. It takes an int for each level of each path, beside {@link #bytes}. */
     private ChangeIndex index;
 
     boolean isFull() {
@@ -85,8 +85,7 @@ final class ChangePage {
 
     /** Shows the changes behind that zxid that the {@link ChangeIndex} has under these keys. Answers how many it has decoded. */
     int forEach(int[] keys, long zxid, Consumer<Change> action) {
-        BitSet numbers = new BitSet();
-        index().find(keys, numbers);
+        BitSet numbers = index().find(keys);
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
             Change change = read(number);
             if (change.zxid() > zxid) {
@@ -94,6 +93,16 @@ final class ChangePage {
             }
         }
         return numbers.cardinality();
+    }
+
+    /** Of all changes under these keys. */
+    int bytesUnder(int[] keys) {
+        BitSet numbers = index().find(keys);
+        int bytes = 0;
+        for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
+            bytes += (number + 1 < count ? starts[number + 1] : packed.size()) - starts[number];
+        }
+        return bytes;
     }
 
     private ChangeIndex index() {

@@ -86,7 +86,7 @@ final class Reads {
     boolean mayBeLong(Pending asker) {
         ClientRequest request = asker.verdict == null ? asker.body : null;
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
-            return request instanceof MultiRead || (request instanceof SetWatches set && mayHaveMissedMuch(asker, set));
+            return request instanceof MultiRead || (request instanceof SetWatches set && hasMissedMuch(set));
         }
         int node = tree.find(request.path());
         return node != Tree.NONE
@@ -95,8 +95,21 @@ final class Reads {
                         : tree.childCount(node) > LONG_CHILDREN);
     }
 
-    private static boolean mayHaveMissedMuch(Pending asker, SetWatches set) {
-        return asker.frameBytes > LONG_BYTES || set.changesSince() >= 0;
+    private boolean hasMissedMuch(SetWatches set) {
+        return isAllKnown(set)
+                && recent.areWatchedLongerThan(LONG_BYTES, set.persistent(), set.recursive(), set.changesSince());
+    }
+
+    /** Whether it asks what its lasting watches have missed, and can be told. A zxid beyond the tree is from before the data were set back. */
+    private boolean isAllKnown(SetWatches set) {
+        return set.changesSince() >= 0
+                && set.changesSince() <= tree.lastZxid()
+                && recent.reachBackTo(set.changesSince());
+    }
+
+    /** It takes as long as a long reply. */
+    static boolean setsManyWatches(Pending asker) {
+        return asker.frameBytes > LONG_BYTES && asker.body instanceof SetWatches;
     }
 
     /** Data that belongs into the reply which was served last, and is not written there; null for none. */
@@ -149,9 +162,7 @@ final class Reads {
      * @return whether its lasting watches have missed nothing now
      */
     boolean setWatches(Pending asker, SetWatches set, WireOutput out) {
-        boolean known =
-                set.changesSince() >= 0 && set.changesSince() <= tree.lastZxid(); // Else the data were set back.
-        boolean complete = known && recent.reachBackTo(set.changesSince());
+        boolean complete = isAllKnown(set);
         MissedEvents missed = new MissedEvents(asker, set, acls, out);
         if (complete) {
             steps += missed.tell(recent, set.changesSince());

@@ -406,7 +406,7 @@ public final class SessionShard {
                 Connection connection = due.take();
                 if (connection.phase == Connection.Phase.KNOCKING) {
                     open(connection);
-                } else if (crowded && hasLongReadDue(connection)) {
+                } else if ((crowded || due.doesAnyWaitForRoom()) && hasLongReadDue(connection)) {
                     due.addLongReader(connection);
                 } else {
                     order.drain(connection, true);
@@ -429,7 +429,7 @@ public final class SessionShard {
 
     private boolean hasLongReadDue(Connection connection) {
         Pending next = connection.due();
-        return next != null && reads.mayBeLong(next);
+        return next != null && (Reads.setsManyWatches(next) || reads.mayBeLong(next));
     }
 
     private void open(Connection connection) {

@@ -41,9 +41,7 @@ class FleetTest {
     @Test
     void itPassesThoseThatHaveMissedMuchToo() {
         MISSING.forEach(path -> other.ok(Client.create(path.toString())));
-        List<Path> none = List.of();
-        fleet.forEach(each ->
-                each.send(new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(Path.ROOT), 0)));
+        fleet.forEach(each -> each.send(missedBelow(Path.ROOT)));
         bench.shard.endOfBurst();
 
         other.send(Client.getData("/"));
@@ -53,6 +51,21 @@ class FleetTest {
         assertThat(fleet.get(CLIENTS - 1).takenFrames()).isEmpty();
         finish();
         assertThat(fleet.get(CLIENTS - 1).takenFrames()).hasSize(PATHS + 1);
+    }
+
+    @Test
+    void onlyWhoHasMissedMuchWaitsForRoom() {
+        MISSING.forEach(path -> other.ok(Client.create(path.toString())));
+        bench.hasRoomForLongReplies = false;
+        fleet.get(0).send(missedBelow(Path.ROOT));
+        fleet.get(1).send(missedBelow(MISSING.get(7)));
+        bench.shard.endOfBurst();
+        assertThat(fleet.get(0).takenFrames()).isEmpty();
+        assertThat(fleet.get(1).takenFrames()).as("the event and the reply").hasSize(2);
+
+        bench.hasRoomForLongReplies = true;
+        finish();
+        assertThat(fleet.get(0).takenFrames()).hasSize(PATHS + 1);
     }
 
     @Test
@@ -96,5 +109,10 @@ class FleetTest {
         while (bench.shard.callAtNanos() != 0) {
             bench.shard.onDue();
         }
+    }
+
+    private static SetWatches missedBelow(Path top) {
+        List<Path> none = List.of();
+        return new SetWatches(OpCode.SET_WATCHES2, 0, none, none, none, none, List.of(top), 0);
     }
 }

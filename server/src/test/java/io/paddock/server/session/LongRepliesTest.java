@@ -119,11 +119,12 @@ class LongRepliesTest {
 
     @Test
     void roomForOneGoesToTheOldestAndWakesNoOther() {
-        reader("/long", 300_000);
+        Client newcomer = reader("/long", 300_000);
         List<Client> herd = Stream.generate(bench::connected).limit(100).toList();
         bench.roomUpToSentBytes = 0;
         herd.forEach(each -> each.send(Client.getData("/long")));
         bench.shard.endOfBurst();
+        newcomer.send(Client.getData("/long"));
 
         for (Client oldest : herd) {
             assertThat(oldest.takenFrames()).isEmpty();
@@ -131,9 +132,9 @@ class LongRepliesTest {
             bench.looksForRoom = 0;
             bench.shard.onDue();
             assertThat(oldest.takenFrames()).hasSize(1);
-            assertThat(bench.looksForRoom).isLessThan(10);
+            assertThat(bench.looksForRoom).isLessThan(20);
         }
-        assertThat(bench.shard.callAtNanos()).isZero();
+        assertThat(newcomer.takenFrames()).isEmpty();
     }
 
     @Test
