@@ -47,6 +47,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
     /** So much is read of a client while it does not take its replies: pings, above all, which say that it lives. */
     private static final int READ_BEHIND_OUTPUT_BYTES = 1 << 16;
 
+    /** A connection beyond a limit is refused after so many turns: of those that were accepted with it, many may be gone already. */
+    private static final int ADMISSION_TURNS = 4;
+
     /** A handshake begins with its type and the main number of the version; no frame is so long. */
     private static final int TLS_BEGINNING = FirstByte.HANDSHAKE << Byte.SIZE | 3;
 
@@ -111,13 +114,34 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             ctx.close();
             return;
         }
+        admit(remote, ADMISSION_TURNS);
+    }
+
+    private void admit(InetSocketAddress remote, int turnsLeft) {
         String refusal = limits.enter(remote.getAddress());
-        if (refusal != null) {
+        if (refusal == null) {
+            begin(context, remote);
+        } else {
+            context.channel().config().setAutoRead(false);
+            context.executor().schedule(() -> admitLate(remote, turnsLeft - 1, refusal), 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void admitLate(InetSocketAddress remote, int turnsLeft, String refusal) {
+        try {
+            if (turnsLeft > 0 && context.channel().isActive()) {
+                admit(remote, turnsLeft);
+                return;
+            }
             LIMIT_WARNINGS.warn(refusal);
             loop.guarded(SessionShard::onConnectionRefused);
-            ctx.close();
-            return;
+            context.close();
+        } catch (RuntimeException | Error broken) {
+            loop.fail(broken);
         }
+    }
+
+    private void begin(ChannelHandlerContext ctx, InetSocketAddress remote) {
         address = remote.getAddress();
         peer = remote;
         loop.entered();
@@ -132,6 +156,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
             enter(); // Else with the first frame: who the client is, is known behind the handshake.
         }
         closeIfSessionlessLater();
+        readIfWanted();
     }
 
     private void closeIfSessionlessLater() {

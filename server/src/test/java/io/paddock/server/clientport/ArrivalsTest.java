@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +41,7 @@ class ArrivalsTest {
 
     @Test
     void thoseThatCameWhileTheLoopWasBusyDoNotWaitForATurnEach() throws Exception {
-        InetSocketAddress address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        port.serve(meter -> {
-            loopIsBusy.complete(null);
-            allHaveDialled.join();
-            return null;
-        });
-        loopIsBusy.get();
+        InetSocketAddress address = bindAndKeepBusy();
         while (clients.size() < CLIENTS) {
             clients.add(new Socket(address.getAddress(), address.getPort()));
         }
@@ -54,6 +49,31 @@ class ArrivalsTest {
 
         // The system may still be at the handshakes of the last ones.
         assertThat(acceptedInATurn.get()).isGreaterThan(CLIENTS / 2);
+    }
+
+    @Test
+    void thoseThatAreGoneAlreadyKeepNobodyOut() throws Exception {
+        port.tune(60, 1_000, shard -> {});
+        InetSocketAddress address = bindAndKeepBusy();
+        for (int i = 0; i < CLIENTS; i++) {
+            new Socket(address.getAddress(), address.getPort()).close();
+        }
+        try (Socket last = new Socket(address.getAddress(), address.getPort())) {
+            last.getOutputStream().write("ruok".getBytes(StandardCharsets.US_ASCII));
+            allHaveDialled.complete(null);
+            assertThat(last.getInputStream()).hasContent("imok");
+        }
+    }
+
+    private InetSocketAddress bindAndKeepBusy() throws IOException {
+        InetSocketAddress address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        port.serve(meter -> {
+            loopIsBusy.complete(null);
+            allHaveDialled.join();
+            return null;
+        });
+        loopIsBusy.join();
+        return address;
     }
 
     private void onAccepted(Channel channel) {

@@ -186,6 +186,7 @@ final class ClientPortBench implements AfterEachCallback {
                             tls));
             channel.register();
             channel.freezeTime();
+            channel.runPendingTasks();
             channels.add(channel);
             return channel;
         } catch (UnknownHostException e) {

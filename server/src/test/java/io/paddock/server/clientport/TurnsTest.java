@@ -16,6 +16,8 @@ import io.paddock.server.replica.Submission;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that sends much at once shares its loop. Bytes go to the pipeline itself here, since {@code writeInbound} would run the next turns too. */
 class TurnsTest {
@@ -49,19 +51,24 @@ class TurnsTest {
         assertThat(channel.config().isAutoRead()).isTrue();
     }
 
-    @Test
-    void aClientThatHangsUpBeforeItsTurnStillEndsItsSession() {
+    @ParameterizedTest(name = "has stalled: {0}")
+    @ValueSource(booleans = {false, true})
+    void aClientThatHangsUpBeforeItsTurnStillEndsItsSession(boolean stalled) {
+        int writes = 2 * OUTSTANDING_MAX;
         channel.pipeline()
-                .fireChannelRead(frames(new Delete(Path.ROOT, -1), 1, REQUESTS)
+                .fireChannelRead(frames(new Delete(Path.ROOT, -1), 1, writes)
                         .writeInt(RequestHeader.BYTES)
-                        .writeInt(REQUESTS + 1)
+                        .writeInt(writes + 1)
                         .writeInt(OpCode.CLOSE_SESSION.code()));
+        if (stalled) {
+            channel.flushInbound();
+        }
         channel.unsafe().close(channel.voidPromise());
         channel.runPendingTasks();
         assertThat(port.submitted)
                 .extracting(
                         submission -> ((Submission.Write) submission).request().type())
-                .hasSize(REQUESTS + 1)
+                .hasSize(writes + 1)
                 .endsWith(OpCode.CLOSE_SESSION);
     }
 
@@ -72,12 +79,27 @@ class TurnsTest {
         assertThat(port.shard.outstanding()).isBetween(OUTSTANDING_MAX, OUTSTANDING_MAX + Turn.FRAMES_MAX);
         assertThat(channel.config().isAutoRead()).isFalse();
         while (!port.submitted.isEmpty()) {
-            port.settle();
-            channel.runPendingTasks();
+            settleOn(channel);
         }
         assertAllAreAnswered(requests);
         assertThat(channel.config().isAutoRead()).isTrue();
         assertThat(port.loop.crowd().share()).isEqualTo(Crowd.SHARED_REQUESTS);
+    }
+
+    @Test
+    void thoseThatHaveComeInABurstAreACrowdUntilItEnds() {
+        channel.pipeline().fireChannelRead(reads(1, 1));
+        assertThat(port.loop.crowd().share()).isEqualTo(Crowd.SHARED_REQUESTS / 2);
+        assertAllAreAnswered(1);
+        assertThat(port.loop.crowd().share()).isEqualTo(Crowd.SHARED_REQUESTS);
+    }
+
+    @Test
+    void requestsBehindTheConnectRequestGoOnWhenTheSessionIsThere() {
+        EmbeddedChannel eager = port.channel();
+        eager.writeInbound(ClientPortBench.frame(ClientPortBench.knock()).writeBytes(reads(1, REQUESTS)));
+        settleOn(eager);
+        assertThat(ClientPortBench.xids(eager)).hasSize(1 + REQUESTS).isSorted();
     }
 
     @Test
@@ -100,6 +122,12 @@ class TurnsTest {
         channel.pipeline().fireChannelRead(frames);
         assertThat(port.shard.outstanding()).isEqualTo(Crowd.SHARE_MIN / 4);
         assertAllAreAnswered(10);
+    }
+
+    /** Written to from outside, such a channel would run its tasks in the middle of the shard's flush, as no real loop does. */
+    private void settleOn(EmbeddedChannel loop) {
+        loop.eventLoop().execute(port::settle);
+        loop.flushInbound();
     }
 
     private void crowdTheLoop() {

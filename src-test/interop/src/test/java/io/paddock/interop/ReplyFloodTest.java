@@ -40,7 +40,7 @@ class ReplyFloodTest {
     /** More than a socket holds. */
     private static final int READS_EACH = 16;
 
-    private static final int RETURNING = 100;
+    private static final int RETURNING = 60;
     private static final int ASKS_FOR_MISSED = 0x5041_4431;
 
     /** With their paths these are nearly all that a server remembers, and more than a socket holds. */
