@@ -3,6 +3,7 @@ package io.paddock.server.replica;
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclSizes;
@@ -95,12 +96,14 @@ final class ChangePage {
         return numbers.cardinality();
     }
 
-    /** Of all changes under these keys. */
-    int bytesUnder(int[] keys) {
+    /** Of the changes that {@link #forEach} would show. */
+    int bytesUnder(int[] keys, long zxid) {
         BitSet numbers = index().find(keys);
         int bytes = 0;
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
-            bytes += (number + 1 < count ? starts[number + 1] : packed.size()) - starts[number];
+            if (BigEndian.int64(packed.array(), starts[number]) > zxid) {
+                bytes += (number + 1 < count ? starts[number + 1] : packed.size()) - starts[number];
+            }
         }
         return bytes;
     }

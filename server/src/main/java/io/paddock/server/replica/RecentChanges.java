@@ -87,14 +87,14 @@ public final class RecentChanges {
         return lookedAt;
     }
 
-    /** Whether what {@link #forEachWatched} looks at has more than so many bytes, which are about those of its events. Decodes none of it. */
+    /** Whether what {@link #forEachWatched} shows has more than so many bytes, which are about those of its events. Decodes none of it. */
     public boolean areWatchedLongerThan(
             int bytesMax, Collection<Path> persistent, Collection<Path> recursive, long zxid) {
         int[] keys = ChangeIndex.keysOf(persistent, recursive);
         long watchedBytes = 0;
         for (ChangePage page : pages) {
             if (page.lastZxid() > zxid && keys.length > 0 && watchedBytes <= bytesMax) {
-                watchedBytes += page.bytesUnder(keys);
+                watchedBytes += page.bytesUnder(keys, zxid);
             }
         }
         return watchedBytes > bytesMax;

@@ -41,6 +41,9 @@ final class Pending implements WriteRequest.Origin, AnsweredRequest {
     /** It is in the sum of large requests, whatever counts as large when it is answered. */
     boolean large;
 
+    /** Of a setWatches, once that was found out: it is asked again while it waits. */
+    boolean missedMuch;
+
     /** What the replica is asked; null if this is no write. */
     WriteRequest write;
 

@@ -40,8 +40,13 @@ final class ReadBudget {
     void served(int replyBytes, long walked) {
         requests++;
         bytes += replyBytes;
-        steps += walked;
         burstBytes += replyBytes;
+        walked(walked);
+    }
+
+    /** Also for a request that has to wait. */
+    void walked(long walked) {
+        steps += walked;
         burstSteps += walked;
     }
 

@@ -86,7 +86,7 @@ final class Reads {
     boolean mayBeLong(Pending asker) {
         ClientRequest request = asker.verdict == null ? asker.body : null;
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
-            return request instanceof MultiRead || (request instanceof SetWatches set && hasMissedMuch(set));
+            return request instanceof MultiRead || (request instanceof SetWatches set && hasMissedMuch(asker, set));
         }
         int node = tree.find(request.path());
         return node != Tree.NONE
@@ -95,9 +95,13 @@ final class Reads {
                         : tree.childCount(node) > LONG_CHILDREN);
     }
 
-    private boolean hasMissedMuch(SetWatches set) {
-        return isAllKnown(set)
-                && recent.areWatchedLongerThan(LONG_BYTES, set.persistent(), set.recursive(), set.changesSince());
+    private boolean hasMissedMuch(Pending asker, SetWatches set) {
+        if (!asker.missedMuch && isAllKnown(set)) {
+            steps += set.persistent().size() + set.recursive().size();
+            asker.missedMuch =
+                    recent.areWatchedLongerThan(LONG_BYTES, set.persistent(), set.recursive(), set.changesSince());
+        }
+        return asker.missedMuch;
     }
 
     /** Whether it asks what its lasting watches have missed, and can be told. A zxid beyond the tree is from before the data were set back. */

@@ -408,6 +408,7 @@ public final class SessionShard {
                     open(connection);
                 } else if ((crowded || due.doesAnyWaitForRoom()) && hasLongReadDue(connection)) {
                     due.addLongReader(connection);
+                    budget.walked(reads.takeSteps());
                 } else {
                     order.drain(connection, true);
                 }

@@ -110,6 +110,15 @@ class RecentChangesTest {
     }
 
     @Test
+    void whatWasSeenDoesNotCountAsMissed() {
+        add(8);
+        add(9);
+        List<Path> watched = List.of(Path.of("/a8"));
+        assertThat(recent.areWatchedLongerThan(0, watched, List.of(), 7)).isTrue();
+        assertThat(recent.areWatchedLongerThan(0, watched, List.of(), 8)).isFalse();
+    }
+
+    @Test
     void changesElsewhereAreNotLookedAt() {
         for (long zxid = 8; zxid < 15_000; zxid++) {
             add(zxid);
