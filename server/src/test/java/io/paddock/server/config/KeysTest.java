@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,15 +62,14 @@ class KeysTest {
     @Test
     void everyKeyOfTheDocumentationIsKnown() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "operations", "configuration.md"));
-        String tables = page.substring(0, page.indexOf("Environment of the scripts"));
-        List<String> names = Pattern.compile("^\\| (`[^|]*`) \\|", Pattern.MULTILINE)
-                .matcher(tables)
+        // The lines of the examples. Environment variables begin with a capital letter.
+        List<String> names = Pattern.compile("^([a-z0-9][\\w.]*)=", Pattern.MULTILINE)
+                .matcher(page)
                 .results()
-                .flatMap(row -> Stream.of(row.group(1).replace("`", "").split(", ")))
-                .map(name -> name.replaceFirst("^-D(zookeeper\\.)?", ""))
+                .map(line -> line.group(1))
                 .toList();
         assertThat(names)
-                .hasSizeGreaterThan(20)
+                .hasSizeGreaterThan(10)
                 .allSatisfy(name -> assertThat(Keys.isKnown(name)).as(name).isTrue());
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -20,15 +19,20 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page docs/operations/reference.md says what the server has. A new key, metric or word is a row there, or for a key in a table of
- * another page for operators. {@code -Dreference.rewrite=true} writes the table of the keys without effect anew.
+ * Compares docs/operations/reference.md with the server. A new key, metric or four-letter command needs a row there.
+ * {@code -Dreference.rewrite=true} regenerates the table of keys without effect.
  */
 class ReferenceTest {
 
-    private static final Path PAGES = Path.of(System.getProperty("paddock.root"), "docs/operations");
-    private static final Path PAGE = PAGES.resolve("reference.md");
+    private static final Path PAGE = Path.of(System.getProperty("paddock.root"), "docs/operations/reference.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
-    private static final String WITHOUT_EFFECT = "### Known, and without effect";
+    private static final String KEYS = "## Configuration keys";
+    private static final String TLS_KEYS = "### TLS stores and protocols";
+    private static final String WITHOUT_EFFECT = "## Keys without effect";
+
+    /** Leaving these unset differs from setting them to their fallback, so the page must not call that the default. */
+    private static final Set<Key> WITHOUT_DEFAULT =
+            Set.of(Keys.FIPS_MODE, Keys.PURGE_INTERVAL, Keys.OBSERVER_SYNC_ENABLED, Keys.IO_THREADS);
 
     /** The cells of a row of a table. */
     private static List<String> cells(String row) {
@@ -46,52 +50,66 @@ class ReferenceTest {
                 .toList();
     }
 
+    /** The lines below a heading, including its subsections. */
     private static List<String> section(String heading) throws IOException {
         List<String> lines = Files.readAllLines(PAGE);
         int from = lines.indexOf(heading) + 1;
         assertThat(from).as("%s in %s", heading, PAGE).isPositive();
+        String nextSection = "#{1," + heading.indexOf(' ') + "} .*";
         int to = from;
-        while (to < lines.size() && !lines.get(to).startsWith("#")) {
+        while (to < lines.size() && !lines.get(to).matches(nextSection)) {
             to++;
         }
         return lines.subList(from, to);
     }
 
+    /** The rows of keys with their full names. The TLS table omits the two prefixes. */
+    private static List<String> keyRows() throws IOException {
+        List<String> rows = new ArrayList<>(rows(KEYS));
+        rows.removeAll(rows(TLS_KEYS));
+        return rows;
+    }
+
     @Test
-    void everyKeyThatIsReadStandsInATable() throws IOException {
-        Set<String> explained = new HashSet<>();
-        try (Stream<Path> pages = Files.list(PAGES)) {
-            for (Path page : pages.filter(Files::isRegularFile).toList()) {
-                Files.readAllLines(page).stream()
-                        .filter(line -> line.startsWith("| "))
-                        .forEach(row -> explained.addAll(names(cells(row).get(0))));
+    void everyKeyThatIsReadHasOneRow() throws IOException {
+        List<String> written = new ArrayList<>();
+        for (String row : keyRows()) {
+            written.add(names(cells(row).get(0)).get(0));
+        }
+        for (String row : rows(TLS_KEYS)) {
+            for (String name : names(cells(row).get(0))) {
+                written.add(TlsKeys.CLIENTS + name);
+                written.add(TlsKeys.SERVERS + name);
             }
         }
-        assertThat(Keys.all().stream().filter(key -> key.meaning() == null).map(Key::name))
-                .as("keys; those that no page for operators explains want a row in %s", PAGE)
-                .allMatch(name -> explained.contains(name)
-                        || explained.contains("-D" + name)
-                        || explained.contains("-D" + Key.PREFIX + name)
-                        || explained.contains(name.replaceFirst("^ssl\\.(quorum\\.)?", "")));
+        assertThat(written)
+                .as("the keys in %s", PAGE)
+                .containsExactlyInAnyOrderElementsOf(Keys.all().stream()
+                        .filter(key -> key.meaning() == null)
+                        .map(Key::name)
+                        .toList());
     }
 
     @Test
     void eachKeyOfThePageIsReadWhereAndWithTheDefaultThatItSays() throws IOException {
-        check("### In `zoo.cfg`", Set.of(Scope.FILE));
-        check("### In `zoo.cfg`, or as `-Dzookeeper.<key>`", Set.of(Scope.PREFIXED, Scope.PREFIXED_OR_BARE));
-        check("### As `-D<key>` only", Set.of(Scope.BARE));
-    }
-
-    private static void check(String heading, Set<Scope> scopes) throws IOException {
-        for (String row : rows(heading)) {
+        for (String row : keyRows()) {
             List<String> written = names(cells(row).get(0));
             Key key = Keys.named(written.get(0));
             assertThat(key).as(row).isNotNull();
-            assertThat(key.meaning()).as("%s has no effect, as %s", row, key).isNull();
-            assertThat(scopes).as(row).contains(key.scope());
             assertThat(written.subList(1, written.size())).as(row).isEqualTo(key.aliases());
-            assertThat(cells(row).get(1)).as(row).isEqualTo(shown(key.fallback()));
+            assertThat(cells(row).get(1))
+                    .as(row)
+                    .isEqualTo(shown(WITHOUT_DEFAULT.contains(key) ? null : key.fallback()));
+            assertThat(cells(row).get(2)).as(row).isEqualTo(setIn(key.scope()));
         }
+    }
+
+    private static String setIn(Scope scope) {
+        return switch (scope) {
+            case FILE -> "file";
+            case PREFIXED, PREFIXED_OR_BARE -> "both";
+            case BARE -> "`-D`";
+        };
     }
 
     private static String shown(String fallback) {
@@ -147,7 +165,7 @@ class ReferenceTest {
 
     @Test
     void everyFourLetterWordIsThereOnce() throws IOException {
-        List<String> written = rows("## Four-letter words").stream()
+        List<String> written = rows("## Four-letter commands").stream()
                 .flatMap(row -> names(cells(row).get(0)).stream())
                 .toList();
         assertThat(written)
