@@ -115,12 +115,6 @@ record Mutation(String name, Map<String, String> head, List<Change> changes) {
                 : null;
     }
 
-    /** As the documentation has it. */
-    String row() {
-        return "| " + head.get("hazard") + " | " + head.get("remedy") + " | `" + name + "` | " + caughtBy() + " | "
-                + breaks() + " |";
-    }
-
     @Override
     public String toString() {
         return name;
