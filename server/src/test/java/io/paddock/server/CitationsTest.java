@@ -52,7 +52,7 @@ class CitationsTest {
     private static final Pattern LINE_BREAK = Pattern.compile("\\R[ \\t]*(?:\\*(?!/)|//)?");
 
     /** What a page says of the classes, tests and mutations behind a rule, to the end of the paragraph. */
-    private static final Pattern KEEPERS = Pattern.compile("(?s)\\*\\*(?:Kept|Noticed)\\s+by\\*\\*.*?(?=\\n\\n|\\z)");
+    private static final Pattern KEEPERS = Pattern.compile("(?s)\\*\\*(?:Code|Tests):\\*\\*.*?(?=\\n\\n|\\z)");
 
     /** A class, with or without room and member, or a mutation; {@code h05-...} stands for several. */
     private static final Pattern KEEPER =
@@ -113,6 +113,7 @@ class CitationsTest {
         TreeSet<String> names = new TreeSet<>();
         sources().forEach(source -> names.add(source.getFileName().toString().replaceFirst("\\.\\w+$", "")));
         List<String> lost = new ArrayList<>();
+        assertThat(Files.readString(PAGES.resolve(HAZARDS + ".md"))).containsPattern(KEEPERS);
         try (Stream<Path> pages = Files.list(PAGES)) {
             for (Path page : pages.toList()) {
                 KEEPERS.matcher(Files.readString(page))
