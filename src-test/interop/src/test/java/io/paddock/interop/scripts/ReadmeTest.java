@@ -97,7 +97,7 @@ class ReadmeTest {
         assertThat(paddock.home().resolve("conf/zoo_sample.cfg")).isRegularFile();
         assertThat(paddock.home().resolve("conf/logback.xml")).isRegularFile();
         assertThat(paddock.home().resolve("conf/zoo.cfg")).doesNotExist();
-        assertThat(paddock.home().resolve("docs/operations/install.md")).isRegularFile();
+        assertThat(paddock.home().resolve("docs/start/install.md")).isRegularFile();
         assertThat(paddock.home().resolve("lib")).isDirectoryContaining("glob:**/paddock-server-*.jar");
         for (String script :
                 new String[] {"zkCli.sh", "zkEnsemble.sh", "zkServer.sh", "zkCleanup.sh", "zkServer-initialize.sh"}) {

@@ -15,7 +15,7 @@ public final class ReadmeExample {
     public static void main(String[] args) throws Exception {
         try (Client client = Client.open(args[0])) {
             try (Lock.Held held = new Lock(client, "/locks/ledger").acquire()) {
-                append("an entry", held.token()); // The token grows: the ledger can refuse a late writer.
+                append("an entry", held.token()); // The fencing token lets the ledger reject a former holder.
             }
             LeaderElection.Listener work = new LeaderElection.Listener() {
                 @Override
