@@ -91,7 +91,7 @@ final class LinkLogin {
             try {
                 token = step.take();
             } catch (SaslException | RuntimeException refused) {
-                String why = SaslFailure.reason(refused).replace("No login with " + login + ": ", "");
+                String why = SaslFailure.reason(refused).replace("JAAS login failed for " + login + ": ", "");
                 owner.execute(() -> line.refused("no login with " + login + ": " + why));
                 return;
             }

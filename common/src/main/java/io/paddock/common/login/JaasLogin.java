@@ -58,7 +58,7 @@ public final class JaasLogin {
     }
 
     private static LoginException noLogin(JaasSection section, String why) {
-        return new LoginException("No login with " + section.where() + ": " + why);
+        return new LoginException("JAAS login failed for " + section.where() + ": " + why);
     }
 
     /** With {@code isInitiator=false} Java looks into the table only when the first client comes. */

@@ -27,14 +27,14 @@ public final class ClientLogin {
         }
     }
 
-    private final SaslAcceptor acceptor;
+    private final ClientSaslSetup setup;
     private final Identities identities;
     private final ErrorCode refusal;
     private final LongAdder failures;
     private SaslExchange exchange;
 
-    ClientLogin(SaslAcceptor acceptor, Identities identities, ErrorCode refusal, LongAdder failures) {
-        this.acceptor = acceptor;
+    ClientLogin(ClientSaslSetup setup, Identities identities, ErrorCode refusal, LongAdder failures) {
+        this.setup = setup;
         this.identities = identities;
         this.refusal = refusal;
         this.failures = failures;
@@ -46,12 +46,12 @@ public final class ClientLogin {
      * @param who the identities of the connection so far
      */
     public Step answer(byte[] token, List<AuthId> who) {
-        if (acceptor == null) {
+        if (setup == null) {
             return new Step(ErrorCode.OK, null, who, null);
         }
         try {
             if (exchange == null) {
-                exchange = acceptor.begin();
+                exchange = setup.begin();
             }
             byte[] answer = exchange.answer(token);
             if (!exchange.isComplete()) {

@@ -1,16 +1,11 @@
 package io.paddock.server.auth;
 
 import io.paddock.common.ErrorCode;
-import io.paddock.common.login.JaasLogin;
 import io.paddock.common.login.JaasSection;
-import io.paddock.common.login.SaslFailure;
 import io.paddock.server.config.SaslConfig;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.login.LoginException;
-import javax.security.sasl.SaslException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,85 +16,47 @@ public final class ClientLogins {
     public static final ClientLogins NONE = new ClientLogins(null, null, ErrorCode.OK);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientLogins.class);
-    private static final String PROTOCOL = "zookeeper";
-    private static final String DIGEST_REALM = "zk-sasl-md5";
-    private static final String SUPER_USER = "super";
 
     /** The tag with which its first token begins (RFC 2743, 3.1). */
     private static final byte GSS_TOKEN = 0x60;
 
-    private final SaslAcceptor acceptor;
+    private final ClientSaslSetup setup;
     private final Identities identities;
     private final ErrorCode refusal;
     private final LongAdder failures = new LongAdder();
 
     /** @param refusal what a client that fails is told before its connection ends; OK if it may stay, unauthenticated */
-    private ClientLogins(SaslAcceptor acceptor, Identities identities, ErrorCode refusal) {
-        this.acceptor = acceptor;
+    private ClientLogins(ClientSaslSetup setup, Identities identities, ErrorCode refusal) {
+        this.setup = setup;
         this.identities = identities;
         this.refusal = refusal;
     }
 
-    /**
-     * As the JAAS file of this JVM says. Throws {@link UnusableLogin} if logins are configured and cannot work.
-     */
+    /** Reads the JAAS file of this JVM. A mistake in it is logged and makes SASL authentication fail; it does not stop the server. */
     public static ClientLogins open(SaslConfig config, AuthOptions options) {
-        try {
-            return tryOpen(config, options);
-        } catch (LoginException unusable) {
-            throw new UnusableLogin(unusable);
-        }
-    }
-
-    private static ClientLogins tryOpen(SaslConfig config, AuthOptions options) throws LoginException {
         if (!config.configured() && !config.schemeOn() && !config.required()) {
             return NONE; // Without a look for other configurations, which takes time at each start.
         }
-        JaasSection section = JaasSection.find(config.section());
-        if (section == null) {
-            return without(config);
+        if (lacksSection(config)) {
+            LOG.warn(
+                    "{}. SASL authentication is off{}. To turn it on, provide a JAAS file with a '{}' section, or set"
+                            + " sasl.serverconfig to the name of another section",
+                    ClientSaslSetup.missingSection(config),
+                    options.enforcedSchemes().equals(List.of(SaslScheme.NAME))
+                            ? ", but the configuration requires it, so this server rejects every client"
+                            : "",
+                    config.section());
+            return NONE;
         }
-        PrincipalRules rules = rules(config);
-        JaasLogin login = JaasLogin.open(section);
-        Map<String, String> users = new HashMap<>(section.users());
-        if (config.superPassword() != null) {
-            users.put(SUPER_USER, config.superPassword());
-        }
-        if (!login.isKerberos() && users.isEmpty()) {
-            throw new LoginException("There is nobody who could log in by " + section.where()
-                    + ": it needs a Krb5LoginModule, or a DigestLoginModule with options user_<name>=\"<password>\"");
-        }
-        SaslAcceptor acceptor = new SaslAcceptor(login, PROTOCOL, DIGEST_REALM, users, rules::idOf);
-        try {
-            acceptor.begin(); // What would fail for every client fails now.
-        } catch (SaslException unusable) {
-            throw new LoginException(
-                    "Clients cannot log in by " + section.where() + ": " + SaslFailure.reason(unusable));
-        }
-        LOG.info(
-                "Clients log in by SASL, {} with {}",
-                login.isKerberos() ? "GSSAPI as " + login.principal() : "DIGEST-MD5",
-                section.where());
-        if (!config.schemeOn()) {
-            LOG.warn("Clients can log in by SASL, but permissions of scheme sasl cannot be set: that needs"
-                    + " authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
-        }
-        return new ClientLogins(acceptor, new Identities(options), refusal(config, options));
+        return new ClientLogins(new ClientSaslSetup(config), new Identities(options), refusal(config, options));
     }
 
-    private static ClientLogins without(SaslConfig config) throws LoginException {
-        String what = config.configured()
-                ? "No JAAS configuration section named '" + config.section() + "' was found in '" + JaasSection.file()
-                        + "'"
-                : "No JAAS file is named by -D" + JaasSection.FILE_PROPERTY;
-        if (config.required() || (config.configured() && config.schemeOn())) {
-            throw new LoginException(
-                    what + ", so no client could log in by SASL. Add the section, or name another one by"
-                            + " sasl.serverconfig; to do without SASL take its keys out of the configuration");
-        } else if (config.schemeOn() || config.configured()) {
-            LOG.warn("{}: no client can log in by SASL", what);
+    private static boolean lacksSection(SaslConfig config) {
+        try {
+            return JaasSection.find(config.section()) == null;
+        } catch (LoginException unreadable) {
+            return false; // The file may have the section. ClientSaslSetup reports the error.
         }
-        return NONE;
     }
 
     private static ErrorCode refusal(SaslConfig config, AuthOptions options) {
@@ -109,33 +66,9 @@ public final class ClientLogins {
         return config.keepsFailed() ? ErrorCode.OK : ErrorCode.AUTH_FAILED;
     }
 
-    private static PrincipalRules rules(SaslConfig config) throws LoginException {
-        if (config.needsKerberos() && ownRealm().isEmpty()) {
-            throw new LoginException(
-                    "requireKerberosConfig is true, and this machine has no Kerberos configuration with a"
-                            + " default realm. Name one by -Djava.security.krb5.conf=<file>");
-        }
-        try {
-            return new PrincipalRules(
-                    config.principalRules(), config.withHost(), config.withRealm(), ClientLogins::ownRealm);
-        } catch (IllegalArgumentException wrong) {
-            throw new LoginException("security.auth_to_local has a rule that is none: " + wrong.getMessage()
-                    + "; expected DEFAULT or RULE:[n:format](condition)s/from/to/");
-        }
-    }
-
-    /** Of Kerberos on this machine; empty if there is none. */
-    private static String ownRealm() {
-        try {
-            return new KerberosPrincipal("somebody").getRealm();
-        } catch (IllegalArgumentException noRealm) {
-            return "";
-        }
-    }
-
     /** For one connection. */
     public ClientLogin begin() {
-        return new ClientLogin(acceptor, identities, refusal, failures);
+        return new ClientLogin(setup, identities, refusal, failures);
     }
 
     /**
@@ -143,8 +76,8 @@ public final class ClientLogins {
      * challenge, so the client gives up, or goes on as nobody, without a failure here.
      */
     public boolean isOfAnotherMechanism(byte[] token) {
-        return acceptor != null
-                && !acceptor.isKerberos()
+        return setup != null
+                && setup.usesPasswords()
                 && token != null
                 && token.length > 0
                 && (token[0] == GSS_TOKEN || token[0] == 0);
@@ -162,6 +95,6 @@ public final class ClientLogins {
 
     /** True if steps of a login may take long: then they are not for event loops. */
     public boolean areSlow() {
-        return acceptor != null && acceptor.isSlow();
+        return setup != null && setup.isSlow();
     }
 }

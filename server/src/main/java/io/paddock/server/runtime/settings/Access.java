@@ -33,11 +33,7 @@ public record Access(
 
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
-    /**
-     * Throws {@link io.paddock.server.auth.UnusableLogin} if clients are to log in in a way that cannot work.
-     *
-     * @param tls by which clients may show certificates
-     */
+    /** Logs each mistake in the authentication setup. A mistake never admits a client. */
     public static Access of(AccessConfig config, SaslConfig sasl, TlsConfig tls) {
         AuthOptions options = AuthOptions.of(config, tls.clients() != null, tls.clientName() == null);
         for (String provider : AuthOptions.unknownProviders(config)) {
