@@ -1,18 +1,29 @@
 #!/usr/bin/env bash
-# Begins a container: writes the configuration that the environment describes, by the names and with the defaults of
-# ZooKeeper's official image, unless there is one, and becomes the command.
+# Starts a container. Unless a zoo.cfg exists, writes one from the environment, with the variables and defaults of ZooKeeper's
+# official image. Then runs the command.
 set -eu
 
 data=${ZOO_DATA_DIR:-/data}
 logs=${ZOO_DATA_LOG_DIR:-/datalog}
+folder=${ZOO_CONF_DIR:-/conf}
 export ZOO_LOG_DIR=${ZOO_LOG_DIR:-/logs}
 
-# Without --user the image is nobody's root. Who starts it as root has volumes that belong to root.
+# A container that starts as root gives its volumes to the server's user. A read-only mount, or an NFS export that squashes
+# root, refuses that and may still be usable: require_writable reports the directories that matter.
 if [ "${1-}" = zkServer.sh ] && [ "$(id -u)" = 0 ]; then
-  mkdir -p "$data" "$logs" "$ZOO_LOG_DIR"
-  chown -R 1000:1000 "$data" "$logs" "$ZOO_LOG_DIR" "${ZOO_CONF_DIR:-/conf}"
+  mkdir -p "$data" "$logs" "$ZOO_LOG_DIR" 2>/dev/null || true
+  chown -R 1000:1000 "$data" "$logs" "$ZOO_LOG_DIR" "$folder" 2>/dev/null || true
   exec setpriv --reuid=1000 --regid=1000 --clear-groups "$0" "$@"
 fi
+
+# require_writable DIRECTORY VARIABLE
+require_writable() {
+  mkdir -p "$1" 2>/dev/null && [ -w "$1" ] && return
+  echo "Error: $1 ($2) is not writable for user $(id -u), which runs the server." \
+    "Mount the volume read-write and make $(id -u):$(id -g) its owner: chown -R $(id -u):$(id -g) on the host," \
+    "or fsGroup: $(id -g) in Kubernetes. A container that starts as root (--user 0) changes the owner itself." >&2
+  exit 3
+}
 
 configuration() {
   local line
@@ -46,14 +57,28 @@ member() {
   esac
 }
 
-folder=${ZOO_CONF_DIR:-/conf}
 if [ ! -f "$folder/zoo.cfg" ]; then
-  # Where the root file system is read-only and no volume is mounted there, the temporary folder takes it.
-  [ -w "$folder" ] || folder=$(mktemp -d)
+  require_writable "$data" ZOO_DATA_DIR
+  require_writable "$logs" ZOO_DATA_LOG_DIR
+  if [ ! -w "$folder" ]; then
+    folder=${TMPDIR:-/tmp}/paddock-conf # probe.sh looks here too.
+    require_writable "$folder" "used because ZOO_CONF_DIR is read-only"
+  fi
   configuration >"$folder/zoo.cfg"
 fi
 export ZOOCFGDIR=$folder
-mkdir -p "$data" "$logs"
-[ -f "$data/myid" ] || member >"$data/myid"
+mkdir -p "$logs" 2>/dev/null || true # A mounted zoo.cfg may name another directory.
+if [ ! -f "$data/myid" ]; then
+  require_writable "$data" ZOO_DATA_DIR
+  member >"$data/myid"
+fi
+
+# The AdminServer answers at the container's address, without the commands that download or replace all znodes. Keys in
+# zoo.cfg and later flags override these defaults. An operator who sets the address gets the server's own defaults.
+if ! grep -qs '^[[:space:]]*admin\.serverAddress' "$folder/zoo.cfg" \
+  && [[ "${SERVER_JVMFLAGS-} ${JVMFLAGS-}" != *-Dzookeeper.admin.serverAddress=* ]]; then
+  defaults="-Dzookeeper.admin.serverAddress=0.0.0.0 -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false"
+  export SERVER_JVMFLAGS="$defaults ${SERVER_JVMFLAGS-}"
+fi
 
 exec "$@"

@@ -133,7 +133,6 @@ class ContainerTest extends WithOneServer {
         int port = FreePorts.one();
         environment.put("ZOO_SERVERS", "server.1=127.0.0.1:2888:3888;127.0.0.1:" + port);
         environment.put("ZOO_ADMINSERVER_ENABLED", "false");
-        environment.put("ZOO_PROBE_PORT", Integer.toString(port));
         Process container = paddock.process(
                         environment, step("entrypoint.sh"), "env", "zkServer.sh", "start-foreground")
                 .redirectErrorStream(true)
@@ -147,6 +146,9 @@ class ContainerTest extends WithOneServer {
                                         .exitCode())
                                 .isZero());
             }
+            Map<String, String> elsewhere = Map.of("ZOO_PROBE_PORT", Integer.toString(port));
+            assertThat(paddock.run(elsewhere, step("probe.sh"), "serving").exitCode())
+                    .isZero();
             container.destroy();
             assertThat(container.waitFor(60, TimeUnit.SECONDS)).isTrue();
             assertThat(container.exitValue()).isEqualTo(143);
@@ -156,6 +158,13 @@ class ContainerTest extends WithOneServer {
         }
         assertThat(paddock.run(environment, step("probe.sh"), "alive").exitCode())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void theUnitKeepsTheDataPrivate() {
+        assertThat(Installation.repository().resolve("deploy/systemd/paddock.service"))
+                .content()
+                .contains("\nStateDirectoryMode=0700\n", "\nUMask=0077\n");
     }
 
     @Test
