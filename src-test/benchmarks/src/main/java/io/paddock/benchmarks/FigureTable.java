@@ -3,6 +3,8 @@ package io.paddock.benchmarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Figures as lines of text: aligned for a terminal, or as a table in Markdown. Owned by whoever fills it. */
@@ -42,23 +44,27 @@ final class FigureTable {
     String aligned() {
         int[] widths = widths();
         StringBuilder text = new StringBuilder();
-        append(text, head, widths, "", "  ", "");
-        rows.forEach(row -> append(text, row, widths, "", "  ", ""));
+        append(text, head, widths);
+        rows.forEach(row -> append(text, row, widths));
         return text.toString();
     }
 
+    /** The table for the manual: without the aims, and without the columns of servers that did not run. */
     String markdown() {
-        int[] widths = widths();
-        StringBuilder text = new StringBuilder();
-        append(text, head, widths, "| ", " | ", " |");
-        List<String> rule = new ArrayList<>();
-        for (int i = 0; i < widths.length; i++) {
-            widths[i] = Math.max(3, widths[i]);
-            rule.add("-".repeat(widths[i] - 1) + (isNumber(i) ? ":" : "-"));
-        }
-        append(text, rule, widths, "| ", " | ", " |");
-        rows.forEach(row -> append(text, row, widths, "| ", " | ", " |"));
-        return text.toString();
+        List<Integer> columns = IntStream.range(0, head.size() - 2)
+                .filter(column -> rows.stream().anyMatch(row -> !row.get(column).equals("-")))
+                .boxed()
+                .toList();
+        List<List<String>> lines = new ArrayList<>(rows);
+        lines.add(0, head);
+        lines.add(
+                1,
+                IntStream.range(0, head.size())
+                        .mapToObj(column -> isNumber(column) ? "--:" : "---")
+                        .toList());
+        return lines.stream()
+                .map(line -> columns.stream().map(line::get).collect(Collectors.joining(" | ", "| ", " |\n")))
+                .collect(Collectors.joining());
     }
 
     private int[] widths() {
@@ -72,14 +78,13 @@ final class FigureTable {
         return widths;
     }
 
-    private void append(
-            StringBuilder text, List<String> row, int[] widths, String before, String between, String after) {
-        StringBuilder line = new StringBuilder(before);
+    private void append(StringBuilder text, List<String> row, int[] widths) {
+        StringBuilder line = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {
             String padding = " ".repeat(widths[i] - row.get(i).length());
-            line.append(i == 0 ? "" : between).append(isNumber(i) ? padding + row.get(i) : row.get(i) + padding);
+            line.append(i == 0 ? "" : "  ").append(isNumber(i) ? padding + row.get(i) : row.get(i) + padding);
         }
-        text.append(line.append(after).toString().stripTrailing()).append('\n');
+        text.append(line.toString().stripTrailing()).append('\n');
     }
 
     private boolean isNumber(int column) {
