@@ -1,12 +1,17 @@
 /**
- * The client: what an application says to a ZooKeeper service, Paddock or Apache's, and what it is told.
+ * The client library, for Paddock and ZooKeeper servers.
  *
  * <p>{@link Client} is asynchronous, {@link BlockingClient} waits for it; {@link ClientBuilder} opens one. Requests that
  * need more than a path are immutable values ({@link NewNode}, {@link Transaction}, {@link ReadBatch}), results are
  * records, failures are {@link ClientException}s whose type says whether the operation can have happened.
  *
- * <p>This room holds the words; the rooms below do the work: {@code session} the session and its requests, {@code watch}
- * who watches what, {@code transport} sockets and threads. {@code recipes} is built on the words alone. <b>Uses:</b>
- * {@code common}; {@code session} in {@code ClientBuilder.open} only. <b>Rules:</b> specification, client protocol.
+ * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases. The packages
+ * {@code recipes} and {@code micrometer} are public API too, and so are the few types of other packages that say so, such as
+ * {@link io.paddock.common.Stat} and {@link io.paddock.client.transport.ClientLoop}. A member whose signature names an internal
+ * type is internal.
+ *
+ * <p>Internal packages do the work: {@code session} runs the session and its requests, {@code watch} tracks watches, and {@code
+ * transport} owns sockets and threads. <b>Uses:</b> {@code common}; {@code session} in {@code ClientBuilder.open} only.
+ * <b>Rules:</b> specification, client protocol.
  */
 package io.paddock.client;

@@ -7,5 +7,9 @@
  *
  * <p>Everything here is an immutable value or has no state, but for the cache {@code KnownAcls}, which changes no
  * result; all may be used by any thread. <b>Uses:</b> nothing but the JDK.
+ *
+ * <p><b>Public API:</b> {@link Acl}, {@link AuthId}, {@link CreateMode}, {@link ErrorCode}, {@link OpCode}, {@link Path}, {@link Stat}
+ * and {@link Zxid}. The other types and the subpackages are internal, except for {@link io.paddock.common.protocol.AddWatchMode},
+ * {@link io.paddock.common.protocol.WatchType} and {@link io.paddock.common.tls.TlsProblem}.
  */
 package io.paddock.common;

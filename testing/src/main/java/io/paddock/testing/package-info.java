@@ -7,5 +7,7 @@
  *
  * <p><b>Uses:</b> the server, as {@code io.paddock.server.embedded} runs it, and the places where it lets tests in: {@code
  * io.paddock.server.runtime.machine}.
+ *
+ * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
  */
 package io.paddock.testing;

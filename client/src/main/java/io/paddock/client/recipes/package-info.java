@@ -8,5 +8,10 @@
  *
  * <p>Listeners run on the client's callback executor and must not block on the client. <b>Uses:</b> {@code client} (its
  * words only), {@code common}.
+ *
+ * <p><b>ACLs.</b> Recipes create their znodes and missing parents with the client's {@linkplain
+ * io.paddock.client.ClientBuilder#defaultAcl(java.util.List) default ACL}. Without one, any client can change or delete them.
+ *
+ * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
  */
 package io.paddock.client.recipes;

@@ -4,5 +4,7 @@
  * io.paddock.client.transport.ChannelSetup} is where TLS comes in.
  *
  * <p><b>Owner:</b> the I/O thread; the pool of threads for callbacks may be used by any. <b>Uses:</b> {@code common}.
+ *
+ * <p><b>Internal.</b> Any release may change this package. Only {@code ClientLoop} and {@code ChannelSetup} are public API.
  */
 package io.paddock.client.transport;

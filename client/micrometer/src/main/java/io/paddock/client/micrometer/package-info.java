@@ -3,5 +3,7 @@
  * io.paddock.client.micrometer.ClientTraces} makes each request a part of the trace that it belongs to.
  *
  * <p><b>Uses:</b> the words of {@code io.paddock.client} alone.
+ *
+ * <p><b>Public API.</b> Programs that use this package keep compiling and running with later releases.
  */
 package io.paddock.client.micrometer;
