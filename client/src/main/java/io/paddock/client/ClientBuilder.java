@@ -4,6 +4,7 @@ import io.paddock.client.session.SessionClient;
 import io.paddock.client.transport.ChannelSetup;
 import io.paddock.client.transport.ClientLoop;
 import io.paddock.client.transport.TlsSetup;
+import io.paddock.common.Acl;
 import io.paddock.common.tls.TlsProblem;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * What a {@link Client} is to be like. Everything but the connect string has a default. Owned by the thread that fills it.
@@ -29,7 +32,7 @@ public final class ClientBuilder {
     private boolean readOnlyAllowed;
     private boolean renewed;
     private Executor callbackExecutor;
-    private final List<SessionListener> listeners = new ArrayList<>();
+    private final List<Supplier<SessionListener>> listeners = new ArrayList<>();
     private final List<RequestListener> requestListeners = new ArrayList<>();
     private final List<Credential> credentials = new ArrayList<>();
     private SessionInfo resumed;
@@ -41,6 +44,7 @@ public final class ClientBuilder {
     private ChannelSetup channelSetup = ChannelSetup.PLAIN;
     private SaslLogin sasl;
     private boolean followsMembers;
+    private Function<String, List<Acl>> defaultAcl;
 
     /** An identity to show to every server: see {@link Client#addAuth}. */
     public record Credential(String scheme, byte[] auth) {}
@@ -102,7 +106,13 @@ public final class ClientBuilder {
 
     /** Told of the session from the first connection on. */
     public ClientBuilder listener(SessionListener listener) {
-        listeners.add(Objects.requireNonNull(listener));
+        Objects.requireNonNull(listener);
+        return listenerPerClient(() -> listener);
+    }
+
+    /** Like {@link #listener}, but each {@link #open} takes a new listener. Use this for listeners that keep the state of one client. */
+    public ClientBuilder listenerPerClient(Supplier<SessionListener> factory) {
+        listeners.add(Objects.requireNonNull(factory));
         return this;
     }
 
@@ -129,6 +139,31 @@ public final class ClientBuilder {
      */
     public ClientBuilder sasl(SaslLogin login) {
         sasl = Objects.requireNonNull(login);
+        return this;
+    }
+
+    /**
+     * Sets the ACL of every znode that this client creates without {@link NewNode#acl(List)}: directly, in a transaction, in a
+     * recipe, or as a recipe's missing parent. Without a default ACL such znodes get {@link Acl#OPEN}, and any client can change
+     * them. Existing znodes keep their ACLs.
+     *
+     * @throws IllegalArgumentException if the list is empty
+     */
+    public ClientBuilder defaultAcl(List<Acl> acl) {
+        List<Acl> copy = List.copyOf(acl);
+        if (copy.isEmpty()) {
+            throw new IllegalArgumentException("The default ACL is empty; it needs at least one entry");
+        }
+        return defaultAcl(path -> copy);
+    }
+
+    /**
+     * Like {@link #defaultAcl(List)}, with an ACL that depends on the path. The function gets the path without the chroot, and
+     * for a sequential znode without the number. It must be thread-safe and must not block. If it throws, or returns null or an
+     * empty list, the request is not sent and fails with {@link DidNotHappenException}, {@code INVALID_ACL}.
+     */
+    public ClientBuilder defaultAcl(Function<String, List<Acl>> aclOfPath) {
+        defaultAcl = Objects.requireNonNull(aclOfPath);
         return this;
     }
 
@@ -198,11 +233,14 @@ public final class ClientBuilder {
 
     /** A client that begins to connect now. */
     public Client open() {
+        List<SessionListener> all = new ArrayList<>();
+        for (Supplier<SessionListener> factory : listeners) {
+            all.add(factory.get());
+        }
         if (!followsMembers) {
-            return SessionClient.open(options(listeners));
+            return SessionClient.open(options(all));
         }
         MemberFollower follower = new MemberFollower(channelSetup != ChannelSetup.PLAIN);
-        List<SessionListener> all = new ArrayList<>(listeners);
         all.add(follower);
         SessionClient client = SessionClient.begin(options(all));
         return follower.follow(client, client::followMembers);
@@ -225,7 +263,8 @@ public final class ClientBuilder {
                 chosenLoop(),
                 channelSetup,
                 sasl,
-                List.copyOf(requestListeners));
+                List.copyOf(requestListeners),
+                defaultAcl);
     }
 
     /** Null for the shared one. */

@@ -2,17 +2,22 @@ package io.paddock.client;
 
 import io.paddock.client.transport.ChannelSetup;
 import io.paddock.client.transport.ClientLoop;
+import io.paddock.common.Acl;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
- * What {@link ClientBuilder} has gathered, in its words. Immutable.
+ * The settings that {@link ClientBuilder} has collected. Immutable.
+ *
+ * <p>A new component changes the canonical constructor. Keep the previous constructor, because compiled programs call it.
  *
  * @param callbackExecutor null for the shared pool
  * @param resumed null for a new session
  * @param loop null for the shared one
  * @param sasl null for none
+ * @param defaultAcl null for none; see {@link ClientBuilder#defaultAcl(Function)}
  */
 public record ClientOptions(
         ConnectString connectString,
@@ -30,4 +35,79 @@ public record ClientOptions(
         ClientLoop loop,
         ChannelSetup channelSetup,
         SaslLogin sasl,
-        List<RequestListener> requestListeners) {}
+        List<RequestListener> requestListeners,
+        Function<String, List<Acl>> defaultAcl) {
+
+    /** Options without a default ACL. */
+    public ClientOptions(
+            ConnectString connectString,
+            Duration sessionTimeout,
+            Duration connectionWait,
+            boolean readOnlyAllowed,
+            boolean renewed,
+            Executor callbackExecutor,
+            List<SessionListener> listeners,
+            List<ClientBuilder.Credential> credentials,
+            SessionInfo resumed,
+            int outstandingMax,
+            int requestBytesMax,
+            int replyBytesMax,
+            ClientLoop loop,
+            ChannelSetup channelSetup,
+            SaslLogin sasl,
+            List<RequestListener> requestListeners) {
+        this(
+                connectString,
+                sessionTimeout,
+                connectionWait,
+                readOnlyAllowed,
+                renewed,
+                callbackExecutor,
+                listeners,
+                credentials,
+                resumed,
+                outstandingMax,
+                requestBytesMax,
+                replyBytesMax,
+                loop,
+                channelSetup,
+                sasl,
+                requestListeners,
+                null);
+    }
+
+    /** Options without SASL, request listeners and a default ACL. */
+    public ClientOptions(
+            ConnectString connectString,
+            Duration sessionTimeout,
+            Duration connectionWait,
+            boolean readOnlyAllowed,
+            boolean renewed,
+            Executor callbackExecutor,
+            List<SessionListener> listeners,
+            List<ClientBuilder.Credential> credentials,
+            SessionInfo resumed,
+            int outstandingMax,
+            int requestBytesMax,
+            int replyBytesMax,
+            ClientLoop loop,
+            ChannelSetup channelSetup) {
+        this(
+                connectString,
+                sessionTimeout,
+                connectionWait,
+                readOnlyAllowed,
+                renewed,
+                callbackExecutor,
+                listeners,
+                credentials,
+                resumed,
+                outstandingMax,
+                requestBytesMax,
+                replyBytesMax,
+                loop,
+                channelSetup,
+                null,
+                List.of());
+    }
+}

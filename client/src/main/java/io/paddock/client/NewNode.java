@@ -9,7 +9,8 @@ import java.util.Objects;
 
 /**
  * A znode to create: {@code NewNode.ephemeral("/locks/a-").sequential().data("me")}. Immutable: each method gives another
- * one. Without more words it has no bytes of data (empty, not null) and is open to everybody.
+ * one. By default its data is empty (not null) and it gets the client's {@linkplain ClientBuilder#defaultAcl(List) default
+ * ACL}. If the client has no default ACL, the znode is open to everybody.
  */
 public final class NewNode {
 
@@ -21,7 +22,9 @@ public final class NewNode {
     private final String path;
     private final CreateMode mode;
     private final byte[] data;
+    /** Null if the caller has set none. */
     private final List<Acl> acl;
+
     private final long ttlMs;
 
     private NewNode(String path, CreateMode mode, byte[] data, List<Acl> acl, long ttlMs) {
@@ -37,7 +40,7 @@ public final class NewNode {
         if (mode.isTtl()) {
             throw new IllegalArgumentException("a TTL znode needs its time: NewNode.ttl");
         }
-        return new NewNode(Objects.requireNonNull(path, "path"), mode, EMPTY, Acl.OPEN, 0);
+        return new NewNode(Objects.requireNonNull(path, "path"), mode, EMPTY, null, 0);
     }
 
     /** Stays until it is deleted. */
@@ -64,7 +67,7 @@ public final class NewNode {
             throw new IllegalArgumentException("a TTL is 1 ms to " + TTL_MAX.toMillis() + " ms, not " + time);
         }
         return new NewNode(
-                Objects.requireNonNull(path, "path"), CreateMode.PERSISTENT_WITH_TTL, EMPTY, Acl.OPEN, time.toMillis());
+                Objects.requireNonNull(path, "path"), CreateMode.PERSISTENT_WITH_TTL, EMPTY, null, time.toMillis());
     }
 
     /**
@@ -93,7 +96,7 @@ public final class NewNode {
         return data(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** With this access control list: {@link AccessList} helps to make one. */
+    /** With this ACL instead of the client's default ACL. {@link AccessList} builds one. */
     public NewNode acl(List<Acl> list) {
         return new NewNode(path, mode, data, List.copyOf(list), ttlMs);
     }
@@ -115,8 +118,14 @@ public final class NewNode {
         return data;
     }
 
+    /** Returns the ACL that {@link #acl(List)} has set, or else {@link Acl#OPEN}. */
     public List<Acl> acl() {
-        return acl;
+        return acl == null ? Acl.OPEN : acl;
+    }
+
+    /** Whether {@link #acl(List)} has set an ACL. If not, the client's default ACL applies. */
+    public boolean hasAcl() {
+        return acl != null;
     }
 
     /** In ms; 0 without one. */

@@ -5,6 +5,7 @@ import io.paddock.client.Client;
 import io.paddock.client.ClientOptions;
 import io.paddock.client.ConnectString;
 import io.paddock.client.Created;
+import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeAcl;
 import io.paddock.client.NodeData;
@@ -68,6 +69,7 @@ public final class SessionClient implements Client {
 
     private final Session session;
     private final Chroot chroot;
+    private final CreateRequests creates;
     private final int outstandingMax;
     private final List<RequestListener> requestListeners;
     private final AtomicInteger outstanding = new AtomicInteger();
@@ -77,6 +79,7 @@ public final class SessionClient implements Client {
     private SessionClient(ClientOptions options) {
         session = new Session(options);
         chroot = session.chroot();
+        creates = new CreateRequests(chroot, options.defaultAcl());
         outstandingMax = options.outstandingMax();
         requestListeners = options.requestListeners();
     }
@@ -95,15 +98,13 @@ public final class SessionClient implements Client {
 
     @Override
     public CompletableFuture<Created> create(NewNode node) {
-        OpCode op = node.mode().operation();
-        return submit(op, node.path(), createRequest(chroot, op, node), (body, zxid) -> Replies.created(body, chroot));
-    }
-
-    static Create createRequest(Chroot chroot, OpCode op, NewNode node) {
-        String path =
-                node.mode().isSequential() ? chroot.toServerSequential(node.path()) : chroot.toServer(node.path());
-        return new Create(
-                op, Path.of(path), node.data(), node.acl(), node.mode().flags(), node.ttlMs());
+        Create request;
+        try {
+            request = creates.of(node);
+        } catch (DidNotHappenException e) {
+            return CompletableFuture.failedFuture(e); // Recipes create in callbacks, where a throw would reach nobody.
+        }
+        return submit(request.op(), node.path(), request, (body, zxid) -> Replies.created(body, chroot));
     }
 
     @Override
@@ -179,7 +180,12 @@ public final class SessionClient implements Client {
 
     @Override
     public CompletableFuture<TransactionResult> commit(Transaction transaction) {
-        TransactionReply reply = new TransactionReply(transaction, chroot);
+        TransactionReply reply;
+        try {
+            reply = new TransactionReply(transaction, chroot, creates);
+        } catch (DidNotHappenException e) {
+            return CompletableFuture.failedFuture(e);
+        }
         return submit(OpCode.MULTI, null, reply.request(), reply);
     }
 

@@ -32,20 +32,21 @@ final class TransactionReply implements ReplyReader<TransactionResult> {
     private final Multi request;
 
     /** Takes the changes as they are now. */
-    TransactionReply(Transaction transaction, Chroot chroot) {
+    TransactionReply(Transaction transaction, Chroot chroot, CreateRequests creates) {
         this.transaction = transaction;
         this.changes = List.copyOf(transaction.changes());
         this.chroot = chroot;
-        this.request = new Multi(changes.stream().map(this::operation).toList());
+        this.request = new Multi(
+                changes.stream().map(change -> operation(change, creates)).toList());
     }
 
     Multi request() {
         return request;
     }
 
-    private ClientRequest operation(Change change) {
+    private ClientRequest operation(Change change, CreateRequests creates) {
         if (change instanceof Creation creation) {
-            return SessionClient.createRequest(chroot, change.op(), creation.node());
+            return creates.of(creation.node());
         } else if (change instanceof Deletion deletion) {
             return new Delete(server(change), deletion.version());
         } else if (change instanceof DataChange data) {
