@@ -10,16 +10,20 @@ import io.paddock.client.RequestListener;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
 import io.paddock.common.OpCode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Counts and times what one client does:
+ * Counts and times what clients do. Clients with the same name share their meters:
  *
  * <table>
  *   <caption>The meters, each with the tag {@code client}</caption>
  *   <tr><th>{@code paddock.client.requests}</th><td>timer, from the call to its result; by {@code operation} and {@code outcome}: {@code ok},
  *       {@code refused}, {@code did_not_happen}, {@code may_have_happened}, {@code cancelled}</td></tr>
- *   <tr><th>{@code paddock.client.connected}</th><td>1 while the client is connected, else 0</td></tr>
+ *   <tr><th>{@code paddock.client.connected}</th><td>1 while at least one client with this name is connected, else 0</td></tr>
  *   <tr><th>{@code paddock.client.connections.lost}</th><td>connections that broke</td></tr>
  *   <tr><th>{@code paddock.client.sessions.expired}</th><td>sessions that were lost, with their ephemeral znodes</td></tr>
  * </table>
@@ -28,12 +32,19 @@ import java.util.function.Consumer;
  */
 public final class ClientMetrics implements RequestListener, SessionListener {
 
+    /**
+     * The number of connected clients, by registry and name. A registry keeps only the first gauge with the same name and tags, so
+     * all instances must update the state behind that gauge. Guarded by itself.
+     */
+    private static final Map<MeterRegistry, Map<String, AtomicInteger>> CONNECTED_CLIENTS = new WeakHashMap<>();
+
     private final MeterRegistry registry;
     private final Tags tags;
     private final Counter lost;
     private final Counter expired;
-    /** Written by the callbacks of the client, read by any thread. */
-    private volatile boolean connected;
+    private final AtomicInteger connectedClients;
+    /** For an application that registers this object as a listener itself, instead of calling {@link #on}. */
+    private final SessionListener ownSession = new SessionMeters();
 
     /** @param client what the meters call this client: one of few names */
     public ClientMetrics(MeterRegistry registry, String client) {
@@ -47,16 +58,21 @@ public final class ClientMetrics implements RequestListener, SessionListener {
                 .description("Sessions that were lost, with their ephemeral znodes")
                 .tags(tags)
                 .register(registry);
-        Gauge.builder("paddock.client.connected", this, metrics -> metrics.connected ? 1 : 0)
-                .description("1 while the client is connected")
+        synchronized (CONNECTED_CLIENTS) {
+            this.connectedClients = CONNECTED_CLIENTS
+                    .computeIfAbsent(registry, key -> new HashMap<>())
+                    .computeIfAbsent(client, name -> new AtomicInteger());
+        }
+        Gauge.builder("paddock.client.connected", connectedClients, count -> Math.min(count.get(), 1))
+                .description("1 while at least one client with this name is connected")
                 .strongReference(true)
                 .tags(tags)
                 .register(registry);
     }
 
-    /** Has it see the client that this builder opens. */
+    /** Measures every client that this builder opens. */
     public ClientBuilder on(ClientBuilder builder) {
-        return builder.requestListener(this).listener(this);
+        return builder.requestListener(this).listenerPerClient(SessionMeters::new);
     }
 
     @Override
@@ -72,13 +88,26 @@ public final class ClientMetrics implements RequestListener, SessionListener {
 
     @Override
     public void onSession(SessionState state) {
-        boolean isConnected = state.isConnected();
-        if (connected && state == SessionState.CONNECTING) {
-            lost.increment();
-        }
-        connected = isConnected;
-        if (state == SessionState.EXPIRED) {
-            expired.increment();
+        ownSession.onSession(state);
+    }
+
+    /** Turns the session states of one client into updates of the shared meters. */
+    private final class SessionMeters implements SessionListener {
+
+        private boolean connected;
+
+        @Override
+        public synchronized void onSession(SessionState state) {
+            if (connected && state == SessionState.CONNECTING) {
+                lost.increment();
+            }
+            if (connected != state.isConnected()) {
+                connected = state.isConnected();
+                connectedClients.addAndGet(connected ? 1 : -1);
+            }
+            if (state == SessionState.EXPIRED) {
+                expired.increment();
+            }
         }
     }
 }
