@@ -1,12 +1,11 @@
 package io.paddock.testing;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
+import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** What {@link PaddockTest} promises. Keeps nothing itself: everything is in the context of the test, or of its class. */
 public final class PaddockExtension
@@ -34,10 +34,10 @@ public final class PaddockExtension
     private static final class Opened {
         private final List<AutoCloseable> servers = Collections.synchronizedList(new ArrayList<>());
         /** Of instances that live on, to be filled anew. */
-        private final List<Runnable> fields = new ArrayList<>();
+        private final List<ServerField> fields = new ArrayList<>();
 
         void close() {
-            fields.forEach(Runnable::run);
+            fields.forEach(field -> field.set(null));
             for (AutoCloseable server : servers) {
                 close(server);
             }
@@ -55,54 +55,71 @@ public final class PaddockExtension
 
     @Override
     public void beforeAll(ExtensionContext context) throws IllegalAccessException {
-        fill(context, context.getRequiredTestClass(), null, true);
+        for (ServerField field : staticFields(context)) {
+            fill(context, field);
+        }
+        for (ServerField field : instanceFields(context)) {
+            adopt(
+                    context,
+                    field.value()); // Only PER_CLASS has an instance here. Its empty fields are filled for each test.
+        }
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws IllegalAccessException {
-        boolean newInstance = context.getTestInstanceLifecycle().orElse(Lifecycle.PER_METHOD) == Lifecycle.PER_METHOD;
-        for (Object instance : context.getRequiredTestInstances().getAllInstances()) {
-            fill(context, instance.getClass(), instance, newInstance);
+        for (ServerField field : instanceFields(context)) {
+            fill(context, field);
         }
     }
 
-    /** @param ownsValues whether what stands in a field already ends with this context */
-    private static void fill(ExtensionContext context, Class<?> type, Object instance, boolean ownsValues)
-            throws IllegalAccessException {
-        for (Class<?> declaring = type; declaring != null; declaring = declaring.getSuperclass()) {
-            for (Field field : declaring.getDeclaredFields()) {
-                if (isServer(field.getType()) && Modifier.isStatic(field.getModifiers()) == (instance == null)) {
-                    fill(context, field, instance, ownsValues);
-                }
+    private static void fill(ExtensionContext context, ServerField field) {
+        if (field.isEmpty()) {
+            AutoCloseable server = start(context, field.type());
+            Opened opened = opened(context);
+            opened.servers.add(server);
+            field.set(server);
+            opened.fields.add(field);
+        } else {
+            adopt(context, field.value());
+        }
+    }
+
+    /** Closes a server that the test class has put into a field with this context, unless an enclosing context still uses it. */
+    private static void adopt(ExtensionContext context, AutoCloseable server) {
+        if (server != null && withParents(context).skip(1).noneMatch(parent -> holds(parent, server))) {
+            List<AutoCloseable> servers = opened(context).servers;
+            if (!servers.contains(server)) {
+                servers.add(server);
             }
         }
     }
 
-    private static void fill(ExtensionContext context, Field field, Object instance, boolean ownsValues)
-            throws IllegalAccessException {
-        field.setAccessible(true);
-        AutoCloseable there = (AutoCloseable) field.get(instance);
-        Opened opened = opened(context);
-        if (there == null && !Modifier.isFinal(field.getModifiers())) {
-            AutoCloseable server = start(context, field.getType());
-            opened.servers.add(server);
-            field.set(instance, server);
-            opened.fields.add(() -> empty(field, instance));
-        } else if (there != null && ownsValues) {
-            opened.servers.add(there);
-        }
+    private static boolean holds(ExtensionContext context, AutoCloseable server) {
+        List<AutoCloseable> held = new ArrayList<>(opened(context).servers);
+        staticFields(context).forEach(field -> held.add(field.value()));
+        instanceFields(context).forEach(field -> held.add(field.value()));
+        return held.contains(server)
+                || held.stream()
+                        .anyMatch(each -> each instanceof TestEnsemble ensemble
+                                && server instanceof TestServer member
+                                && ensemble.servers().contains(member));
     }
 
-    private static void empty(Field field, Object instance) {
-        try {
-            field.set(instance, null);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("It could be written before", e);
-        }
+    private static List<ServerField> staticFields(ExtensionContext context) {
+        return context.getTestClass().map(ServerField::ofClass).orElse(List.of());
     }
 
-    private static boolean isServer(Class<?> type) {
-        return type == TestServer.class || type == TestEnsemble.class;
+    /** Includes the instances that enclose a nested test. */
+    private static List<ServerField> instanceFields(ExtensionContext context) {
+        return context.getTestInstances().stream()
+                .flatMap(instances -> instances.getAllInstances().stream())
+                .flatMap(instance -> ServerField.ofInstance(instance).stream())
+                .toList();
+    }
+
+    private static Stream<ExtensionContext> withParents(ExtensionContext context) {
+        return Stream.iterate(
+                context, Objects::nonNull, each -> each.getParent().orElse(null));
     }
 
     private static AutoCloseable start(ExtensionContext context, Class<?> type) {
@@ -124,15 +141,15 @@ public final class PaddockExtension
         return TestEnsemble.of(wanted == null ? 3 : wanted.voters(), wanted == null ? 0 : wanted.observers(), setup);
     }
 
-    /** Of the class, or of the one around it; null without any. */
+    /** Returns the nearest annotation, also one inside a composed annotation, or null if there is none. */
     private static PaddockTest settings(ExtensionContext context) {
-        for (Class<?> type = context.getRequiredTestClass(); type != null; type = type.getEnclosingClass()) {
-            PaddockTest found = type.getAnnotation(PaddockTest.class);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
+        Stream<AnnotatedElement> running = withParents(context).flatMap(each -> each.getElement().stream());
+        Stream<Class<?>> enclosing =
+                Stream.<Class<?>>iterate(context.getRequiredTestClass(), Objects::nonNull, Class::getEnclosingClass);
+        return Stream.concat(running, enclosing)
+                .flatMap(element -> AnnotationSupport.findAnnotation(element, PaddockTest.class).stream())
+                .findFirst()
+                .orElse(null);
     }
 
     @SuppressWarnings("deprecation") // What takes its place is not in JUnit 5.
@@ -143,7 +160,7 @@ public final class PaddockExtension
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return isServer(parameter.getParameter().getType());
+        return ServerField.isServer(parameter.getParameter().getType());
     }
 
     /** What a class-wide method was given, its tests are given, too. */
@@ -184,10 +201,8 @@ public final class PaddockExtension
     }
 
     private static Throwable withLastWords(ExtensionContext context, Throwable failure) {
-        for (Optional<ExtensionContext> each = Optional.of(context);
-                each.isPresent();
-                each = each.get().getParent()) {
-            for (AutoCloseable server : List.copyOf(opened(each.get()).servers)) {
+        for (ExtensionContext each : withParents(context).toList()) {
+            for (AutoCloseable server : List.copyOf(opened(each).servers)) {
                 String words = server instanceof TestServer one ? one.lastWords() : ((TestEnsemble) server).lastWords();
                 failure.addSuppressed(new LastWords(words));
             }

@@ -24,8 +24,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>A field has a server of its own for each test, and one for all tests if it is static. The parameters of a test, and of what runs
- * before and after it, are one more server. All of them end with the test. A field that has a value keeps it, and ends in the same way.
+ * <p>An empty instance field gets a new server for each test. An empty static field gets one server for the class. The parameters of
+ * a test and of its {@code @BeforeEach} and {@code @AfterEach} methods share one more server. A parameter of the constructor or of a
+ * {@code @BeforeAll} method gets a server that lives as long as the class, and the parameters of all its tests share that server.
+ *
+ * <p>A field that already has a server keeps it. The extension closes that server with the test instance (after the class for a static
+ * field or {@code PER_CLASS}), unless the class or an enclosing class still holds it.
+ *
+ * <p>This annotation also works, with its settings, as part of a composed annotation.
  *
  * <p>What the servers did last stands in the report of a test that has failed, among its suppressed exceptions. Tests may run in parallel.
  */
