@@ -25,7 +25,7 @@ public final class BarrierExample {
         }
 
         DoubleBarrier round = new DoubleBarrier(client, "/barriers/round", "host-1", 1);
-        round.enter().get(); // All are there.
+        round.enter().get(); // All have entered.
         round.leave().get(); // All are done.
     }
 }

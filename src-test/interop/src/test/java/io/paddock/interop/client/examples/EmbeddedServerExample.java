@@ -16,7 +16,7 @@ public final class EmbeddedServerExample {
         Configuration configuration =
                 new Configuration().dataDir(directory).clientPort(0).set("admin.enableServer", "false");
         try (EmbeddedServer server = EmbeddedServer.start(
-                configuration, (thread, cause) -> System.err.println("ends: " + cause.getMessage()))) {
+                configuration, (thread, cause) -> System.err.println("server failed: " + cause.getMessage()))) {
             try (Client client = Client.open(server.connectString())) {
                 System.out.println(client.getChildren("/").get().names());
             }

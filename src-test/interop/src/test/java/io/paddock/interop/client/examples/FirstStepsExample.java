@@ -62,9 +62,9 @@ public final class FirstStepsExample {
         try {
             client.blocking().setData("/first", null, 7);
         } catch (RefusedException.BadVersion e) {
-            System.out.println("somebody was faster");
+            System.out.println("another client wrote first");
         } catch (MayHaveHappenedException e) {
-            System.out.println("look whether " + e.path() + " was written");
+            System.out.println("check whether " + e.path() + " was written");
         } catch (ClientException e) {
             System.out.println("nothing was written: " + e.getMessage());
         }

@@ -17,7 +17,7 @@ public final class GroupMembershipExample {
 
     static void run(Client client) throws Exception {
         GroupMembership workers = GroupMembership.follow(client, "/workers");
-        workers.addListener(members -> System.out.println("now there: " + members.keySet()));
+        workers.addListener(members -> System.out.println("members: " + members.keySet()));
         GroupMembership.Member me = workers.join("host-1", "10.0.0.1:7000".getBytes(StandardCharsets.UTF_8));
         me.joined().get();
         me.update("10.0.0.1:7001".getBytes(StandardCharsets.UTF_8)).get();

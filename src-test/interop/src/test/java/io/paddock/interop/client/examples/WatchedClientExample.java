@@ -17,7 +17,7 @@ public final class WatchedClientExample {
         MeterRegistry meters = new SimpleMeterRegistry();
         ObservationRegistry observations = ObservationRegistry.create();
         ClientBuilder builder = Client.builder(args[0]);
-        new ClientMetrics(meters, "ledger").on(builder); // Times, and what was lost.
+        new ClientMetrics(meters, "ledger").on(builder); // Latency, lost connections, expired sessions.
         new ClientTraces(observations).on(builder); // A span for each request.
         try (Client client = builder.open()) {
             client.exists("/").get();
