@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.ensemble.Ensemble;
@@ -158,6 +159,9 @@ public final class MemberFiles {
     private static void replace(Path target, String text, Charset charset) throws IOException {
         Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
         Files.deleteIfExists(unfinished); // What a crash has left may be read-only.
+        if (Files.exists(target)) {
+            PrivateFiles.createFile(unfinished); // Nobody can open it before it has the permissions of the target.
+        }
         try (FileChannel out = FileChannel.open(
                 unfinished,
                 StandardOpenOption.CREATE,

@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,13 +36,24 @@ public final class FileDisk implements Disk {
     }
 
     private final DirectoryForce directoryForce;
+    private final boolean ownerOnly;
 
     public FileDisk() {
         this(FileDisk::force);
     }
 
     FileDisk(DirectoryForce directoryForce) {
+        this(directoryForce, false);
+    }
+
+    private FileDisk(DirectoryForce directoryForce, boolean ownerOnly) {
         this.directoryForce = directoryForce;
+        this.ownerOnly = ownerOnly;
+    }
+
+    /** Returns a disk that creates files with mode 600, whatever the umask is. */
+    public static FileDisk ownerOnly() {
+        return new FileDisk(FileDisk::force, true);
     }
 
     @Override
@@ -65,7 +79,9 @@ public final class FileDisk implements Disk {
     @Override
     public DiskFile create(Path file) throws IOException {
         FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
+                file,
+                Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
+                ownerOnly ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[0]);
         return new OpenFile(channel, identity(file));
     }
 
@@ -120,9 +136,10 @@ public final class FileDisk implements Disk {
         Files.delete(file);
     }
 
+    /** Creates it with mode 700: these directories hold the znode data that a restore or a repair has set aside. */
     @Override
     public void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
     }
 
     /** Does nothing where the file system has no such thing: then its names are as durable as it makes them. */

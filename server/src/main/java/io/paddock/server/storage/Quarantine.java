@@ -5,6 +5,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -147,7 +148,7 @@ public final class Quarantine {
     private static boolean isTaken(Disk disk, Path folder) throws IOException {
         try {
             return disk.exists(folder) && !disk.list(folder).isEmpty();
-        } catch (NotDirectoryException fileOfSomebody) {
+        } catch (NotDirectoryException | AccessDeniedException fileOfSomebody) {
             return true;
         }
     }

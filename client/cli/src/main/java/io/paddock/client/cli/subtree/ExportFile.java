@@ -1,6 +1,7 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.common.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -11,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /**
  * The file that an export goes to. It has its name only when it is complete and on the disk; before, {@code .part} stands behind it.
@@ -79,13 +78,7 @@ final class ExportFile implements AutoCloseable {
 
     /** Not a channel: that would be closed by Ctrl-C. */
     private static FileOutputStream create(Path path) throws IOException {
-        FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try {
-            Files.createFile(path, ownerOnly);
-        } catch (UnsupportedOperationException e) {
-            Files.createFile(path); // A file system without such permissions.
-        }
-        return new FileOutputStream(path.toFile());
+        return new FileOutputStream(PrivateFiles.createFile(path).toFile());
     }
 
     /** What an interrupted export left; null if there is none, or it is not wanted. */

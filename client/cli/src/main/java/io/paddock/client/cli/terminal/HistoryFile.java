@@ -1,10 +1,10 @@
 package io.paddock.client.cli.terminal;
 
+import io.paddock.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.jline.reader.LineReader;
 
 /**
@@ -37,11 +37,11 @@ final class HistoryFile {
     /** Makes it if it is missing. A home that cannot be written is no reason for a word. */
     private static boolean isUsable(Path file) {
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            PrivateFiles.createFile(file);
             return true;
         } catch (FileAlreadyExistsException e) {
             return Files.isWritable(file);
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException e) {
             return false;
         }
     }
