@@ -13,11 +13,12 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 . "$self"
 
 # Sets applied to the last transaction that the server has applied, or ends. It is empty for a server that is alone and does not
-# run: its log can be taken as it is.
+# run: its log can be taken as it is. Sets applied_at to a time in ms up to which that transaction was the last committed one.
 find_applied() {
   local answer
   find_client_port >&2
   use_jars
+  applied_at=$(now_ms)
   answer=$(ask_server srvr 2>/dev/null)
   applied=$(printf '%s\n' "$answer" | sed -n 's/^Zxid: //p')
   if [ -z "$applied" ] && [ -n "$config" ] && is_member; then
@@ -26,6 +27,27 @@ find_applied() {
       "Take the backup from a member that serves." >&2
     exit 1
   fi
+  case $answer in
+    '' | *"Mode: standalone"*) ;;
+    # A member can be behind the quorum for syncLimit ticks before it stops serving.
+    *) [ -z "$applied" ] || applied_at=$((applied_at - $(cfg_number syncLimit 5) * $(cfg_number tickTime 3000))) ;;
+  esac
+}
+
+# The date of macOS and BusyBox has no milliseconds.
+now_ms() {
+  local now
+  now=$(date +%s%3N)
+  [[ $now =~ ^[0-9]{13}$ ]] || now=$(date +%s)000
+  echo "$now"
+}
+
+# cfg_number KEY DEFAULT
+cfg_number() {
+  local value
+  value=$(cfg_value "$1" "$config")
+  [[ $value =~ ^[1-9][0-9]*$ ]] || value=$2
+  echo "$value"
 }
 
 is_member() {
@@ -36,6 +58,7 @@ is_member() {
 data_dir=
 data_log_dir=
 applied=
+applied_at=
 case $1 in
   take)
     find_data
@@ -46,4 +69,4 @@ case $1 in
     ;;
   restore) find_data ;;
 esac
-run_tool io.paddock.server.backup.BackupMain "$data_dir" "$data_log_dir" "$applied" "$@"
+run_tool io.paddock.server.backup.BackupMain "$data_dir" "$data_log_dir" "$applied${applied_at:+@$applied_at}" "$@"

@@ -118,16 +118,26 @@ record Backup(Path folder, Manifest manifest) {
                 + " is missing. Take another copy of it, or an earlier backup.");
     }
 
-    /** Writes the manifest in the place of the one before, durably. */
-    static void write(Path folder, Manifest manifest) throws IOException {
-        FileDisk disk = new FileDisk();
-        Path unfinished = folder.resolve("unfinished-" + Manifest.NAME);
+    /** Replaces the manifest and the period, durably. A crash between the two leaves a shorter period, never a wrong one. */
+    void write(Period period) throws IOException {
+        replace(Manifest.NAME, manifest.text());
+        replace(Period.NAME, period.text(manifest));
+    }
+
+    private void replace(String name, String text) throws IOException {
+        Path target = folder.resolve(name);
+        if (Files.exists(target)
+                && Files.readString(target, StandardCharsets.ISO_8859_1).equals(text)) {
+            return;
+        }
+        FileDisk disk = FileDisk.ownerOnly();
+        Path unfinished = folder.resolve("unfinished-" + name);
         Files.deleteIfExists(unfinished);
         try (var file = disk.create(unfinished)) {
-            file.write(0, StandardCharsets.UTF_8.encode(manifest.text()));
+            file.write(0, StandardCharsets.UTF_8.encode(text));
             file.force();
         }
-        disk.rename(unfinished, folder.resolve(Manifest.NAME));
+        disk.rename(unfinished, target);
         disk.forceDirectory(folder);
     }
 }

@@ -13,6 +13,7 @@ import org.apache.commons.cli.ParseException;
 /**
  * The arguments of a call. The script puts the directories of the server in front, and its last zxid.
  *
+ * @param committedAtMs when {@code committedZxid} was the last committed transaction; 0 if that is unknown
  * @param whole begin a new backup
  * @param foreign restore also what is a backup of another database
  * @param keep how many backups stay; 0 for all
@@ -23,6 +24,7 @@ record BackupCall(
         Command command,
         DataDirs directories,
         long committedZxid,
+        long committedAtMs,
         Path folder,
         Moment moment,
         boolean whole,
@@ -60,7 +62,10 @@ record BackupCall(
         }
     }
 
-    /** @param args dataDir, dataLogDir, last zxid of the server or an empty word, then what the user wrote */
+    /**
+     * @param args dataDir, dataLogDir, {@code [zxid][@time]}, then the user's arguments. The zxid is the last one that the server
+     *     has applied, missing for a stopped standalone server. The time is {@link #committedAtMs}.
+     */
     static BackupCall of(String... args) throws Misuse, BackupProblem {
         if (args.length < 4) {
             throw new Misuse("What is to be done?");
@@ -79,10 +84,12 @@ record BackupCall(
                     + (needed == 1 ? "the folder of the backups" : "a folder, a path and a file")
                     + ", and nothing else.");
         }
+        String[] committed = args[2].split("@", -1);
         return new BackupCall(
                 command,
                 DataDirs.of(Path.of(args[0]), Path.of(args[1])),
-                args[2].isEmpty() ? Long.MAX_VALUE : Long.decode(args[2]),
+                committed[0].isEmpty() ? Long.MAX_VALUE : Long.decode(committed[0]),
+                committed.length > 1 ? Long.parseLong(committed[1]) : 0,
                 Path.of(words.get(0)),
                 moment(call),
                 call.hasOption("full"),

@@ -1,9 +1,10 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.PrivateFiles;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -51,39 +53,37 @@ final class BackupFolder {
         return List.copyOf(backups);
     }
 
-    /** The newest backup that holds the state of this moment. */
+    /** The backup that holds the state of this moment. */
     Backup holding(Moment moment) throws BackupProblem, IOException {
         List<Backup> backups = backups();
         if (backups.isEmpty()) {
             throw new BackupProblem(folder + " holds no backup: neither a file " + Manifest.NAME
                     + " nor folders with one. A copy of a data directory can be used as it is, by a server.");
         }
-        Backup newest = null;
-        for (Backup backup : backups) {
-            if (moment.includes(backup.manifest().first())) {
-                newest = backup;
-            }
-        }
-        if (newest == null) {
-            throw new BackupProblem("No backup goes back to " + moment + ": the earliest state is "
-                    + backups.get(0).manifest().first());
-        }
-        if (moment.timeMs() == Long.MAX_VALUE
-                && moment.zxid() != Long.MAX_VALUE
-                && moment.zxid() > newest.manifest().last().zxid()) {
-            throw new BackupProblem("No backup reaches " + moment + ": the newest state is "
-                    + newest.manifest().last());
-        }
-        return newest;
+        return BackupSelection.select(backups, moment);
+    }
+
+    /** Locks a file; returns false if another process holds the lock. */
+    interface Locking {
+        boolean tryLock(FileChannel file) throws IOException;
     }
 
     /** Keeps a second process from writing here, until it is closed. Makes the folder, and removes what was never finished. */
-    Closeable lock() throws BackupProblem, IOException {
-        Files.createDirectories(folder);
-        FileChannel channel =
-                FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.tryLock();
-        if (lock == null) {
+    Closeable lock(Locking locking, PrintStream warnings) throws BackupProblem, IOException {
+        PrivateFiles.createDirectories(folder);
+        Path file = folder.resolve(LOCK);
+        FileChannel channel = FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), PrivateFiles.fileAttributes(file));
+        boolean busy = false;
+        try {
+            busy = !locking.tryLock(channel);
+        } catch (IOException e) {
+            // Only the localized message tells ENOLCK from other errors. A broken disk also fails the writes that
+            // follow.
+            warnings.println("Warning: cannot lock " + file + ": " + e.getMessage()
+                    + ". Continuing without a lock; do not run two backups to this folder at the same time.");
+        }
+        if (busy) {
             channel.close();
             throw new BackupProblem("Another backup is being written to " + folder + ". Wait until it ends.");
         }
@@ -99,17 +99,24 @@ final class BackupFolder {
     Path begin(Instant now) throws IOException {
         String name = NAME.format(now);
         Path unfinished = folder.resolve(UNFINISHED + name);
-        Files.createDirectories(unfinished.resolve(Backup.FILES));
+        PrivateFiles.createDirectories(unfinished);
+        PrivateFiles.createDirectories(unfinished.resolve(Backup.FILES));
         return unfinished;
     }
 
-    /** Gives a new backup its name; two of the same second differ in a letter. */
+    /** Gives a new backup a name that sorts after all others, also within one second or after the clock was set back. */
     Path finish(Path unfinished) throws IOException {
         String name = unfinished.getFileName().toString().substring(UNFINISHED.length());
-        Path target = folder.resolve(name);
-        for (char letter = 'b'; Files.exists(target); letter++) {
-            target = folder.resolve(name + letter);
+        for (Path entry : entries()) {
+            String other = entry.getFileName().toString();
+            if (other.matches("[0-9]{8}T[0-9]{6}Z[a-z]*") && other.compareTo(name) >= 0) {
+                char last = other.charAt(other.length() - 1);
+                name = last == 'Z' || last == 'z'
+                        ? other + "b"
+                        : other.substring(0, other.length() - 1) + (char) (last + 1);
+            }
         }
+        Path target = folder.resolve(name);
         Files.move(unfinished, target);
         new io.paddock.server.storage.FileDisk().forceDirectory(folder);
         return target;

@@ -1,19 +1,23 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.HistoryReplacement;
+import io.paddock.server.storage.SnapshotFile;
 import io.paddock.server.storage.StorageProblem;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +33,14 @@ public final class BackupMain {
 
     private final PrintStream out;
     private final PrintStream err;
+    private final BackupFolder.Locking locking;
 
     BackupMain(PrintStream out, PrintStream err) {
+        this(out, err, file -> file.tryLock() != null);
+    }
+
+    BackupMain(PrintStream out, PrintStream err, BackupFolder.Locking locking) {
+        this.locking = locking;
         this.out = out;
         this.err = err;
     }
@@ -70,10 +80,12 @@ public final class BackupMain {
 
     private void take(BackupCall call) throws BackupProblem, IOException {
         BackupFolder folder = new BackupFolder(call.folder());
-        try (Closeable lock = folder.lock()) {
+        try (Closeable lock = folder.lock(locking, err)) {
             assert lock != null;
             Pace pace = new Pace(call.megabytesPerSecond() << 20);
-            Taking.Taken taken = new Taking(folder, call.directories(), call.committedZxid(), pace).run(call.whole());
+            Taking.Taken taken = new Taking(
+                            folder, call.directories(), call.committedZxid(), call.committedAtMs(), pace)
+                    .run(call.whole());
             out.println(Taking.summary(taken));
             if (call.keep() > 0) {
                 List<Backup> backups = folder.backups();
@@ -90,12 +102,8 @@ public final class BackupMain {
             Manifest manifest = backup.manifest();
             out.printf(
                     Locale.ROOT,
-                    "%s  %s (%s) to %s (%s)  %,d bytes in %d files%n",
-                    backup.folder(),
-                    Zxid.toHex(manifest.first().zxid()),
-                    Manifest.timeOf(manifest.first()),
-                    Zxid.toHex(manifest.last().zxid()),
-                    Manifest.timeOf(manifest.last()),
+                    "%s  %,d bytes in %d files%n",
+                    BackupSelection.describe(backup),
                     backup.bytes(),
                     manifest.files().size());
         }
@@ -131,11 +139,16 @@ public final class BackupMain {
         long zxid = rebuilt.tree().lastZxid();
         int ephemerals = rebuilt.endSessions();
         DataDirs target = call.directories();
+        PrivateFiles.createDirectories(target.snapshots());
+        PrivateFiles.createDirectories(target.logs());
         target.prepare(true);
         List<Path> former;
         try (DirectoryLock lock = DirectoryLock.acquire(target)) {
             assert lock != null;
-            former = new HistoryReplacement(new FileDisk(), target).replaceBy(rebuilt.tree());
+            former = new HistoryReplacement(FileDisk.ownerOnly(), target).replaceBy(rebuilt.tree());
+            giveToDirectoryOwner(
+                    SnapshotFile.list(new FileDisk(), target.snapshots()).get(0).path());
+            former.forEach(this::giveToDirectoryOwner);
         }
         out.println("Restored " + rebuilt.tree().size() + " znodes of " + Zxid.toHex(zxid) + ", "
                 + Manifest.timeOf(new Manifest.Point(zxid, rebuilt.timeMs())) + ", to " + target.snapshots());
@@ -143,6 +156,22 @@ public final class BackupMain {
         if (!former.isEmpty()) {
             out.println("The former files are in "
                     + String.join(" and ", former.stream().map(Path::toString).toList()));
+        }
+    }
+
+    /** After a restore by root, the server's user could not read a private file otherwise. */
+    private void giveToDirectoryOwner(Path path) {
+        try {
+            UserPrincipal owner = Files.getOwner(path.toAbsolutePath().getParent());
+            FileOwnerAttributeView view =
+                    Files.getFileAttributeView(path, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+            if (!view.getOwner().equals(owner)) {
+                view.setOwner(owner);
+            }
+        } catch (IOException | UnsupportedOperationException e) {
+            err.println(
+                    "Warning: cannot give " + path + " to the owner of its directory: " + e.getMessage()
+                            + ". Only you can read it. If the server runs as another user, chown it before you start the server.");
         }
     }
 
@@ -155,13 +184,11 @@ public final class BackupMain {
         if (Files.exists(file)) {
             throw new BackupProblem(file + " exists already.");
         }
-        Path unfinished = Files.createFile(
-                file.resolveSibling(file.getFileName() + ".part"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Path unfinished = PrivateFiles.createFile(file.resolveSibling(file.getFileName() + ".part"));
         int count;
         try (OutputStream to = Files.newOutputStream(unfinished, StandardOpenOption.WRITE)) {
             count = SubtreeExport.write(rebuilt.tree(), io.paddock.common.Path.of(call.path()), to);
-        } catch (BackupProblem e) {
+        } catch (BackupProblem | IOException e) {
             Files.delete(unfinished);
             throw e;
         }

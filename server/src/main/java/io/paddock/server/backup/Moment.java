@@ -33,8 +33,12 @@ record Moment(long zxid, long timeMs) {
                     Long.MAX_VALUE, OffsetDateTime.parse(iso).toInstant().toEpochMilli());
         } catch (DateTimeException noOffset) {
             try {
-                Instant local = LocalDateTime.parse(iso).atZone(zone).toInstant();
-                return new Moment(Long.MAX_VALUE, local.toEpochMilli());
+                LocalDateTime local = LocalDateTime.parse(iso);
+                if (zone.getRules().getValidOffsets(local).size() != 1) {
+                    throw new BackupProblem("--time is '" + text + "', which a clock change in " + zone
+                            + " skips or repeats. Add the UTC offset, as in 2026-12-21T14:30:00+01:00.");
+                }
+                return new Moment(Long.MAX_VALUE, local.atZone(zone).toInstant().toEpochMilli());
             } catch (DateTimeException e) {
                 throw new BackupProblem(
                         "--time is '" + text
@@ -47,8 +51,8 @@ record Moment(long zxid, long timeMs) {
         return txnZxid <= zxid && txnTimeMs <= timeMs;
     }
 
-    boolean includes(Manifest.Point point) {
-        return includes(point.zxid(), point.timeMs());
+    boolean isTime() {
+        return timeMs != Long.MAX_VALUE;
     }
 
     @Override

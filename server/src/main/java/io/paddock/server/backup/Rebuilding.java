@@ -31,11 +31,13 @@ record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
         tree.lastZxid(manifest.first().zxid());
         long timeMs = manifest.first().timeMs();
         Boolean fits = null;
+        boolean startsEpoch = false;
         try (TxnLogReader reader =
                 TxnLogReader.following(disk, backup.files(), manifest.first().zxid())) {
             while (tree.lastZxid() < manifest.last().zxid() && reader.next()) {
                 LoggedTxn logged = LoggedTxn.decode(reader.payload());
                 if (!moment.includes(logged.zxid(), logged.header().timeMs())) {
+                    startsEpoch = logged.zxid() == moment.zxid() + 1;
                     break;
                 }
                 Apply.replay(tree, logged);
@@ -44,6 +46,11 @@ record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
                     fits = logged.digest() == null ? null : logged.digest().treeDigest() == tree.digest();
                 }
             }
+        }
+        // A new leader reports the zxid with counter 0, which no transaction has: it names the state before the epoch.
+        if (moment.zxid() != Long.MAX_VALUE && moment.zxid() != tree.lastZxid() && !startsEpoch) {
+            throw new BackupProblem("The backup " + backup.folder() + " has no transaction " + moment
+                    + ". The last transaction before it is " + Zxid.toHex(tree.lastZxid()) + ".");
         }
         // A server of Apache's writes its snapshots while it goes on: they show parts of what came meanwhile.
         if (tree.lastZxid() < facts.newestZxid()) {

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
  * Copies the history of a server that may run, roll its log, remove old files and be cut back by its leader meanwhile. Used
@@ -39,27 +41,39 @@ final class Taking {
     /** What was done, for people. */
     record Taken(Backup backup, boolean isNew, long transactions) {}
 
-    private final Disk disk = new FileDisk();
+    private final Disk disk = FileDisk.ownerOnly();
     private final BackupFolder folder;
     private final DataDirs source;
     private final long committedZxid;
+    private final long committedAtMs;
     private final Pace pace;
 
-    /** @param committedZxid nothing beyond it is copied */
-    Taking(BackupFolder folder, DataDirs source, long committedZxid, Pace pace) {
+    /**
+     * @param committedZxid nothing beyond it is copied
+     * @param committedAtMs when that was the last committed transaction; 0 if unknown
+     */
+    Taking(BackupFolder folder, DataDirs source, long committedZxid, long committedAtMs, Pace pace) {
         this.folder = folder;
         this.source = source;
         this.committedZxid = committedZxid;
+        this.committedAtMs = committedAtMs;
         this.pace = pace;
     }
 
     /** @param whole begin a new backup even if the newest one could be gone on with */
     Taken run(boolean whole) throws BackupProblem, IOException {
         List<Backup> backups = folder.backups();
-        if (!whole && !backups.isEmpty()) {
-            Taken more = goOnWith(backups.get(backups.size() - 1));
-            if (more != null) {
-                return more;
+        if (!backups.isEmpty()) {
+            // Also before a new backup begins: otherwise no backup would hold the transactions up to its snapshot.
+            try {
+                Taken more = goOnWith(backups.get(backups.size() - 1));
+                if (more != null && !whole) {
+                    return more;
+                }
+            } catch (BackupProblem | IOException e) {
+                if (!whole) { // --full is the way to get past a damaged backup.
+                    throw e;
+                }
             }
         }
         for (int attempt = 1; ; attempt++) {
@@ -78,7 +92,7 @@ final class Taking {
         }
     }
 
-    /** Null if it has become too long, or if the server's log does not go on from its end. */
+    /** Adds what is new. Null if a new backup is due: this one has become too long, or the server's history has left it. */
     private Taken goOnWith(Backup backup) throws BackupProblem, IOException {
         Manifest manifest = backup.manifest();
         long snapshotBytes = Files.size(backup.snapshot().path());
@@ -86,11 +100,16 @@ final class Taking {
         // Without a transaction to be known again by, only an unbroken row of numbers tells that nothing is missing.
         boolean unsure =
                 manifest.lastChecksum() == 0 && Zxid.epoch(manifest.last().zxid()) != Zxid.epoch(committedZxid);
-        if (tooLong || unsure || backup.wasUsed()) {
+        if (unsure || backup.wasUsed()) {
             return null;
         }
+        Period period;
         Added added;
         try {
+            period = Period.of(backup);
+            if (manifest.lastChecksum() == 0 && !serverStillHas(backup, period)) {
+                return null;
+            }
             added = addLog(backup.files(), manifest.last(), manifest.lastChecksum());
         } catch (DamagedData | NoSuchFileException gone) {
             return null; // The server has removed what comes next. If it has lost it, a new backup will say so.
@@ -98,14 +117,34 @@ final class Taking {
         if (added == null) {
             return null;
         }
-        if (added.count == 0) {
-            return new Taken(backup, false, 0);
-        }
         List<Manifest.Entry> files = new ArrayList<>(manifest.files());
-        files.add(entry(added.file));
-        Manifest longer = new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files));
-        Backup.write(backup.folder(), longer);
-        return new Taken(new Backup(backup.folder(), longer), false, added.count);
+        if (added.count > 0) {
+            files.add(entry(added.file));
+        }
+        Backup longer = new Backup(
+                backup.folder(), new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files)));
+        longer.write(new Period(period.fromMs(), Math.max(period.untilMs(), untilMs(added))));
+        return tooLong || added.superseded ? null : new Taken(longer, false, added.count);
+    }
+
+    /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
+    private boolean serverStillHas(Backup backup, Period period) throws BackupProblem, IOException {
+        Path original = source.snapshots().resolve(backup.snapshot().name());
+        return period.fromMs() != Long.MAX_VALUE
+                && writtenMs(original) <= period.fromMs()
+                && Sha256.of(original, pace)
+                        .equals(backup.manifest().files().get(0).sha256());
+    }
+
+    private static long writtenMs(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
+    }
+
+    /** Returns the end of the period. A server may apply a transaction before its own log has it; then the copy is not current. */
+    private long untilMs(Added added) {
+        boolean noTransaction = committedZxid == Long.MAX_VALUE || Zxid.counter(committedZxid) == 0;
+        boolean current = !added.superseded && (noTransaction || added.last.zxid() == committedZxid);
+        return Math.max(added.last.timeMs() - 1, current ? committedAtMs : 0);
     }
 
     private Taken begin(Path unfinished) throws BackupProblem, IOException {
@@ -120,7 +159,7 @@ final class Taking {
                 SnapshotFile copy = copy(snapshot, files);
                 SnapshotReader.Facts facts = factsOf(copy, problems);
                 if (facts != null) {
-                    return finish(unfinished, copy, facts);
+                    return finish(unfinished, copy, facts, writtenMs(snapshot.path()));
                 }
                 Files.delete(copy.path());
             }
@@ -143,7 +182,7 @@ final class Taking {
         return null;
     }
 
-    private Taken finish(Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts)
+    private Taken finish(Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts, long writtenMs)
             throws BackupProblem, IOException {
         Point first = new Point(snapshot.zxid(), facts.newestTimeMs());
         Added added = addLog(snapshot.path().getParent(), first, 0);
@@ -157,7 +196,12 @@ final class Taking {
             files.add(entry(added.file));
         }
         Manifest manifest = new Manifest(first, added.last, added.lastChecksum, List.copyOf(files));
-        Backup.write(unfinished, manifest);
+        Backup backup = new Backup(unfinished, manifest);
+        // The snapshot was the server's state when it was written, or at the latest just before the next transaction.
+        long fromMs = Math.min(
+                Math.max(writtenMs, first.timeMs()),
+                Period.ofTransactions(backup).fromMs());
+        backup.write(new Period(fromMs, untilMs(added)));
         return new Taken(new Backup(folder.finish(unfinished), manifest), true, added.count);
     }
 
@@ -176,8 +220,12 @@ final class Taking {
         return SnapshotFile.list(disk, files).get(0);
     }
 
-    /** @param file null if there was nothing to add */
-    private record Added(Path file, long count, Point last, long lastChecksum) {}
+    /**
+     * @param file null if there was nothing to add
+     * @param superseded whether the server went on from a snapshot that this log does not lead to: after a restore, or after it
+     *     received the leader's snapshot
+     */
+    private record Added(Path file, long count, Point last, long lastChecksum, boolean superseded) {}
 
     /**
      * Writes what follows a transaction into a file of its own.
@@ -192,8 +240,9 @@ final class Taking {
         long count = 0;
         Path file = null;
         LogCopy copy = null;
+        NavigableSet<Long> snapshots = snapshotZxids();
         try (TxnLogReader reader = TxnLogReader.following(disk, source.logs(), known ? last.zxid() : last.zxid() - 1)) {
-            while (reader.next() && reader.zxid() <= committedZxid) {
+            while (next(reader, snapshots) && reader.zxid() <= committedZxid) {
                 byte[] payload = reader.payload();
                 if (reader.zxid() <= last.zxid()) {
                     known |= LogCopy.checksum(payload) == lastChecksum;
@@ -201,6 +250,11 @@ final class Taking {
                 }
                 if (!known) {
                     return null;
+                }
+                if (!snapshots
+                        .subSet(newest.zxid(), false, reader.zxid(), false)
+                        .isEmpty()) {
+                    break;
                 }
                 if (copy == null) {
                     file = files.resolve("log." + Long.toHexString(reader.zxid()));
@@ -220,7 +274,29 @@ final class Taking {
                 copy.close();
             }
         }
-        return known ? new Added(file, count, newest, newestChecksum) : null;
+        return known ? new Added(file, count, newest, newestChecksum, snapshots.higher(newest.zxid()) != null) : null;
+    }
+
+    /** A gap in the log is no error if a snapshot follows it: the log of that history ends there. */
+    private static boolean next(TxnLogReader reader, NavigableSet<Long> snapshots) throws IOException {
+        try {
+            return reader.next();
+        } catch (DamagedData gap) {
+            if (snapshots.higher(reader.lastZxid()) == null) {
+                throw gap;
+            }
+            return false;
+        }
+    }
+
+    private NavigableSet<Long> snapshotZxids() throws IOException {
+        NavigableSet<Long> zxids = new TreeSet<>();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
+            if (snapshot.zxid() <= committedZxid && snapshot.looksComplete(disk)) {
+                zxids.add(snapshot.zxid());
+            }
+        }
+        return zxids;
     }
 
     /** The fourth field of its header. */

@@ -6,6 +6,7 @@
  *       {@code dataDir} does, and a {@link Manifest} that says what belongs to it.
  *   <li>{@link Taking} begins one, or adds what is new to the newest, in a file of its own: what was written is never
  *       touched again.
+ *   <li>{@link BackupSelection} finds the backup for a zxid or a time; a {@link Period} says which times a backup covers.
  *   <li>{@link Rebuilding} makes the tree of a {@link Moment}; {@link BackupMain} puts it in the place of a server's data, or
  *       {@link SubtreeExport} writes a part of it for an import into a living server.
  * </ul>

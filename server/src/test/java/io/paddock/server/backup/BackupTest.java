@@ -1,6 +1,8 @@
 package io.paddock.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
@@ -17,6 +19,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -118,7 +122,118 @@ class BackupTest {
         server.create(4);
         server.nextEpoch();
         server.create(3);
+        call(server.directories, Zxid.toHex(server.zxid()) + "@" + (History.START_MS + 60_000), "take", backups);
+    }
+
+    @Test
+    void aMomentOutsideTheBackupIsRefusedWithTheRangeThatListShows() throws IOException {
+        fillWithTwoEpochs();
+        String range = backup() + "  0x0 (2026-01-01T00:00:00Z) to 0x100000003 (2026-01-01T00:01:00Z)";
+        assertThat(call(target, "", "list", backups).out()).startsWith(range);
+        Outcome late = call(target, "", "restore", backups, "--time", "2026-01-01T00:01:01Z");
+        assertThat(late.exitCode()).isEqualTo(1);
+        assertThat(late.err())
+                .startsWith("No backup covers 2026-01-01T00:01:01Z")
+                .contains(range);
+        assertThat(call(target, "", "restore", backups, "--zxid", "0xa").err())
+                .contains("has no transaction 0xa. The last transaction before it is 0x9.");
+        assertThat(call(target, "", "restore", backups, "--zxid", "0x100000000").out())
+                .contains(" znodes of 0x9, ");
+    }
+
+    /** Earlier releases wrote the same files, but no period. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutAnIntactPeriodTheTimesOfTheTransactionsCount(boolean corrupt) throws IOException {
+        fillWithTwoEpochs();
+        java.nio.file.Path period = backup().resolve("PERIOD");
+        if (corrupt) {
+            Files.writeString(period, Files.readString(period).replace("660000 ", "990000 "));
+        } else {
+            Files.delete(period);
+        }
+        assertThat(call(target, "", "restore", backups, "--time", "2026-01-01T00:00:03Z")
+                        .out())
+                .contains(" znodes of 0x4, ");
+        assertThat(call(target, "", "restore", backups, "--time", "2026-01-01T00:00:30Z")
+                        .err())
+                .startsWith("No backup covers ");
+        server.create(1);
+        assertThat(take().out()).contains(": 1 transactions, up to 0x100000004 ");
+    }
+
+    @Test
+    void aZxidThatTwoHistoriesUseIsRefused() throws IOException {
+        server.create(5);
         take();
+        History other = new History(folder.resolve("other"));
+        other.create(4).connect();
+        call(other.directories, "6", "take", backups);
+        assertThat(call(target, "", "restore", backups, "--zxid", 5).err()).startsWith("Zxid 0x5 is ambiguous");
+        assertThat(call(target, "", "restore", backups, "--zxid", 4).exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2026-10-25T02:30:00", "2026-03-29T02:30:00"})
+    void aLocalTimeInAClockChangeIsRefused(String time) {
+        assertThatThrownBy(() -> Moment.ofTime(time, ZoneId.of("Europe/Berlin")))
+                .hasMessageContaining("Add the UTC offset");
+    }
+
+    @Test
+    void keepNeverRemovesTheBackupThatWasJustTaken() throws IOException {
+        for (int zxid = 1; zxid <= 4; zxid++) {
+            server.create(1).snapshot();
+            call(server.directories, "" + zxid, "take", backups, "--full", "--keep", 1);
+            assertThat(backup().resolve("version-2/snapshot." + zxid)).exists();
+        }
+    }
+
+    @Test
+    void backupsRestoredFilesAndExportsArePrivate() throws IOException {
+        fillWithTwoEpochs();
+        call(target, "", "restore", backups);
+        call(target, "", "restore", backups);
+        call(target, "", "export", backups, "/", backups.resolve("all.jsonl"));
+        assertThat(target.snapshots().resolve("before-restore-1")).isNotEmptyDirectory();
+        for (java.nio.file.Path top : List.of(backups, target.snapshots(), target.logs())) {
+            try (Stream<java.nio.file.Path> files = Files.walk(top)) {
+                for (java.nio.file.Path file :
+                        files.filter(path -> !path.endsWith("paddock.lock")).toList()) {
+                    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                            .as("%s", file)
+                            .endsWith("------");
+                }
+            }
+        }
+    }
+
+    @Test
+    void aRestoreByRootGivesTheSnapshotToTheOwnerOfTheDirectory() throws IOException {
+        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
+        fillWithTwoEpochs();
+        Files.setAttribute(Files.createDirectories(target.snapshots()), "unix:uid", 4321);
+        assertThat(call(target, "", "restore", backups).err()).isEmpty();
+        assertThat(Files.getAttribute(target.snapshots().resolve("snapshot.10000000000"), "unix:uid"))
+                .isEqualTo(4321);
+    }
+
+    @Test
+    void aMountWithoutLocksGetsTheBackupAndAWarning() throws IOException {
+        server.create(2);
+        Outcome taken = call(
+                file -> {
+                    throw new IOException("No locks available");
+                },
+                server.directories,
+                "2",
+                "take",
+                backups);
+        assertThat(taken.exitCode()).isZero();
+        assertThat(taken.err()).startsWith("Warning: cannot lock ").contains("No locks available");
+        assertThat(call(target, "", "restore", backups).out()).contains(" znodes of 0x2, ");
+        assertThat(call(file -> false, server.directories, "2", "take", backups).err())
+                .startsWith("Another backup is being written");
     }
 
     @ParameterizedTest
@@ -126,7 +241,7 @@ class BackupTest {
         "2026-01-01T00:00:03Z, 4",
         "2026-01-01 00:00:03.999Z, 4",
         "2026-01-01T01:00:00+01:00, 1",
-        "2030-01-01T00:00:00Z, 4294967299"
+        "2026-01-01T00:01:00Z, 4294967299"
     })
     void everyTimeCanBeGoneBackTo(String time, long zxid) throws IOException {
         fillWithTwoEpochs();
@@ -272,13 +387,18 @@ class BackupTest {
     }
 
     private static Outcome call(DataDirs server, String zxid, Object... words) {
+        return call(file -> file.tryLock() != null, server, zxid, words);
+    }
+
+    private static Outcome call(BackupFolder.Locking locking, DataDirs server, String zxid, Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Stream<Object> first =
                 Stream.of(server.snapshots().getParent(), server.logs().getParent(), zxid);
         int code = new BackupMain(
                         new PrintStream(out, false, StandardCharsets.UTF_8),
-                        new PrintStream(err, false, StandardCharsets.UTF_8))
+                        new PrintStream(err, false, StandardCharsets.UTF_8),
+                        locking)
                 .run(Stream.concat(first, Stream.of(words))
                         .map(Object::toString)
                         .toArray(String[]::new));
@@ -301,6 +421,7 @@ class BackupTest {
     private Map<String, FileTime> files() throws IOException {
         Map<String, FileTime> files = files(backup());
         files.remove("MANIFEST");
+        files.remove("PERIOD");
         return files;
     }
 

@@ -7,6 +7,9 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.LogCopy;
+import io.paddock.server.storage.RecoveredState;
+import io.paddock.server.storage.Recovery;
+import io.paddock.server.storage.RecoveryOptions;
 import io.paddock.server.storage.SnapshotOptions;
 import io.paddock.server.storage.SnapshotWriter;
 import io.paddock.server.tree.Tree;
@@ -31,11 +34,12 @@ final class History {
     private static final long SESSION = 0x77;
 
     final DataDirs directories;
-    final Tree tree = new Tree(1);
+    Tree tree = new Tree(1);
     final TreeMap<Long, Long> digests = new TreeMap<>();
     private final List<LoggedTxn> open = new ArrayList<>();
     private long zxid;
     private int count;
+    private long nextTimeMs = START_MS;
 
     History(java.nio.file.Path folder) throws IOException {
         directories = DataDirs.of(folder.resolve("data"), folder.resolve("txns"));
@@ -76,13 +80,27 @@ final class History {
 
     void add(Txn txn) throws IOException {
         zxid++;
-        LoggedTxn logged =
-                new LoggedTxn(new TxnHeader(SESSION, count, zxid, START_MS + 1000L * count, txn.type()), txn, null);
+        LoggedTxn logged = new LoggedTxn(new TxnHeader(SESSION, count, zxid, nextTimeMs, txn.type()), txn, null);
         count++;
+        nextTimeMs += 1000;
         Apply.replay(tree, logged);
         digests.put(zxid, tree.digest());
         open.add(logged);
         writeLog();
+    }
+
+    void nextTimeMs(long timeMs) {
+        nextTimeMs = timeMs;
+    }
+
+    /** Goes on with the state that a server would load from the directories. */
+    void restart() throws IOException {
+        RecoveredState state = new Recovery(
+                        new FileDisk(), directories.snapshots(), directories.logs(), RecoveryOptions.defaults(1))
+                .run();
+        tree = state.tree();
+        zxid = state.lastZxid();
+        roll();
     }
 
     /** The next transaction begins a file. */

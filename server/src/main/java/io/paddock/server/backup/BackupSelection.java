@@ -1,0 +1,108 @@
+package io.paddock.server.backup;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.StorageProblem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Selects the backup that holds the state of a moment, or says why none does. The backups of one folder need not form one
+ * history: a restore starts a new history, and the server may have purged the transactions between two backups.
+ */
+final class BackupSelection {
+
+    private BackupSelection() {}
+
+    /** @param backups oldest first; not empty */
+    static Backup select(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
+        if (moment.equals(Moment.LATEST)) {
+            return backups.get(backups.size() - 1);
+        }
+        return moment.isTime() ? byTime(backups, moment) : byZxid(backups, moment);
+    }
+
+    /**
+     * The period that starts last wins. Periods of different histories overlap only after a restore was undone, and then the
+     * restored history is the one that started later.
+     */
+    private static Backup byTime(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
+        Backup best = null;
+        long bestFromMs = Long.MIN_VALUE;
+        for (Backup backup : backups) {
+            Period period = Period.of(backup);
+            if (period.contains(moment.timeMs()) && period.fromMs() >= bestFromMs) {
+                best = backup;
+                bestFromMs = period.fromMs();
+            }
+        }
+        if (best == null) {
+            throw new BackupProblem(
+                    "No backup covers " + moment + ", so the state at that time is unknown." + choices(backups));
+        }
+        return best;
+    }
+
+    private static Backup byZxid(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
+        List<Backup> holding = backups.stream()
+                .filter(backup -> backup.manifest().first().zxid() <= moment.zxid()
+                        && moment.zxid() <= backup.manifest().last().zxid())
+                .toList();
+        if (holding.size() == 1) {
+            return holding.get(0);
+        } else if (holding.size() > 1) {
+            return unambiguous(holding, moment);
+        } else if (backups.stream()
+                .allMatch(backup -> moment.zxid() < backup.manifest().first().zxid())) {
+            throw new BackupProblem("No backup goes back to " + moment + ": the earliest state is "
+                    + backups.get(0).manifest().first());
+        } else if (backups.stream()
+                .allMatch(backup -> moment.zxid() > backup.manifest().last().zxid())) {
+            throw new BackupProblem("No backup reaches " + moment + ": the newest state is "
+                    + backups.get(backups.size() - 1).manifest().last());
+        }
+        throw new BackupProblem("No backup contains zxid " + moment + "." + choices(backups));
+    }
+
+    /** A server that starts again with an empty data directory uses the same zxids for other transactions. */
+    private static Backup unambiguous(List<Backup> holding, Moment moment) throws BackupProblem, IOException {
+        Backup newest = holding.get(holding.size() - 1);
+        List<Backup> usable = new ArrayList<>();
+        List<Long> digests = new ArrayList<>();
+        for (Backup backup : holding) {
+            try {
+                digests.add(Rebuilding.of(backup, moment).tree().digest());
+                usable.add(backup);
+            } catch (BackupProblem | IOException | StorageProblem unusable) {
+                // Another backup may have this state. If none has, the caller gets the error of the newest.
+            }
+        }
+        if (digests.stream().distinct().count() > 1) {
+            throw new BackupProblem("Zxid " + moment + " is ambiguous: the backups have different states for it."
+                    + " Use --time, or name the folder of one backup:" + lines(usable));
+        }
+        return usable.isEmpty() ? newest : usable.get(usable.size() - 1);
+    }
+
+    private static String choices(List<Backup> backups) throws IOException {
+        return " Choose a time or zxid from these ranges, or omit --time and --zxid for the newest state:"
+                + lines(backups);
+    }
+
+    private static String lines(List<Backup> backups) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (Backup backup : backups) {
+            lines.append("\n  ").append(describe(backup));
+        }
+        return lines.toString();
+    }
+
+    /** Returns the folder of a backup and the range of zxids and times that it can restore. */
+    static String describe(Backup backup) throws IOException {
+        Period period = Period.of(backup);
+        return backup.folder() + "  " + Zxid.toHex(backup.manifest().first().zxid()) + " ("
+                + (period.isEmpty() ? "unknown" : period.start()) + ") to "
+                + Zxid.toHex(backup.manifest().last().zxid()) + " (" + (period.isEmpty() ? "unknown" : period.end())
+                + ")";
+    }
+}
