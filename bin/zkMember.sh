@@ -6,7 +6,7 @@
 usage() {
   echo "Usage: $0 [--config <conf-dir>] begin [--id <number>] [--host <name>] [--ports <quorum>:<election>]" >&2
   echo "       $0 [--config <conf-dir>] join [--observer] [--id <number>] [--host <name>]" \
-    "[--ports <quorum>:<election>] <host:port>[,...]" >&2
+    "[--ports <quorum>:<election>] [--timeout <seconds>] <host:port>[,...]" >&2
   echo "       $0 [--config <conf-dir>] leave" >&2
 }
 
@@ -56,6 +56,50 @@ is_served() {
   [ -n "$(ask_server srvr 2>/dev/null)" ]
 }
 
+# end_join ARGUMENT...: runs when a join exits, also after a signal. The rollback file exists only while a rollback is safe.
+end_join() {
+  local code=$?
+  trap - EXIT
+  if [ "$code" -ne 0 ] && [ "$stage" = found-running ]; then
+    echo "A server was already running on the client port, so the join has stopped nothing and has kept the new files." \
+      "Fix the error and run the join again." >&2
+  elif [ "$code" -ne 0 ] && [ -e "$PADDOCK_JOIN_ROLLBACK" ]; then
+    { [ "$stage" != started ] || ! is_ours || "$ZOOBINDIR/zkServer.sh" stop "$ZOOCFG"; } \
+      && ask_ensemble rollback "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
+  elif [ "$code" -ne 0 ] && [ "$stage" = started ]; then
+    echo "The server was not stopped and keeps its files, because the ensemble may count it as a member." \
+      "Check with \"zkCli.sh config\", then run the join again." >&2
+  fi
+  rm -rf "$join_dir"
+  exit "$code"
+}
+
+# join ARGUMENT...
+join() {
+  use_jars
+  SECONDS=0
+  stage=preparing
+  join_arguments=("$@")
+  join_dir=$(mktemp -d 2>/dev/null || mktemp -d "$(dirname "$ZOOCFG")/join.XXXXXX") || exit
+  export PADDOCK_JOIN_ROLLBACK=$join_dir/rollback
+  trap 'end_join "${join_arguments[@]}"' EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM HUP
+  ask_ensemble prepare "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
+  find_server
+  local pid=
+  if is_ours || is_served; then
+    stage=found-running
+  else
+    stage=started
+    # The server's environment need not hold the password.
+    (unset ZOO_AUTH && "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG") || exit
+    pid=$(cat "${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}")
+  fi
+  PADDOCK_JOIN_PID=$pid PADDOCK_JOIN_ELAPSED=$SECONDS \
+    ask_ensemble vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
+}
+
 case $1 in
   begin)
     shift
@@ -65,14 +109,12 @@ case $1 in
       echo "The server runs, and zkServer.sh has not started it: restart it as it was started, with $ZOOCFG"
       exit
     fi
+    unset ZOO_AUTH
     exec "$ZOOBINDIR/zkServer.sh" restart "$ZOOCFG"
     ;;
   join)
     shift
-    ask_ensemble prepare "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
-    find_server
-    is_ours || is_served || "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG" || exit
-    ask_ensemble vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
+    join "$@"
     ;;
   leave)
     if [ ! -r "$ZOOCFG" ]; then

@@ -2,13 +2,16 @@ package io.paddock.interop.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -130,10 +133,87 @@ class ZkMemberScriptTest {
             };
             Outcome nobody = member(here, join);
             assertThat(nobody.exitCode()).isEqualTo(1);
-            assertThat(nobody.err()).contains("Say who you are in ZOO_AUTH");
+            assertThat(nobody.err()).contains("permission denied", "Set ZOO_AUTH");
+            assertThat(second.data()).as("nothing was started").doesNotExist();
             Outcome again = here.run(Map.of("ZOO_AUTH", "digest super:pw"), here.script("zkMember.sh"), join);
             assertThat(again.exitCode()).as("%s", again).isZero();
-            assertThat(again.out()).contains("Server 2 is a member:");
+            assertThat(again.out()).contains("Server 2 is a member:").doesNotContain(superUser);
+            assertThat(second.file()).content().contains("DigestAuthenticationProvider.superDigest=");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(second.file())))
+                    .isEqualTo("rw-------");
+            Outcome left = here.run(
+                    Map.of("ZOO_AUTH", "digest super:pw"), here.script("zkMember.sh"), join[0], join[1], "leave");
+            assertThat(left.exitCode()).as("%s", left).isZero();
+        }
+    }
+
+    @Test
+    void aJoinThatFailsStopsItsServerAndRestoresTheFiles() throws Exception {
+        try (Installed here = Installed.below(folder)) {
+            List<Integer> ports = FreePorts.some(4);
+            Installed.Configured first = first(here, ports.get(0), ports.get(1));
+            // The ensemble has no TLS, so this server never gets its data.
+            Path keys = TestAuthority.in(folder.resolve("stores"))
+                    .keyStore("own.pem", new CertificateBuilder().subject("CN=second"));
+            Installed.Configured second =
+                    here.configured("second", "sslQuorum=true", "ssl.quorum.keyStore.location=" + keys);
+            String before = Files.readString(second.file());
+            String[] join = {
+                "--config",
+                second.file().getParent().toString(),
+                "join",
+                "--timeout",
+                "5",
+                "--ports",
+                ports.get(2) + ":" + ports.get(3),
+                "127.0.0.1:" + FreePorts.one() + ",127.0.0.1:" + first.port()
+            };
+            Outcome late = member(here, join);
+            assertThat(late.exitCode()).isEqualTo(1);
+            assertThat(late.err()).contains("the join did not finish within 5 s");
+            assertThat(second.pidFile()).doesNotExist();
+            assertThat(second.data().resolve("myid")).doesNotExist();
+            assertThat(second.file()).hasContent(before);
+            assertThat(second.file().getParent()).isDirectoryNotContaining("glob:**/zoo.cfg.*");
+            try (Client client = Client.open("127.0.0.1:" + first.port())) {
+                assertThat(client.blocking().getConfig().text()).doesNotContain(":observer");
+            }
+        }
+    }
+
+    @Test
+    void aLostLeaderComesBackOnOtherPorts() throws Exception {
+        try (Installed here = Installed.below(folder)) {
+            List<Integer> ports = FreePorts.some(8);
+            Installed.Configured first = first(here, ports.get(0), ports.get(1));
+            String ensemble = "127.0.0.1:" + first.port();
+            for (int id = 2; id <= 3; id++) {
+                Installed.Configured next = here.configured("server" + id, "skipACL=yes");
+                String own = ports.get(2 * id - 2) + ":" + ports.get(2 * id - 1);
+                Outcome joined =
+                        member(here, "--config", next.file().getParent().toString(), "join", "--ports", own, ensemble);
+                assertThat(joined.exitCode()).as("%s", joined).isZero();
+                ensemble += ",127.0.0.1:" + next.port();
+            }
+            ProcessHandle leader = ProcessHandle.of(first.pid()).orElseThrow();
+            leader.destroyForcibly();
+            leader.onExit().join();
+            Installed.Configured moved = here.configured("moved");
+            String own = ports.get(6) + ":" + ports.get(7);
+            Outcome back = member(
+                    here,
+                    "--config",
+                    moved.file().getParent().toString(),
+                    "join",
+                    "--id",
+                    "1",
+                    "--timeout",
+                    "60",
+                    "--ports",
+                    own,
+                    ensemble);
+            assertThat(back.exitCode()).as("%s", back).isZero();
+            assertThat(back.out()).contains("server.1=127.0.0.1:" + own + ":participant;127.0.0.1:" + moved.port());
         }
     }
 

@@ -10,11 +10,16 @@ import java.util.List;
  * @param id the number of the new one; null to choose one
  * @param host by which others reach it; null for the address of this machine towards the others
  * @param observer whether it follows without a vote
+ * @param timeoutS how long a join may take
  */
-record JoinArguments(String servers, Long id, String host, int quorumPort, int electionPort, boolean observer) {
+record JoinArguments(
+        String servers, Long id, String host, int quorumPort, int electionPort, boolean observer, long timeoutS) {
+
+    private static final long TIMEOUT_DEFAULT_S = 600;
 
     static final String USAGE = "begin [--id <number>] [--host <name>] [--ports <quorum>:<election>], or "
-            + "join [--observer] [--id <number>] [--host <name>] [--ports <quorum>:<election>] <host:port>[,...]";
+            + "join [--observer] [--id <number>] [--host <name>] [--ports <quorum>:<election>]"
+            + " [--timeout <seconds>] <host:port>[,...]";
 
     /** Throws {@link IllegalArgumentException}; the message is a sentence for whoever typed that. */
     static JoinArguments read(List<String> arguments) {
@@ -34,11 +39,13 @@ record JoinArguments(String servers, Long id, String host, int quorumPort, int e
         int quorumPort = 2888;
         int electionPort = 3888;
         boolean observer = false;
+        long timeoutS = TIMEOUT_DEFAULT_S;
         while (!rest.isEmpty()) {
             String next = rest.remove();
             switch (next) {
                 case "--observer" -> observer = true;
                 case "--id" -> id = number(next, value(next, rest));
+                case "--timeout" -> timeoutS = number(next, value(next, rest));
                 case "--host" -> host = value(next, rest);
                 case "--ports" -> {
                     String[] ports = value(next, rest).split(":", -1);
@@ -56,7 +63,10 @@ record JoinArguments(String servers, Long id, String host, int quorumPort, int e
                 }
             }
         }
-        return new JoinArguments(servers, id, host, quorumPort, electionPort, observer);
+        if (timeoutS <= 0) {
+            throw new IllegalArgumentException("--timeout is " + timeoutS + "; it must be at least 1 second");
+        }
+        return new JoinArguments(servers, id, host, quorumPort, electionPort, observer, timeoutS);
     }
 
     private static String value(String option, ArrayDeque<String> rest) {

@@ -6,20 +6,25 @@ import io.paddock.client.ClientException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.Reconfiguration;
 import io.paddock.client.RefusedException;
+import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What {@code zkMember.sh} does besides starting and stopping the server: it asks an ensemble for its members, writes the files with
@@ -35,20 +40,30 @@ public final class MemberMain {
     private static final Duration CAUGHT_UP_WITHIN = Duration.ofMinutes(1);
 
     private static final String SERVER = "server.";
+    private static final String VERSION = "version=";
+    private static final Pattern PORT = Pattern.compile("(.*):(\\d+)");
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     private final PrintStream out;
+    private final MemberCredentials credentials = new MemberCredentials(System.getenv("ZOO_AUTH"));
+
+    /** Why a timer or the exit of the server has interrupted the main thread. */
+    private volatile String abortReason = "interrupted";
 
     private MemberMain(PrintStream out) {
         this.out = out;
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) {
+        MemberMain main = new MemberMain(System.out);
         try {
-            new MemberMain(System.out).run(arguments[0], List.of(arguments).subList(1, arguments.length));
+            main.run(arguments[0], List.of(arguments).subList(1, arguments.length));
         } catch (IllegalArgumentException e) {
             end(e.getMessage() + "\nUsage: zkMember.sh " + JoinArguments.USAGE);
         } catch (ClientException | IOException e) {
             end(e.getMessage());
+        } catch (InterruptedException e) {
+            end(main.abortReason);
         }
     }
 
@@ -66,15 +81,63 @@ public final class MemberMain {
             case "prepare" ->
                 prepare(
                         ServerFile.read(Path.of(arguments.get(0)), Path.of(arguments.get(1))),
-                        JoinArguments.read(arguments.subList(2, arguments.size())));
+                        withDeadline(JoinArguments.read(arguments.subList(2, arguments.size()))));
             case "vote" ->
                 vote(
                         new Local(arguments.get(0), Boolean.parseBoolean(arguments.get(1))),
                         ServerFile.read(Path.of(arguments.get(2)), Path.of(arguments.get(3))),
-                        JoinArguments.read(arguments.subList(4, arguments.size())));
+                        withDeadline(JoinArguments.read(arguments.subList(4, arguments.size()))));
+            case "rollback" ->
+                rollBack(
+                        ServerFile.read(Path.of(arguments.get(0)), Path.of(arguments.get(1))),
+                        JoinArguments.read(arguments.subList(2, arguments.size())));
             case "leave" ->
                 leave(new Local(arguments.get(0), Boolean.parseBoolean(arguments.get(1))), arguments.get(2));
             default -> throw new IllegalArgumentException("\"" + step + "\" is not understood");
+        }
+    }
+
+    /** Starts the timer of {@code --timeout}. The script passes the seconds that the earlier steps took. */
+    private JoinArguments withDeadline(JoinArguments arguments) {
+        long leftS = arguments.timeoutS() - Long.parseLong(System.getenv().getOrDefault("PADDOCK_JOIN_ELAPSED", "0"));
+        abortOn(
+                new CompletableFuture<Void>().completeOnTimeout(null, leftS, TimeUnit.SECONDS),
+                "the join did not finish within " + arguments.timeoutS()
+                        + " s. Check the log of the new server, and that it and"
+                        + " the members can reach each other's quorum and election ports. A large database may need a higher --timeout");
+        return arguments;
+    }
+
+    private void abortOn(CompletableFuture<?> event, String reason) {
+        Thread main = Thread.currentThread();
+        var unused = event.thenRun(() -> {
+            abortReason = reason;
+            main.interrupt();
+        });
+    }
+
+    private static JoinRollback rollback() {
+        return new JoinRollback(Path.of(System.getenv("PADDOCK_JOIN_ROLLBACK")));
+    }
+
+    /** The script has stopped the server. */
+    private void rollBack(ServerFile file, JoinArguments arguments) throws IOException, InterruptedException {
+        Long id = file.id();
+        rollback().restore(file);
+        out.println("Restored the server's files to their state before the join");
+        if (file.provesItsHost() && id != null) {
+            abortOn(
+                    new CompletableFuture<Void>().completeOnTimeout(null, REACHED_WITHIN.toSeconds(), TimeUnit.SECONDS),
+                    "cannot reach the ensemble. If its configuration has an observer with this server's address, remove that with"
+                            + " reconfig -remove in zkCli.sh");
+            try (Client client = ensemble(arguments)) {
+                credentials.authenticate(client.blocking());
+                List<String> placeholders =
+                        Placeholder.among(members(client.blocking()).lines().toList(), line(id, "observer", arguments));
+                if (!placeholders.isEmpty()) {
+                    change(client.blocking(), Reconfiguration.incremental(List.of(), placeholders));
+                }
+            }
         }
     }
 
@@ -129,21 +192,33 @@ public final class MemberMain {
             if (why != null) {
                 throw new IOException(arguments.servers() + " does not answer: " + why);
             }
-            members(client.blocking())
+            BlockingClient ensemble = client.blocking();
+            List<AuthId> before = ensemble.whoAmI();
+            credentials.authenticate(ensemble);
+            String flags = System.getenv("SERVER_JVMFLAGS") + " " + System.getenv("JVMFLAGS");
+            Map<String, String> superUser =
+                    credentials.superUserSetting(before, ensemble.whoAmI(), key -> file.setting(key, flags));
+            ensemble.sync("/"); // A follower may not have applied the latest change yet.
+            members(ensemble)
                     .lines()
                     .filter(line -> line.startsWith(SERVER))
                     .forEach(line -> members.put(id(line), line));
-            prepare(file, arguments, members, client.blocking());
+            prepare(file, arguments, members, ensemble, superUser);
         }
     }
 
     private void prepare(
-            ServerFile file, JoinArguments arguments, NavigableMap<Long, String> members, BlockingClient ensemble)
+            ServerFile file,
+            JoinArguments arguments,
+            NavigableMap<Long, String> members,
+            BlockingClient ensemble,
+            Map<String, String> superUser)
             throws IOException, InterruptedException {
         if (members.isEmpty()) {
             throw new IOException("the server at " + arguments.servers() + " is alone, and no member of an ensemble."
                     + " It becomes the first one by \"zkMember.sh begin\" on its machine");
         }
+        MemberCredentials.requireReconfigPermission(ensemble);
         Long known = arguments.id() != null ? arguments.id() : file.id();
         long id = known != null ? known : Placeholder.lastOfOthers(members) + 1;
         while (known == null && members.containsKey(id)) {
@@ -163,7 +238,16 @@ public final class MemberMain {
         List<String> ofLastTry = file.provesItsHost() ? Placeholder.among(members.values(), line) : List.of();
         ofLastTry.forEach(number -> members.remove(Long.valueOf(number)));
         members.put(id, line);
-        file.write(id, members.values(), clients);
+        if (!listed) {
+            rollback().save(file);
+        }
+        // Members resend the election messages that they had queued for a lost server, with the configuration of that
+        // time.
+        // This version is too high for those, and low enough for the server to adopt the current configuration.
+        file.write(id, members.values(), clients, version(members(ensemble)) - 1, superUser);
+        superUser
+                .keySet()
+                .forEach(key -> out.println("Added " + key + " to the configuration, for the user of this join"));
         if (file.provesItsHost() && !listed && ofLastTry.isEmpty()) {
             change(
                     ensemble,
@@ -196,6 +280,16 @@ public final class MemberMain {
         return Long.parseLong(line.substring(SERVER.length(), line.indexOf('=')));
     }
 
+    private static long version(String configuration) {
+        return configuration
+                .lines()
+                .filter(line -> line.startsWith(VERSION))
+                .mapToLong(
+                        line -> Long.parseLong(line.substring(VERSION.length()).strip(), 16))
+                .findFirst()
+                .orElse(0);
+    }
+
     private static boolean sayWhereTlsIs(Collection<String> members) {
         return members.stream().anyMatch(line -> line.matches(".*;.*;.*"));
     }
@@ -215,17 +309,35 @@ public final class MemberMain {
 
     /** By which the others see this machine, unless something between them changes it. */
     private static String ownAddress(String servers) throws IOException {
-        String first = servers.split("[,/]", -1)[0];
-        int colon = first.lastIndexOf(':');
-        try (Socket socket = new Socket(
-                first.substring(0, colon).replaceAll("[\\[\\]]", ""), Integer.parseInt(first.substring(colon + 1)))) {
-            return socket.getLocalAddress().getHostAddress();
+        IOException failure = null;
+        for (String server : withoutChroot(servers).split(",", -1)) {
+            Matcher port = PORT.matcher(server.strip());
+            boolean hasPort = port.matches();
+            String host = (hasPort ? port.group(1) : server.strip()).replaceAll("[\\[\\]]", "");
+            try (Socket socket = new Socket()) {
+                socket.connect(
+                        new InetSocketAddress(host, hasPort ? Integer.parseInt(port.group(2)) : 2181),
+                        CONNECT_TIMEOUT_MS);
+                return socket.getLocalAddress().getHostAddress();
+            } catch (IOException e) {
+                failure = e; // The list may name the lost server that this one replaces.
+            }
         }
+        throw new IOException(
+                "cannot connect to " + servers + " to find this machine's address. Pass --host <name>", failure);
     }
 
     private void vote(Local local, ServerFile file, JoinArguments arguments) throws IOException, InterruptedException {
         long id = file.id();
         String role = arguments.observer() ? "observer" : "participant";
+        String pid = System.getenv().getOrDefault("PADDOCK_JOIN_PID", "");
+        if (!pid.isEmpty()) {
+            abortOn(
+                    ProcessHandle.of(Long.parseLong(pid))
+                            .map(ProcessHandle::onExit)
+                            .orElse(CompletableFuture.completedFuture(null)),
+                    "the new server exited during the join. Its log says why");
+        }
         try (Client client = local.open(/* logIn= */ false)) {
             for (long waitedS = 0; !client.blocking().awaitConnected(TOLD_EVERY); ) {
                 waitedS += TOLD_EVERY.toSeconds();
@@ -239,7 +351,14 @@ public final class MemberMain {
             List<String> members = members(ensemble).lines().toList();
             String line = line(id, role, arguments) + file.clients(null).inLine(sayWhereTlsIs(members));
             List<String> leaving = file.provesItsHost() ? Placeholder.among(members, line) : List.of();
-            change(ensemble, Reconfiguration.incremental(List.of(line), leaving));
+            credentials.authenticate(ensemble);
+            rollback().suspend();
+            try {
+                change(ensemble, Reconfiguration.incremental(List.of(line), leaving));
+            } catch (NotChanged e) {
+                rollback().resume();
+                throw e;
+            }
             out.println("Server " + id + " is a member:");
             out.println(members(ensemble));
         }
@@ -273,6 +392,7 @@ public final class MemberMain {
                         "the server at " + local.address() + " does not serve: take it out by another one, in zkCli.sh"
                                 + " with reconfig -remove " + id + " (" + why + ")");
             }
+            credentials.authenticate(client.blocking());
             change(client.blocking(), Reconfiguration.incremental(List.of(), List.of(id)));
             out.println("Server " + id + " is no member any more");
         }
@@ -287,39 +407,52 @@ public final class MemberMain {
     }
 
     private static Client ensemble(JoinArguments arguments) throws IOException, InterruptedException {
-        return MemberSessions.open(arguments.servers(), REACHED_WITHIN);
+        return MemberSessions.open(withoutChroot(arguments.servers()), REACHED_WITHIN);
+    }
+
+    private static String withoutChroot(String servers) {
+        return servers.split("/", -1)[0];
+    }
+
+    /** The ensemble has refused a change, and no earlier attempt can have succeeded. */
+    private static final class NotChanged extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotChanged(String message, Throwable cause) {
+            super(message, cause);
+        }
     }
 
     private static void change(BlockingClient server, Reconfiguration change) throws IOException, InterruptedException {
-        String login = System.getenv("ZOO_AUTH");
-        if (login != null && !login.isBlank()) {
-            List<String> words = new ArrayList<>(Arrays.asList(login.strip().split("\\s+", 2)));
-            server.addAuth(words.get(0), words.size() > 1 ? words.get(1) : "");
-        }
         long endNanos = System.nanoTime() + CAUGHT_UP_WITHIN.toNanos();
+        boolean mayHaveChanged = false;
         while (true) {
             try {
                 server.reconfig(change);
                 return;
             } catch (MayHaveHappenedException lost) {
+                mayHaveChanged = true;
                 server.awaitConnected(REACHED_WITHIN); // Once more does no harm: the members are then what they are.
-            } catch (RefusedException.NoAuth e) {
-                throw new IOException(
-                        "not everybody may change the members. Say who you are in ZOO_AUTH, in the words of addauth, such as"
-                                + " ZOO_AUTH='digest super:password', and try again",
-                        e);
             } catch (RefusedException e) {
                 boolean late = e.is(ErrorCode.NEW_CONFIG_NO_QUORUM) || e.is(ErrorCode.RECONFIG_IN_PROGRESS);
-                if (e.is(ErrorCode.RECONFIG_DISABLED)) {
-                    throw new IOException("the ensemble does not allow it: set reconfigEnabled=true on all members", e);
-                } else if (e.is(ErrorCode.BAD_ARGUMENTS)) {
-                    throw new IOException("the ensemble refuses. " + RefusedChange.why(server, change), e);
-                } else if (!late || System.nanoTime() - endNanos > 0) {
-                    throw new IOException(
-                            "the ensemble refuses: " + e.getMessage() + ". The log of its leader says why", e);
+                if (!late || System.nanoTime() - endNanos > 0) {
+                    String reason = reasonOf(e, server, change);
+                    throw mayHaveChanged ? new IOException(reason, e) : new NotChanged(reason, e);
                 }
                 members(server); // At its pace.
             }
         }
+    }
+
+    private static String reasonOf(RefusedException refusal, BlockingClient server, Reconfiguration change)
+            throws InterruptedException {
+        if (refusal.is(ErrorCode.NO_AUTH)) {
+            return MemberCredentials.permissionDenied();
+        } else if (refusal.is(ErrorCode.RECONFIG_DISABLED)) {
+            return "dynamic reconfiguration is disabled. Set reconfigEnabled=true on all members";
+        } else if (refusal.is(ErrorCode.BAD_ARGUMENTS)) {
+            return "the ensemble refused the change. " + RefusedChange.why(server, change);
+        }
+        return "the ensemble refused the change: " + refusal.getMessage() + ". The leader's log says why";
     }
 }

@@ -1,18 +1,24 @@
 package io.paddock.client.cli.ensemble;
 
+import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,6 +63,18 @@ final class ServerFile {
     private String value(String key) {
         String value = values.getProperty(key);
         return value == null ? null : value.strip();
+    }
+
+    /** Returns a setting from the file, or else from {@code -Dzookeeper.KEY} in the flags of the server; null if neither has it. */
+    String setting(String key, String jvmFlags) {
+        if (value(key) != null) {
+            return value(key);
+        }
+        return Pattern.compile("-Dzookeeper\\." + Pattern.quote(key) + "=(\\S*)")
+                .matcher(jvmFlags)
+                .results()
+                .map(flag -> flag.group(1))
+                .reduce(null, (earlier, later) -> later);
     }
 
     /** Whether it names members. */
@@ -145,19 +163,54 @@ final class ServerFile {
 
     /** Where there is a snapshot or a log; null if there is none. */
     Path dataOfAnother() throws IOException {
-        Path version = data().resolve("version-2");
-        if (!Files.isDirectory(version)) {
-            return null;
+        return dataFiles().stream()
+                .filter(path -> path.getFileName().toString().matches("(log|snapshot)\\..*"))
+                .map(Path::getParent)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the files in the server's data and log directories. */
+    List<Path> dataFiles() throws IOException {
+        Set<Path> files = new TreeSet<>(filesIn(data().resolve("version-2")));
+        if (value("dataLogDir") != null) {
+            files.addAll(filesIn(Path.of(value("dataLogDir"), "version-2")));
         }
-        try (Stream<Path> files = Files.list(version)) {
-            boolean some = files.map(path -> path.getFileName().toString())
-                    .anyMatch(name -> name.startsWith("log.") || name.startsWith("snapshot."));
-            return some ? version : null;
+        return List.copyOf(files);
+    }
+
+    /** Returns the existing files that a join, or the server after it, may write. */
+    List<Path> configFiles() throws IOException {
+        String names = Pattern.quote(file.getFileName().toString()) + "(\\.bak|\\.dynamic(\\.next|\\.[0-9a-f]+)?)?";
+        return Stream.concat(
+                        filesIn(file.getParent()).stream()
+                                .filter(path -> path.getFileName().toString().matches(names)),
+                        Stream.of(data().resolve("myid")).filter(Files::exists))
+                .toList();
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(Files::isRegularFile).toList();
         }
     }
 
-    /** Writes the members, the number of this server, and what a member needs besides. */
+    /** Writes the files of the first member of an ensemble. */
     void write(long id, Collection<String> members, ClientPorts clients) throws IOException {
+        write(id, members, clients, 0, Map.of());
+    }
+
+    /**
+     * Writes the members, the number of this server, and what a member needs besides.
+     *
+     * @param version of this configuration; the server adopts any configuration with a higher version that it receives
+     * @param superUser settings that other users of this machine must not read
+     */
+    void write(long id, Collection<String> members, ClientPorts clients, long version, Map<String, String> superUser)
+            throws IOException {
         // With one voter a server thinks that it is alone, unless it is told.
         boolean one = members.stream()
                         .filter(member -> member.contains(":participant"))
@@ -181,7 +234,9 @@ final class ServerFile {
                 all.add(key + "=" + value);
             }
         });
-        Path dynamic = file.resolveSibling(file.getFileName() + ".dynamic");
+        superUser.forEach((key, value) -> all.add(key + "=" + TextFile.propertyValue(value)));
+        Path dynamic = file.resolveSibling(
+                file.getFileName() + ".dynamic" + (version > 0 ? "." + Long.toHexString(version) : ""));
         if (one) {
             all.add("standaloneEnabled=false");
         }
@@ -191,10 +246,33 @@ final class ServerFile {
         if (Files.exists(file) && !Files.exists(written)) {
             Files.copy(file, written);
         }
-        Files.createDirectories(data());
+        if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {
+            makePrivate();
+        }
+        PrivateFiles.createDirectories(data());
         Files.writeString(data().resolve("myid"), id + "\n");
         Files.writeString(dynamic, String.join("\n", members) + "\n");
         String text = TextFile.forProperties(String.join("\n", all) + "\n");
         Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    }
+
+    /** A file that is already hidden from other users keeps its mode: its group may be the server's. */
+    private void makePrivate() throws IOException {
+        if (!Files.exists(file)) {
+            PrivateFiles.createFile(file);
+            return;
+        }
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_READ)) {
+            try {
+                view.setPermissions(PosixFilePermissions.fromString("rw-------"));
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot make " + file + " private, and the super user's password hash must not be"
+                                + " world-readable. Run chmod o-r on it, or set " + MemberCredentials.SUPER_DIGEST
+                                + " yourself",
+                        e);
+            }
+        }
     }
 }

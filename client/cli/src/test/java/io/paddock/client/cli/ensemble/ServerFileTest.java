@@ -56,6 +56,36 @@ class ServerFileTest {
     }
 
     @Test
+    void aRollbackDeletesOnlyWhatTheJoinAdded() throws Exception {
+        ServerFile file = file("# unchanged");
+        String before = Files.readString(folder.resolve("zoo.cfg"));
+        Path data = Files.createDirectories(folder.resolve("data/version-2"));
+        Files.writeString(data.resolve("notes"), "");
+        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
+        rollback.save(file);
+        file.write(3, List.of("server.3=a:1:2:observer"), file.clients(null), 0x1ff, Map.of());
+        assertThat(folder.resolve("zoo.cfg.dynamic.1ff")).exists();
+        Files.writeString(data.resolve("snapshot.5"), "");
+        rollback.restore(file);
+        assertThat(file.configFiles()).containsExactly(folder.resolve("zoo.cfg"), folder.resolve("data/myid"));
+        assertThat(folder.resolve("zoo.cfg")).hasContent(before);
+        assertThat(file.id()).isEqualTo(2);
+        assertThat(file.dataFiles()).containsExactly(data.resolve("notes"));
+    }
+
+    @Test
+    void aRollbackKeepsAllDataOfAServerThatHadSome() throws Exception {
+        ServerFile file = file("dataLogDir=" + folder.resolve("logs"));
+        Path logs = Files.createDirectories(folder.resolve("logs/version-2"));
+        Files.writeString(logs.resolve("log.1"), "");
+        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
+        rollback.save(file);
+        Files.writeString(logs.resolve("log.9"), "");
+        rollback.restore(file);
+        assertThat(file.dataFiles()).containsExactly(logs.resolve("log.1"), logs.resolve("log.9"));
+    }
+
+    @Test
     void aPortThatOnlyItsLineHadIsWritten() throws Exception {
         ServerFile file = file("server.2=b:1:2;127.0.0.1:9");
         file.write(2, List.of("server.2=b:1:2:observer;127.0.0.1:9"), file.clients(null));

@@ -1,0 +1,104 @@
+package io.paddock.client.cli.ensemble;
+
+import io.paddock.client.BlockingClient;
+import io.paddock.client.RefusedException;
+import io.paddock.common.AuthId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * The credentials with which {@code zkMember.sh} changes an ensemble.
+ *
+ * <p>Each server knows the super user from its own configuration, and no server reveals that setting. So a new server gets the
+ * setting from the credentials of the join, and only if the ensemble confirms that these credentials are a super user's.
+ */
+final class MemberCredentials {
+
+    static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
+    private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
+    private static final Map<String, String> SUPER_USER_KEYS =
+            Map.of("sasl", "superUser", "x509", "X509AuthenticationProvider.superUser");
+
+    /** Null without {@code ZOO_AUTH}. */
+    private final String scheme;
+
+    private final String secret;
+
+    /** @param zooAuth the arguments of {@code addauth}; may be null */
+    MemberCredentials(String zooAuth) {
+        String[] parts = zooAuth == null ? new String[] {""} : zooAuth.strip().split("\\s+", 2);
+        this.scheme = parts[0].isEmpty() ? null : parts[0];
+        this.secret = parts.length > 1 ? parts[1] : "";
+    }
+
+    void authenticate(BlockingClient session) throws InterruptedException {
+        if (scheme != null) {
+            session.addAuth(scheme, secret);
+        }
+    }
+
+    /** Checks the permission that reconfig needs, without a change: servers check the ACL before the version, which never matches. */
+    static void requireReconfigPermission(BlockingClient session) throws IOException, InterruptedException {
+        try {
+            session.setData("/zookeeper/config", new byte[0], Integer.MAX_VALUE);
+        } catch (RefusedException.NoAuth e) {
+            throw new IOException(permissionDenied(), e);
+        } catch (RefusedException.BadVersion permitted) {
+            // The expected response.
+        }
+    }
+
+    static String permissionDenied() {
+        return "permission denied: changing the membership needs a super user or write permission on /zookeeper/config."
+                + " Set ZOO_AUTH to the arguments of addauth, for example ZOO_AUTH='digest super:password', and check that"
+                + " the server's configuration has " + SUPER_DIGEST;
+    }
+
+    /**
+     * Returns the setting that makes the same user a super user on the new server. The map is empty if the user is no super user,
+     * if it is unclear which identity is, or if the new server has that setting already.
+     *
+     * @param before the session's identities before {@link #authenticate}
+     * @param after its identities afterwards
+     * @param configured returns a setting of the new server, or null
+     */
+    Map<String, String> superUserSetting(List<AuthId> before, List<AuthId> after, UnaryOperator<String> configured)
+            throws IOException {
+        if (isSuper(before)) {
+            List<AuthId> candidates = before.stream()
+                    .filter(identity -> SUPER_USER_KEYS.containsKey(identity.scheme()))
+                    .toList();
+            String key = candidates.size() == 1
+                    ? SUPER_USER_KEYS.get(candidates.get(0).scheme())
+                    : null;
+            return key == null || configured.apply(key) != null
+                    ? Map.of()
+                    : Map.of(key, candidates.get(0).id());
+        }
+        if (!isSuper(after) || !"digest".equals(scheme) || configured.apply(SUPER_DIGEST) != null) {
+            return Map.of();
+        }
+        String algorithm = configured.apply(DIGEST_ALGORITHM);
+        try {
+            byte[] hash = MessageDigest.getInstance(algorithm == null ? "SHA1" : algorithm)
+                    .digest(secret.getBytes(StandardCharsets.UTF_8));
+            return Map.of(
+                    SUPER_DIGEST,
+                    secret.split(":", -1)[0] + ":" + Base64.getEncoder().encodeToString(hash));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException(
+                    DIGEST_ALGORITHM + "=" + algorithm + " is not a hash algorithm of this Java; use SHA1 or SHA-256",
+                    e);
+        }
+    }
+
+    private static boolean isSuper(List<AuthId> identities) {
+        return identities.stream().anyMatch(identity -> identity.scheme().equals("super"));
+    }
+}
