@@ -168,6 +168,26 @@ class SubtreeCommandsTest {
     }
 
     @Test
+    void aCommandThatFailsInPartOrInWholeExitsWithOne() throws IOException {
+        run("create /app/hidden x", "create /app/hidden/child", "setAcl /app/hidden ip:10.0.0.1:r");
+        run("create /kept x world:anyone:cr", "create /kept/child");
+        ShellOutcome deleteAll = run("deleteall /kept");
+        assertThat(deleteAll.err()).isEqualTo("Failed to delete some node(s) in the subtree!\n");
+        assertThat(deleteAll.exitCode()).isEqualTo(1);
+        for (String lines : List.of(
+                "deleteall /kept -b 0",
+                "setAcl -R /kept world:anyone:r",
+                "setquota -n x /app",
+                "du /app",
+                "find /app",
+                "tree /app",
+                "addauth nosuch me",
+                "close;create /new")) {
+            assertThat(run(lines.split(";", -1)).exitCode()).as(lines).isEqualTo(1);
+        }
+    }
+
+    @Test
     void whatIsNoExportIsNotImported() throws IOException {
         Path file = Files.writeString(folder.resolve("x"), "{\"export\":1,\"root\":\"/x\"}\nnonsense\n");
         assertThat(run("import " + file).err()).hasLineCount(1).contains("line 2");

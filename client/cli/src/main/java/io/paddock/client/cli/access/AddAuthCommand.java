@@ -2,6 +2,7 @@ package io.paddock.client.cli.access;
 
 import io.paddock.client.ClientException;
 import io.paddock.client.cli.command.Command;
+import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.common.ErrorCode;
@@ -21,7 +22,7 @@ public final class AddAuthCommand implements Command {
     }
 
     @Override
-    public void run(Invocation in) throws InterruptedException {
+    public void run(Invocation in) throws CommandFailure, InterruptedException {
         byte[] auth = in.count() < 2 ? new byte[0] : in.word(1).getBytes(StandardCharsets.UTF_8);
         try {
             in.blocking().addAuth(in.word(0), auth);
@@ -30,6 +31,7 @@ public final class AddAuthCommand implements Command {
             if (!e.is(ErrorCode.AUTH_FAILED)) {
                 throw e;
             }
+            throw CommandFailure.alreadyReported();
         }
     }
 }

@@ -12,6 +12,7 @@ import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.cli.subtree.Walk;
 import io.paddock.common.Acl;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code setAcl}. */
 public final class SetAclCommand implements Command {
@@ -47,13 +48,15 @@ public final class SetAclCommand implements Command {
         }
     }
 
-    /** What single znodes refuse is told and does not count as a failure (specification, cli 7.2). */
+    /** Goes on after a znode that refuses the change, and fails at the end. */
     private static void setAll(Invocation in, String path, List<Acl> acl, int version)
             throws CommandFailure, InterruptedException {
+        AtomicBoolean failed = new AtomicBoolean();
         Walk.ofChildren(in.client()).run(path, (Step step, io.paddock.client.Children children) -> {
             try {
                 in.blocking().setAcl(step.path(), acl, version);
             } catch (ClientException e) {
+                failed.set(true);
                 in.output()
                         .show(new Message(
                                 "KeeperErrorCode = " + ErrorTexts.name(e) + " for " + step.path() + separator(in),
@@ -65,6 +68,9 @@ public final class SetAclCommand implements Command {
             }
             return true;
         });
+        if (failed.get()) {
+            throw CommandFailure.alreadyReported();
+        }
     }
 
     /** Scripts know these lines without an end; people had better see one. */

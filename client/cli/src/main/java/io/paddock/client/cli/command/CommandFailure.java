@@ -17,6 +17,11 @@ public class CommandFailure extends Exception {
         this.hint = hint;
     }
 
+    /** For a command that has printed its errors itself: only the exit code is left to set. */
+    public static CommandFailure alreadyReported() {
+        return new CommandFailure(null);
+    }
+
     public String hint() {
         return hint;
     }

@@ -14,7 +14,7 @@ import org.apache.commons.cli.ParseException;
 public final class Invoker {
 
     private static final int SUCCESS = 0;
-    private static final int FAILURE = 1;
+    public static final int FAILURE = 1;
 
     /** As a shell reports what Ctrl-C has ended. */
     public static final int CANCELLED = 130;

@@ -27,8 +27,8 @@ public final class SyncCommand implements Command {
             in.blocking().sync(path);
             show(in, path, "Sync is OK", 0);
         } catch (ClientException e) {
-            // Not a failure to scripts: specification, cli 7.1.
             show(in, path, "Sync has failed. rc=" + e.code(), e.code());
+            throw CommandFailure.alreadyReported();
         }
     }
 

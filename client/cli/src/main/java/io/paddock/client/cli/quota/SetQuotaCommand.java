@@ -11,7 +11,6 @@ import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
 import io.paddock.client.cli.output.Message;
-import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.subtree.Walk;
 import java.util.List;
 
@@ -37,28 +36,22 @@ public final class SetQuotaCommand implements Command {
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         String path = in.word(0);
-        Output output = in.output();
         if (path.startsWith(QuotaPaths.ROOT)) {
-            // This and the next three are no failures to scripts: specification, cli 7.3.
-            output.error("cannot set a quota under the path: " + QuotaPaths.ROOT);
-            return;
+            throw new CommandFailure("cannot set a quota under the path: " + QuotaPaths.ROOT);
         }
         String option = OPTIONS.stream().filter(in::has).findFirst().orElseThrow();
         long limit;
         try {
             limit = Long.parseLong(in.value(option));
         } catch (NumberFormatException e) {
-            output.error("NumberFormatException happens when parsing the option value");
-            return;
+            throw new CommandFailure("NumberFormatException happens when parsing the option value");
         }
         boolean counts = option.equalsIgnoreCase("n");
         if (counts && limit <= 0) {
-            output.error("the num quota must be greater than zero");
-            return;
+            throw new CommandFailure("the num quota must be greater than zero");
         }
         if (!counts && limit < 0) {
-            output.error("the bytes quota must be greater than or equal to zero");
-            return;
+            throw new CommandFailure("the bytes quota must be greater than or equal to zero");
         }
         PathCheck.valid(path);
         if (path.equals("/")) {

@@ -109,13 +109,13 @@ public final class Shell {
             return;
         }
         boolean wasAlive = connection.isAlive();
-        int code = wasAlive || command.spec().needsNoSession() ? invoker.run(command, words) : 0;
+        int code = wasAlive || command.spec().needsNoSession() ? invoker.run(command, words) : Invoker.FAILURE;
         if (over) {
             return; // With the exit code of the command before.
         }
         exitCode = code == 0 ? repeatedCode : code;
         if (!wasAlive && !connection.isAlive() && !command.spec().isOurs()) {
-            // No failure to scripts, and also said behind the commands that need no session (specification, cli 6).
+            // Also printed after the commands that need no session (specification, cli 6).
             notConnected(words);
         }
         output.flush();

@@ -6,6 +6,7 @@ import io.paddock.client.Transaction;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
+import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.command.Invocation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,10 +42,11 @@ public final class DeleteAllCommand implements Command {
         List<String> paths = new ArrayList<>();
         Walk.ofChildren(in.client()).breadthFirst().run(path, (step, children) -> paths.add(step.path()));
         Collections.reverse(paths);
-        boolean complete = batch <= 0 ? oneByOne(in.client(), paths) : inBatches(in.client(), paths, batch);
-        if (!complete) {
-            // Not a failure to scripts: specification, cli 2.
-            in.output().error("Failed to delete some node(s) in the subtree!");
+        ClientException failure = batch <= 0 ? oneByOne(in.client(), paths) : inBatches(in.client(), paths, batch);
+        if (failure != null) {
+            // ZooKeeper's shell prints the same line, but exits with 0.
+            throw new CommandFailure(
+                    "Failed to delete some node(s) in the subtree!", "First error: " + ErrorTexts.text(failure));
         }
     }
 
@@ -57,7 +59,7 @@ public final class DeleteAllCommand implements Command {
         }
     }
 
-    private static boolean inBatches(Client client, List<String> paths, int batch) throws InterruptedException {
+    private static ClientException inBatches(Client client, List<String> paths, int batch) throws InterruptedException {
         Flight flight = new Flight(client, IN_FLIGHT_MAX);
         for (int from = 0; from < paths.size(); from += batch) {
             Transaction deletions = new Transaction();
@@ -68,7 +70,7 @@ public final class DeleteAllCommand implements Command {
         return flight.land();
     }
 
-    private static boolean oneByOne(Client client, List<String> paths) throws InterruptedException {
+    private static ClientException oneByOne(Client client, List<String> paths) throws InterruptedException {
         Flight flight = new Flight(client, IN_FLIGHT_MAX * 10);
         for (String path : paths) {
             flight.add(client.delete(path, Client.ANY_VERSION));
@@ -81,7 +83,7 @@ public final class DeleteAllCommand implements Command {
         private final Client client;
         private final int max;
         private final Deque<CompletableFuture<?>> requests = new ArrayDeque<>();
-        private boolean complete = true;
+        private ClientException firstFailure;
 
         Flight(Client client, int max) {
             this.client = client;
@@ -95,19 +97,19 @@ public final class DeleteAllCommand implements Command {
             }
         }
 
-        /** False if one of them failed. */
-        boolean land() throws InterruptedException {
+        /** Returns the first failure, or null if all requests succeeded. */
+        ClientException land() throws InterruptedException {
             while (!requests.isEmpty()) {
                 await(requests.remove());
             }
-            return complete;
+            return firstFailure;
         }
 
         private void await(CompletableFuture<?> request) throws InterruptedException {
             try {
                 client.blocking().await(request);
             } catch (ClientException e) {
-                complete = false;
+                firstFailure = firstFailure == null ? e : firstFailure;
             }
         }
     }

@@ -13,6 +13,7 @@ import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code find}: the znodes of a subtree with a name, an owner or an age. */
 public final class FindCommand implements Command {
@@ -52,6 +53,7 @@ public final class FindCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Filter filter = Filter.of(in, System.currentTimeMillis());
         Output output = in.pagedOutput();
+        AtomicBoolean incomplete = new AtomicBoolean();
         Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -64,6 +66,7 @@ public final class FindCommand implements Command {
             @Override
             public void refused(Step step, RefusedException failure) {
                 output.error("Insufficient permission : " + step.path());
+                incomplete.set(true);
             }
 
             @Override
@@ -71,5 +74,8 @@ public final class FindCommand implements Command {
                 return output.isBroken();
             }
         });
+        if (incomplete.get()) {
+            throw CommandFailure.alreadyReported();
+        }
     }
 }
