@@ -114,6 +114,17 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
         throw new NotLetIn("nobody knows where it is");
     }
 
+    /** Checks a chain outside a handshake. The caller has verified that the client holds the private key. */
+    boolean trustsClient(X509Certificate[] chain, String address) {
+        try {
+            java.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            check(clients, chain[0], address);
+            return true;
+        } catch (CertificateException untrusted) {
+            return false;
+        }
+    }
+
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return java.getAcceptedIssuers();

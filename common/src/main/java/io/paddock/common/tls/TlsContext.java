@@ -247,6 +247,13 @@ public final class TlsContext {
         return managers;
     }
 
+    /** Whether a handshake would accept this chain from a client at that address. False for a supplied context. */
+    public boolean trustsClient(X509Certificate[] chain, String address) {
+        return managers != null
+                && managers.trust() instanceof CheckingTrustManager trust
+                && trust.trustsClient(chain, address);
+    }
+
     /** The versions that are spoken. */
     public List<String> protocols() {
         return List.of(protocols);

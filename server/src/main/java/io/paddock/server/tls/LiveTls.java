@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -174,6 +175,16 @@ public final class LiveTls {
     private static SslHandler timed(SslHandler handler) {
         handler.setHandshakeTimeoutMillis(HANDSHAKE_MS_MAX);
         return handler;
+    }
+
+    /** For blocking sockets, with the certificates that are current now. */
+    public SSLContext sslContext() {
+        return context.sslContext();
+    }
+
+    /** See {@link TlsContext#trustsClient}. */
+    public boolean trustsClient(X509Certificate[] chain, String address) {
+        return context.trustsClient(chain, address);
     }
 
     /** Days until the first certificate of ours expires, below 0 if one has; null if there is none. */
