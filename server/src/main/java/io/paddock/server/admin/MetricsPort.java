@@ -53,11 +53,13 @@ public final class MetricsPort {
     private final Supplier<List<Family>> families;
     private final MultiThreadIoEventLoopGroup group = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("paddock-metrics", true), NioIoHandler.newFactory());
+    private final BrowserGuard browsers;
     private Channel bound;
 
     /** @param families what there is to read now; asked on the thread of this port */
-    public MetricsPort(Supplier<List<Family>> families) {
+    public MetricsPort(Supplier<List<Family>> families, BrowserGuard browsers) {
         this.families = families;
+        this.browsers = browsers;
     }
 
     /** Answers the address, with the port that was chosen for port 0. */
@@ -113,6 +115,12 @@ public final class MetricsPort {
         private FullHttpResponse answer(FullHttpRequest request) {
             if (!request.decoderResult().isSuccess()) {
                 return response(HttpResponseStatus.BAD_REQUEST, "");
+            }
+            String refusal = browsers.hostRefusal(request.headers());
+            if (refusal != null) {
+                FullHttpResponse response = response(HttpResponseStatus.FORBIDDEN, refusal + "\n");
+                response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
+                return response;
             }
             QueryStringDecoder query = new QueryStringDecoder(request.uri());
             if (!query.path().equals("/metrics")) {

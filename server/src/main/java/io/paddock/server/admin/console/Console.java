@@ -9,13 +9,16 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.Path;
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.http.Answer;
 import io.paddock.server.admin.http.BytesAnswer;
+import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.JsonText;
+import io.paddock.server.admin.http.Sender;
 import io.paddock.server.admin.http.WebPages;
+import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.ServerConfig;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,19 +37,26 @@ public final class Console implements WebPages {
     private static final String ROOT = "/console";
     private static final String QUESTIONS = START + "api/";
 
+    /** These reveal nothing about znodes. */
+    private static final List<String> STATUS_REQUESTS = List.of("server", "sessions");
+
     /** What a request has besides data: paths, above all. */
     private static final int OTHER_BYTES = 8 << 10;
 
     private final int dataBytesMax;
+    private final AccessConfig access;
     private final Gate gate;
+    private final TreeAccess tree;
     private final PageFiles files = new PageFiles();
     private final Visits visits;
     private final ServerFields server;
 
     /** @param door by which pages become clients */
-    public Console(ServerConfig config, ServerView server, ClientDoor door) {
+    public Console(ServerConfig config, ServerView server, ClientDoor door, DataAccess data, BrowserGuard browsers) {
         this.dataBytesMax = config.limits().recordBytesMax() - OTHER_BYTES;
-        this.gate = new Gate(config, server);
+        this.access = config.access();
+        this.gate = new Gate(browsers);
+        this.tree = new TreeAccess(data, access.requiredSchemes());
         this.visits = new Visits(door, System::nanoTime);
         this.server = new ServerFields(config, server);
     }
@@ -77,11 +87,12 @@ public final class Console implements WebPages {
             }
             gate.checkOrigin(request);
             String question = path.substring(QUESTIONS.length());
+            Sender sender = Sender.of(channel).behindProxy(request.headers(), access);
             if (question.equals("live")) {
-                InetSocketAddress from = (InetSocketAddress) channel.remoteAddress();
-                return CompletableFuture.completedFuture(visits.begin(from, port).stream());
+                tree.checkPossible(sender);
+                return CompletableFuture.completedFuture(visits.begin(sender.address(), port).stream());
             }
-            return reply(request, question, new Parameters(parameters))
+            return reply(request, sender, question, new Parameters(parameters))
                     .handle((fields, failure) ->
                             failure == null ? json(HttpResponseStatus.OK, fields) : refused(failure));
         } catch (Refusal refusal) {
@@ -106,8 +117,13 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> reply(
-            FullHttpRequest request, String question, Parameters parameters) {
+            FullHttpRequest request, Sender sender, String question, Parameters parameters) {
         Visit visit = visits.of(request.headers().get(Gate.HEADER));
+        if (question.equals("login")) {
+            tree.checkPossible(sender);
+        } else if (!STATUS_REQUESTS.contains(question)) {
+            tree.check(sender, visit);
+        }
         boolean writes = request.method().equals(HttpMethod.POST);
         if (!writes && !request.method().equals(HttpMethod.GET)) {
             throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Questions are asked with GET or POST.");

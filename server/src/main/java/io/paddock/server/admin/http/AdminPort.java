@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Counters;
@@ -25,6 +26,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -66,7 +68,7 @@ public final class AdminPort {
 
     /** Without pages for browsers. */
     AdminPort(ServerConfig server, Commands commands, DataAccess data, Metrics metrics) {
-        this(server, commands, data, WebPages.NONE, null, metrics);
+        this(server, commands, data, new BrowserGuard(server, List::of), WebPages.NONE, null, metrics);
     }
 
     /**
@@ -74,17 +76,25 @@ public final class AdminPort {
      * @param metrics for what is counted here
      */
     public AdminPort(
-            ServerConfig server, Commands commands, DataAccess data, WebPages pages, Https https, Metrics metrics) {
+            ServerConfig server,
+            Commands commands,
+            DataAccess data,
+            BrowserGuard browsers,
+            WebPages pages,
+            Https https,
+            Metrics metrics) {
         this.https = https;
         config = server.admin();
         this.pages = pages;
         dataBytesMax = server.limits().recordBytesMax();
-        Authorization authorization = new Authorization(server.access(), data);
+        Authorization authorization = new Authorization(server, data);
         counters = metrics.newCounters();
         routes = new Routes(
                 config.commandUrl(),
                 commands,
                 new SnapshotCommand(server, authorization, data, counters),
+                authorization,
+                browsers,
                 pages,
                 https == null ? null : () -> counters.increment(Metric.INSECURE_ADMIN_COUNT),
                 reports);

@@ -3,41 +3,87 @@ package io.paddock.server.admin.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.paddock.server.config.AccessConfig;
-import java.net.InetSocketAddress;
+import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
-/** Who may take or give everything that the server holds (operations, section 10.3). Owned by the thread of the port. */
-record Authorization(AccessConfig access, DataAccess data) {
+/**
+ * Access checks for the commands that reveal or replace znodes (operations, section 10.3). A sender that the client port would
+ * refuse is refused here too. Owned by the thread of the port.
+ */
+public final class Authorization {
 
-    private static final String FORWARDED_FOR = "X-Forwarded-For";
+    /** Explains {@link Judgement#CERTIFICATE_REQUIRED}. */
+    public static final String CERTIFICATE_REQUIRED =
+            "This server requires a client certificate (ssl.clientAuth=need). Set admin.forceHttps=true and"
+                    + " admin.needClientAuth=true, and present a certificate that both ssl.trustStore and"
+                    + " ssl.quorum.trustStore accept";
+
+    private interface Check {
+        Judgement of(String scheme, byte[] credential, Sender sender);
+    }
+
+    private final ServerConfig config;
+    private final DataAccess data;
+
+    Authorization(ServerConfig config, DataAccess data) {
+        this.config = config;
+        this.data = data;
+    }
 
     /**
-     * Null if the sender may do it.
+     * Returns null if the sender may read or replace all data.
      *
-     * @param name by which the command was asked
+     * @param name of the command, as the request spelled it
      */
     TextAnswer refusal(String name, HttpHeaders headers, Sender sender) {
-        String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
-        if (authorization == null) {
+        if (!headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             return TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Auth info is missing for the command");
         }
-        String[] words = authorization.split(" ", -1);
+        return refusal(name, withCredentials(data::judge, headers, sender.behindProxy(headers, config.access())));
+    }
+
+    /** Returns null if the sender may run a command that lists the paths of znodes. */
+    TextAnswer listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
+        Sender client = sender.behindProxy(headers, config.access());
+        Judgement judgement = data.admit(null, null, client);
+        if (judgement == Judgement.SCHEME_REQUIRED && isWhitelisted(command)) {
+            return null;
+        } else if (judgement == Judgement.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {
+            judgement = withCredentials(data::admit, headers, client);
+        }
+        return refusal(name, judgement);
+    }
+
+    /** The client port answers whitelisted four-letter commands without authentication. */
+    private boolean isWhitelisted(Command command) {
+        List<String> whitelist = config.admin().words();
+        return command != Command.ACTIVITY
+                && (whitelist.contains("*") || whitelist.stream().anyMatch(word -> Command.named(word) == command));
+    }
+
+    private static Judgement withCredentials(Check check, HttpHeaders headers, Sender sender) {
+        String[] words = headers.get(HttpHeaderNames.AUTHORIZATION).split(" ", -1);
         // Netty makes a character of each byte of a header: this gives the bytes back.
         byte[] credential = words.length == 2 ? words[1].getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
-        DataAccess.Judgement judgement = words.length <= 2
-                ? data.judge(words[0], credential, addressOf(headers, sender.address()), sender.certificate())
-                : DataAccess.Judgement.NOT_AUTHENTICATED;
+        return words.length <= 2 ? check.of(words[0], credential, sender) : Judgement.NOT_AUTHENTICATED;
+    }
+
+    private TextAnswer refusal(String name, Judgement judgement) {
         return switch (judgement) {
             case ALLOWED -> null;
             case NOT_AUTHORIZED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
             case NOT_AUTHENTICATED -> TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Not authenticated");
+            case CERTIFICATE_REQUIRED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, CERTIFICATE_REQUIRED);
+            case SCHEME_REQUIRED ->
+                TextAnswer.failure(
+                        HttpResponseStatus.FORBIDDEN,
+                        name,
+                        "This server requires authentication with "
+                                + String.join(" or ", config.access().requiredSchemes())
+                                + " (enforce.auth.schemes or sessionRequireClientSASLAuth). HTTP requests can use only"
+                                + " digest, ip and x509");
         };
-    }
-
-    /** Behind a proxy the client is who the proxy says, if that is configured to be trusted. */
-    private String addressOf(HttpHeaders headers, InetSocketAddress client) {
-        String forwarded = access.trustForwardedFor() ? headers.get(FORWARDED_FOR) : null;
-        return forwarded == null ? client.getAddress().getHostAddress() : forwarded.split(",", -1)[0].strip();
     }
 }

@@ -76,6 +76,20 @@ enum Command {
         return this == DUMP || this == WATCH_SUMMARY || this == WATCHES || this == WATCHES_BY_PATH;
     }
 
+    /** Whether the response contains paths of znodes. */
+    boolean listsPaths() {
+        return this == DUMP || this == WATCHES || this == WATCHES_BY_PATH || this == ACTIVITY;
+    }
+
+    /** Whether the command changes something on the server. Most of these are GET requests, as in ZooKeeper. */
+    boolean hasSideEffects() {
+        return switch (this) {
+            case CONNECTION_STAT_RESET, OBSERVER_CONNECTION_STAT_RESET, RESTORE, SET_TRACE_MASK, SNAPSHOT, STAT_RESET ->
+                true;
+            default -> false;
+        };
+    }
+
     /** True if only a server that serves its clients has an answer. */
     boolean needsServing() {
         return needs == Needs.SERVING;

@@ -2,18 +2,21 @@ package io.paddock.server.admin.http;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.concurrent.CompletableFuture;
 
 /** Everything that the server holds, for those who may have it. Implemented by the runtime; for any thread. */
 public interface DataAccess {
 
-    /** What the permissions of the root say about somebody. */
+    /** The result of an access check. */
     enum Judgement {
         /** All permissions, which is what the whole of the data takes. */
         ALLOWED,
         NOT_AUTHENTICATED,
-        NOT_AUTHORIZED
+        NOT_AUTHORIZED,
+        /** The client port would refuse the sender's connection, for lack of a trusted certificate. */
+        CERTIFICATE_REQUIRED,
+        /** The client port would refuse the sender's requests, because it enforces another authentication scheme. */
+        SCHEME_REQUIRED
     }
 
     /**
@@ -27,10 +30,15 @@ public interface DataAccess {
      * Waits for the owner of the tree.
      *
      * @param credential the bytes that came, in the form of the scheme, such as {@code user:password}
-     * @param address where the request came from
-     * @param certificate that was shown for it; null if none was
      */
-    Judgement judge(String scheme, byte[] credential, String address, X509Certificate certificate);
+    Judgement judge(String scheme, byte[] credential, Sender sender);
+
+    /**
+     * Decides whether the client port would serve this sender at all. ACLs are not checked.
+     *
+     * @param scheme null if the sender gave no credentials
+     */
+    Judgement admit(String scheme, byte[] credential, Sender sender);
 
     /**
      * Writes a snapshot into the data directory. The answer is null if that failed, and the log then says why.

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.ReportTooLong;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class Routes {
     private final String commandUrl;
     private final Commands commands;
     private final SnapshotCommand snapshots;
+    private final Authorization authorization;
+    private final BrowserGuard browsers;
     private final WebPages pages;
     private final Runnable plainRequests;
     private final Executor reports;
@@ -40,11 +43,15 @@ final class Routes {
             String commandUrl,
             Commands commands,
             SnapshotCommand snapshots,
+            Authorization authorization,
+            BrowserGuard browsers,
             WebPages pages,
             Runnable plainRequests,
             Executor reports) {
         this.reports = reports;
         this.plainRequests = plainRequests;
+        this.authorization = authorization;
+        this.browsers = browsers;
         this.pages = pages;
         this.commandUrl = commandUrl;
         this.commands = commands;
@@ -69,7 +76,10 @@ final class Routes {
         } catch (IllegalArgumentException broken) {
             return now(TextAnswer.sentence(HttpResponseStatus.BAD_REQUEST, "The URL has a broken escape."));
         }
-        if (pages.serves(path)) {
+        TextAnswer foreign = foreignPageRefusal(request, path);
+        if (foreign != null) {
+            return now(foreign);
+        } else if (pages.serves(path)) {
             return pages.answer(request, path, parameters, channel, port);
         } else if (path.equals("/") && pages.serves(WebPages.START) && isFromBrowser(request)) {
             return now(TextAnswer.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
@@ -85,6 +95,12 @@ final class Routes {
             return now(refusal);
         }
         Command command = Command.named(name);
+        TextAnswer denied = command.listsPaths()
+                ? authorization.listingRefusal(command, name, request.headers(), Sender.of(channel))
+                : null;
+        if (denied != null) {
+            return now(denied);
+        }
         HttpVersion version = request.protocolVersion();
         try {
             if (command == Command.SNAPSHOT) {
@@ -97,6 +113,22 @@ final class Routes {
         } catch (IllegalStateException | RejectedExecutionException unanswered) {
             return now(tooBusy(command, name, unanswered));
         }
+    }
+
+    /**
+     * Returns null unless a foreign web page may have sent the request. Other sites may link to commands that only read: the
+     * browser does not show them the response.
+     */
+    TextAnswer foreignPageRefusal(HttpRequest request, String path) {
+        String reason = browsers.hostRefusal(request.headers());
+        Command command = Command.named(nameIn(path));
+        if (reason == null
+                && command != null
+                && command.hasSideEffects()
+                && BrowserGuard.isCrossSite(request.headers())) {
+            reason = "Cross-site requests may not run the command " + command.text() + ".";
+        }
+        return reason == null ? null : TextAnswer.sentence(HttpResponseStatus.FORBIDDEN, reason);
     }
 
     /** On the thread of the reports. */
@@ -125,7 +157,7 @@ final class Routes {
 
     /** Whether it may take its time, and others may follow on the same connection. */
     boolean mayTakeItsTime(HttpRequest request) {
-        return isReport(request) || pages.serves(request.uri().split("[?]", -1)[0]);
+        return isReport(request) || pages.serves(pathOf(request));
     }
 
     boolean isReport(HttpRequest request) {
@@ -141,7 +173,15 @@ final class Routes {
 
     /** By which a command is asked; empty if this is none. */
     String nameOf(HttpRequest request) {
-        String path = request.uri().split("[?]", -1)[0];
+        return nameIn(pathOf(request));
+    }
+
+    /** With its escapes. */
+    static String pathOf(HttpRequest request) {
+        return request.uri().split("[?]", -1)[0];
+    }
+
+    private String nameIn(String path) {
         return path.startsWith(commandUrl + "/") ? path.substring(commandUrl.length() + 1) : "";
     }
 

@@ -1,30 +1,65 @@
 package io.paddock.server.admin.http;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
+import io.paddock.server.config.AccessConfig;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
- * Who has sent a request, as far as its connection says.
+ * The origin of a request.
  *
- * @param certificate that was shown; null if none was
+ * @param serverAddress the address of this server that the sender connected to
+ * @param certificates the sender's chain, with its own certificate first; empty if it presented none
  */
-record Sender(InetSocketAddress address, X509Certificate certificate) {
+public record Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {
 
-    static Sender of(Channel channel) {
-        return new Sender((InetSocketAddress) channel.remoteAddress(), certificate(channel));
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
+
+    /** Stands for a client that the proxy did not identify. Such a client must not get the proxy's permissions. */
+    private static final InetAddress UNKNOWN = NetUtil.createInetAddressFromIpAddressString("0.0.0.0");
+
+    public static Sender of(Channel channel) {
+        return new Sender(
+                (InetSocketAddress) channel.remoteAddress(),
+                ((InetSocketAddress) channel.localAddress()).getAddress(),
+                certificates(channel));
     }
 
-    private static X509Certificate certificate(Channel channel) {
+    /**
+     * Returns the client behind a trusted proxy, or this sender if there is none. The proxy appends the last address of
+     * {@code X-Forwarded-For}. The client can write all the addresses before it.
+     */
+    public Sender behindProxy(HttpHeaders headers, AccessConfig access) {
+        List<String> lines = headers.getAll(FORWARDED_FOR);
+        if (!access.trustForwardedFor() || lines.isEmpty()) {
+            return this;
+        }
+        String line = lines.get(lines.size() - 1);
+        String last = line.substring(line.lastIndexOf(',') + 1).strip();
+        InetAddress client = NetUtil.createInetAddressFromIpAddressString(last);
+        return new Sender(
+                new InetSocketAddress(client == null ? UNKNOWN : client, address.getPort()),
+                serverAddress,
+                certificates);
+    }
+
+    private static List<X509Certificate> certificates(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         try {
             return tls == null
-                    ? null
-                    : (X509Certificate) tls.engine().getSession().getPeerCertificates()[0];
+                    ? List.of()
+                    : Stream.of(tls.engine().getSession().getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList();
         } catch (SSLPeerUnverifiedException anonymous) {
-            return null;
+            return List.of();
         }
     }
 }

@@ -66,7 +66,10 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             "FutureReturnValueIgnored") // Whoever cannot be told to go on sends nothing, and runs into the deadline.
     private void begin(ChannelHandlerContext context, HttpRequest request) throws IOException {
         name = routes.nameOf(request);
-        TextAnswer refusal = restore.refusal(name, request.headers(), Sender.of(context.channel()));
+        TextAnswer refusal = routes.foreignPageRefusal(request, Routes.pathOf(request));
+        if (refusal == null) {
+            refusal = restore.refusal(name, request.headers(), Sender.of(context.channel()));
+        }
         if (refusal != null) {
             end(context, refusal);
             return;

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.monitoring;
 
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.MetricsPort;
 import io.paddock.server.admin.Mode;
@@ -22,6 +23,7 @@ import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,7 @@ public final class Monitoring {
     private final ClientService clients;
     private final ManagedServer management;
     private final WordThread words;
+    private final BrowserGuard browsers;
     /** Null if it is not configured; so are the others. */
     private final AdminPort adminPort;
 
@@ -53,12 +56,17 @@ public final class Monitoring {
         this.words = new WordThread(answers);
         this.management = new ManagedServer(config, metrics, answers, state);
         runMode.onRoleChanged(management::onRoleChanged);
+        this.browsers = new BrowserGuard(
+                config, () -> config.ensemble() == null ? List.of() : runMode.members().hosts());
+        ClientAdmission admission = new ClientAdmission(server, access.authenticator());
+        WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(
                         config,
                         new Commands(config, metrics, answers, state),
-                        new WholeData(access, server.tls().login(), state, server.database(), runMode.restoration()),
-                        config.admin().consoleEnabled() ? new Console(config, state, this::enter) : WebPages.NONE,
+                        data,
+browsers,
+                        config.admin().consoleEnabled() ? new Console(config, state, this::enter, data, browsers) : WebPages.NONE,
                         server.tls().adminPort(),
                         metrics)
                 : null;
@@ -102,7 +110,7 @@ public final class Monitoring {
             metrics.alsoShow(jvm::now);
         }
         metricsPort =
-                new MetricsPort(() -> wanted.totalNames() ? Family.withTotals(metrics.families()) : metrics.families());
+                new MetricsPort(() -> wanted.totalNames() ? Family.withTotals(metrics.families()) : metrics.families(), browsers);
         InetSocketAddress address = metricsPort.bind(new InetSocketAddress(wanted.httpHost(), wanted.httpPort()));
         LOG.info("Serving metrics on address {}, port {} and URL /metrics", wanted.httpHost(), address.getPort());
     }

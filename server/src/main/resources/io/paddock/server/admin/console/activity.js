@@ -3,6 +3,7 @@ import { el, ago, brief, bytes, milliseconds, redraw } from './dom.js';
 import { ask, every } from './server.js';
 
 const MEASURES = { requests: 'Requests', bytes: 'Bytes', time: 'Time' };
+const CAPTION = 'The last minute on this server.';
 
 export class Activity {
   #by = 'requests';
@@ -10,13 +11,14 @@ export class Activity {
   #clients = el('section', { className: 'card' });
   #paths = el('section', { className: 'card' });
   #slow = el('section', { className: 'card' });
+  #caption = el('p', { className: 'quiet' }, CAPTION);
+  #results = el('div', {}, el('div', { className: 'cards' }, this.#clients, this.#paths), this.#slow);
   #stop;
 
   element = el('div', { className: 'page' },
     el('h1', {}, 'Activity', this.#choice),
-    el('p', { className: 'quiet' }, 'The last minute at this server.'),
-    el('div', { className: 'cards' }, this.#clients, this.#paths),
-    this.#slow);
+    this.#caption,
+    this.#results);
 
   enter() {
     this.#choose(this.#by);
@@ -40,10 +42,12 @@ export class Activity {
 
   async #load() {
     const by = this.#by;
-    const activity = await ask('activity', { by }).catch(() => null);
+    const activity = await ask('activity', { by }).catch(refusal => this.#refused(refusal));
     if (activity === null || by !== this.#by) {
       return;
     }
+    this.#caption.textContent = CAPTION;
+    this.#results.hidden = false;
     this.#fill(this.#clients, 'Clients', activity.clients ?? [], client => [client.address, client.sessions > 1 && el('small', {}, ` ${client.sessions} sessions`)]);
     this.#fill(this.#paths, 'Paths', activity.paths ?? [], ({ path, with_descendants: below }) => [
       el('a', { href: `#tree:${encodeURI(path)}` }, path), below && el('small', {}, ' and below')]);
@@ -56,6 +60,14 @@ export class Activity {
           el('td', {}, `${ago(one.time)} ago`), el('td', {}, milliseconds(one.ms)),
           el('td', {}, `${one.operation.toLowerCase().replace(/_/g, ' ')} `, one.path !== null && el('a', { href: `#tree:${encodeURI(one.path)}` }, one.path)),
           el('td', {}, one.address)))))));
+  }
+
+  #refused({ code, message }) {
+    if (code === 'RESTRICTED' || code === 'NO_AUTH') {
+      this.#caption.textContent = message;
+      this.#results.hidden = true;
+    }
+    return null;
   }
 
   #fill(card, title, groups, name) {

@@ -35,6 +35,10 @@ class TreeView {
 
   constructor() {
     news.addEventListener('open', () => this.#path !== null && this.#tree.reveal(this.#path));
+    news.addEventListener('restricted', () => {
+      this.element.classList.replace('split', 'page');
+      this.element.replaceChildren(el('h1', {}, 'Tree'), el('section', { className: 'card' }, el('p', { className: 'empty' }, session.restricted)));
+    });
   }
 
   enter(path) {
@@ -104,7 +108,7 @@ async function look() {
   state.textContent = server === null ? 'no answer' : `${name}${server.serves ? server.mode : 'does not serve'}`;
   if (server !== null && !server.serves) {
     tell(server.why ?? 'This server does not serve clients now. The tree comes back when it does.');
-  } else if (server !== null && session.token !== null) {
+  } else if (server !== null && (session.token !== null || session.restricted !== null)) {
     tell('');
   }
 }
@@ -142,6 +146,7 @@ document.addEventListener('keydown', event => {
 
 news.addEventListener('open', showWho);
 news.addEventListener('login', showWho);
+news.addEventListener('restricted', () => login.remove());
 news.addEventListener('lost', ({ detail }) => {
   showWho();
   tell(`${detail.replace(/\.$/, '')}. Trying again.`);

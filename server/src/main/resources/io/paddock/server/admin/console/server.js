@@ -11,10 +11,10 @@ export class Refusal extends Error {
   }
 }
 
-/** Tells `open`, `lost` (with why) and `change` (type and path of a znode). */
+/** Tells `open`, `lost` (with why), `restricted` (the console may not show znodes) and `change` (type and path of a znode). */
 export const news = new EventTarget();
 
-export const session = { token: null, id: null, readOnly: false, who: [] };
+export const session = { token: null, id: null, readOnly: false, who: [], restricted: null };
 
 const AGAIN_MS = 2000;
 
@@ -59,6 +59,10 @@ function tell(type, detail) {
 export async function live() {
   for (;;) {
     const why = await listen();
+    if (session.restricted !== null) {
+      tell('restricted');
+      return;
+    }
     Object.assign(session, { token: null, id: null, who: [] });
     tell('lost', why);
     await new Promise(resolve => setTimeout(resolve, AGAIN_MS));
@@ -86,7 +90,9 @@ async function listen() {
   try {
     const response = await fetch(url('live'), { headers: { 'x-paddock-console': 'none' } });
     if (!response.ok) {
-      return (await response.json()).error;
+      const { error, code } = await response.json();
+      session.restricted = code === 'RESTRICTED' ? error : null;
+      return error;
     }
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     let text = '';

@@ -32,7 +32,7 @@ export class Sessions {
   async #load() {
     const filter = this.#search.value.trim();
     const answer = await ask('sessions', { filter }).catch(() => null);
-    const held = answer === null || this.#open === null ? null : await ask('session', { id: this.#open }).catch(() => null);
+    const held = answer === null || this.#open === null ? null : await ask('session', { id: this.#open }).catch(refusal => ({ refusal }));
     if (answer === null || filter !== this.#search.value.trim()) {
       return;
     }
@@ -60,6 +60,9 @@ export class Sessions {
   }
 
   #details(held) {
+    if (held?.refusal) {
+      return el('tr', { className: 'details' }, el('td', { colSpan: 7 }, el('p', { className: 'empty' }, held.refusal.message)));
+    }
     const list = (title, paths, all) => el('div', {}, el('h3', {}, title),
       all === 0 ? el('p', { className: 'empty' }, 'none') : el('ul', {}, paths.map(path => el('li', {}, el('a', { href: `#tree:${encodeURI(path)}` }, path)))),
       paths.length < all && el('small', {}, `and ${count(all - paths.length)} more`));

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,7 +83,13 @@ final class ScriptedServer implements ServerView, DataAccess {
     }
 
     @Override
-    public Judgement judge(String scheme, byte[] credential, String address, X509Certificate certificate) {
+    public Judgement admit(String scheme, byte[] credential, Sender sender) {
+        return Judgement.ALLOWED;
+    }
+
+    @Override
+    public Judgement judge(String scheme, byte[] credential, Sender sender) {
+        String address = sender.address().getAddress().getHostAddress();
         this.credential = credential;
         boolean nobody = scheme.equals("digest") && credential.length == 0;
         if (nobody || !Set.of("digest", "ip").contains(scheme)) {

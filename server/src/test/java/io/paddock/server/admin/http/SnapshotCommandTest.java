@@ -48,13 +48,30 @@ class SnapshotCommandTest {
 
     @Test
     void aProxyIsBelievedOnlyIfThatIsConfigured() {
-        HttpHeaders headers = headers("ip anything").set("X-Forwarded-For", "10.0.0.7, 10.0.0.9");
+        HttpHeaders headers = headers("ip anything").set("X-Forwarded-For", "10.0.0.7");
         assertThat(text(command().run("snap", headers, client(), Map.of(), Runnable::run)))
                 .startsWith("403");
         server.snapshot = null;
         assertThat(text(command("IPAuthenticationProvider.usexforwardedfor", "true")
                         .run("snap", headers, client(), Map.of(), Runnable::run)))
                 .startsWith("503");
+    }
+
+    @ParameterizedTest(name = "{0}: allowed {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            10.0.0.9, 10.0.0.7           | true
+            10.0.0.7, 10.0.0.9           | false
+            10.0.0.9¶10.0.0.8,10.0.0.7   | true
+            10.0.0.7¶10.0.0.9            | false
+            10.0.0.7,                    | false
+            10.0.0.7, unknown            | false
+            """)
+    void onlyTheLastForwardedAddressCounts(String lines, boolean allowed) {
+        HttpHeaders headers = headers("ip").add("X-Forwarded-For", List.of(lines.split("¶", -1)));
+        server.snapshot = null;
+        assertThat(text(command("IPAuthenticationProvider.usexforwardedfor", "true")
+                        .run("snap", headers, client(), Map.of(), Runnable::run)))
+                .startsWith(allowed ? "503" : "403");
     }
 
     @ParameterizedTest
@@ -103,7 +120,7 @@ class SnapshotCommandTest {
         }
         ConfigResult read = ServerConfigReader.embedded(directory, properties);
         ServerConfig config = ((ConfigResult.Accepted) read).config();
-        return new SnapshotCommand(config, new Authorization(config.access(), server), server, metrics.newCounters());
+        return new SnapshotCommand(config, new Authorization(config, server), server, metrics.newCounters());
     }
 
     private static CompletableFuture<Answer> run(SnapshotCommand command, String authorization) {
@@ -128,6 +145,9 @@ class SnapshotCommandTest {
     }
 
     private static Sender client() {
-        return new Sender(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7), null);
+        return new Sender(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 7),
+                InetAddress.getLoopbackAddress(),
+                List.of());
     }
 }

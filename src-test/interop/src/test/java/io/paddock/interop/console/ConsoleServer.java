@@ -8,6 +8,7 @@ import io.paddock.testsupport.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** A server in this process, with its console. Owned by the test that closes it. */
@@ -33,6 +34,20 @@ final class ConsoleServer implements AutoCloseable {
 
     String url() {
         return "http://127.0.0.1:" + port + "/console/";
+    }
+
+    /** Sends one request to the AdminServer. The header lines are separated by ¶. */
+    String http(String line, String headers) throws IOException {
+        return http(port, line, headers);
+    }
+
+    static String http(int port, String line, String headers) throws IOException {
+        String request = line + " HTTP/1.1\r\n" + headers.replace("¶", "\r\n") + "\r\nConnection: close\r\n\r\n";
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(20_000);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     String connectString() {

@@ -1,0 +1,96 @@
+package io.paddock.server.runtime.monitoring;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.admin.http.Sender;
+import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.clientport.ClientTls;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.runtime.clients.ClientService;
+import io.paddock.server.runtime.member.ServerParts;
+import io.paddock.server.session.Authenticator;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/** Decides how the client ports would treat the sender of an HTTP request, before any ACL is checked. Any thread. */
+final class ClientAdmission {
+
+    private static final String IP = "ip";
+
+    /** The identities are empty unless the sender is allowed. */
+    record Result(Judgement judgement, List<AuthId> identities) {}
+
+    private final ServerConfig config;
+    private final ClientService clients;
+    private final Authenticator authenticator;
+    private final CertificateLogin login;
+    /** Null if TLS is not configured for clients. */
+    private final ClientTls tls;
+
+    ClientAdmission(ServerParts server, Authenticator authenticator) {
+        this.config = server.config();
+        this.clients = server.clients();
+        this.authenticator = authenticator;
+        this.login = server.tls().login();
+        this.tls = server.tls().secureClientPort();
+    }
+
+    /** @param scheme null if the sender gave no credentials */
+    Result admit(String scheme, byte[] credential, Sender sender) {
+        String address = sender.address().getAddress().getHostAddress().split("%", -1)[0];
+        // As in ZooKeeper, ip ACLs apply to a request only if it names that scheme.
+        List<AuthId> who = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
+        if (hasClientCertificate(sender, address)) {
+            who = login.with(who, sender.certificates().get(0));
+        } else if (needsCertificate(sender)) {
+            return new Result(Judgement.CERTIFICATE_REQUIRED, List.of());
+        }
+        if (scheme != null) {
+            Authenticator.Verdict verdict = authenticator.authenticate(scheme, credential, who);
+            if (!verdict.accepted() || verdict.identities().isEmpty()) {
+                return new Result(Judgement.NOT_AUTHENTICATED, List.of());
+            }
+            who = verdict.identities();
+        }
+        return satisfiesEnforcement(who)
+                ? new Result(Judgement.ALLOWED, who)
+                : new Result(Judgement.SCHEME_REQUIRED, List.of());
+    }
+
+    private boolean satisfiesEnforcement(List<AuthId> who) {
+        List<String> required = config.access().requiredSchemes();
+        return required.isEmpty()
+                || required.contains(IP)
+                || who.stream().map(AuthId::scheme).anyMatch(required::contains);
+    }
+
+    /** The AdminServer's handshake uses the quorum trust store, which may trust other CAs than the client port does. */
+    private boolean hasClientCertificate(Sender sender, String address) {
+        if (sender.certificates().isEmpty()) {
+            return false;
+        } else if (tls == null) {
+            return true;
+        }
+        String supplier = config.tls().clients().supplierClass();
+        return supplier == null
+                ? tls.tls().trustsClient(sender.certificates().toArray(X509Certificate[]::new), address)
+                : supplier.equals(config.admin().tls().supplierClass()); // A supplied context hides its trust manager.
+    }
+
+    /** Uses the ports that are open now, because a reconfiguration can change them. */
+    private boolean needsCertificate(Sender sender) {
+        InetSocketAddress plain = clients.address();
+        boolean reachesPlainPort = plain != null
+                && (plain.getAddress().isAnyLocalAddress()
+                        || sender.address().getAddress().isLoopbackAddress()
+                        || (!plain.getAddress().isLoopbackAddress()
+                                && plain.getAddress().equals(sender.serverAddress())));
+        // While a port is being opened or moved, the stricter answer applies.
+        boolean hasTlsPort = tls != null && (plain == null || clients.secureAddress() != null);
+        return hasTlsPort
+                && !reachesPlainPort
+                && config.tls().clients().clientCertificate() == TlsSettings.ClientCertificate.NEED;
+    }
+}
