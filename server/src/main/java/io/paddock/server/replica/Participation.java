@@ -260,6 +260,11 @@ final class Participation {
         return true;
     }
 
+    /** Ends the leadership. The next election starts with a later event, once the disk is at rest. */
+    void stepDown(String why) {
+        become(((Leading) role).stepDown(why, world));
+    }
+
     private void step(Function<EnsembleRole, EnsembleRole> event) {
         become(event.apply(role));
         settle();

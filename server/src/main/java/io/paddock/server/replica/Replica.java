@@ -334,11 +334,35 @@ public final class Replica {
     }
 
     public void onSnapshotSaved(long zxid, Tree received) {
+        adopt(received);
+        participation.onSnapshotSaved(zxid);
+    }
+
+    private void adopt(Tree received) {
         use(received);
         newestTimeMs = Math.max(newestTimeMs, received.newestTimeMs());
         lastTxnTimeMs = Math.max(lastTxnTimeMs, time.plausible(received.newestTimeMs()));
         check.onReceived();
-        participation.onSnapshotSaved(zxid);
+    }
+
+    /** Whether this server leads an ensemble that has no other member, and none is proposed. */
+    public boolean isSoleLeader() {
+        return role() instanceof Leading
+                && configuration().current().peers().size() == 1
+                && !configuration().changes();
+    }
+
+    /**
+     * Replaces the history of a {@linkplain #isSoleLeader sole leader} with that tree. The tree gets a new epoch, because clients
+     * have seen zxids of both histories and reconnect only to a server that is not behind them. Uncommitted proposals are dropped.
+     */
+    public void restore(Tree given) {
+        assert isSoleLeader() : "other servers have the history that is replaced";
+        world.alone(this::applyCommitted);
+        participation.stepDown("an operator restores a snapshot");
+        given.lastZxid(history.startOfEpochAfter(given.lastZxid()));
+        world.alone(() -> adopt(given));
+        history.restore(given.lastZxid(), world);
     }
 
     public void onEpochsPersisted(long accepted, long current) {

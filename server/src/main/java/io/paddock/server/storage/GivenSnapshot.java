@@ -62,9 +62,16 @@ public final class GivenSnapshot {
     public static Path replace(
             Disk disk, Path snapDirectory, TreeCapture former, TreeCapture given, SnapshotOptions options)
             throws IOException {
+        Path folder = keep(disk, snapDirectory, former, options);
+        new SnapshotWriter(disk, snapDirectory, options).write(given);
+        return folder;
+    }
+
+    /** Writes the tree that a restore replaces into a new folder that only the owner can read, and returns the folder. */
+    public static Path keep(Disk disk, Path snapDirectory, TreeCapture former, SnapshotOptions options)
+            throws IOException {
         Path folder = Quarantine.newFolder(disk, snapDirectory, KEPT);
         new SnapshotWriter(disk, folder, options).write(former);
-        new SnapshotWriter(disk, snapDirectory, options).write(given);
         return folder;
     }
 

@@ -263,6 +263,17 @@ public final class History {
         replace(EnsembleEffects.NOTHING, 0, effects);
     }
 
+    /** The first zxid of an epoch that is later than that zxid and than every epoch that this peer has accepted. */
+    public long startOfEpochAfter(long zxid) {
+        return Zxid.of(Math.max(acceptedAsked, Zxid.epoch(zxid)) + 1, 0);
+    }
+
+    /** The replica's tree replaces the history. Its zxid comes from {@link #startOfEpochAfter}. */
+    public void restore(long zxid, EnsembleEffects effects) {
+        replace(EnsembleEffects.OWN_TREE, zxid, effects);
+        persistEpochs(Zxid.epoch(zxid), Zxid.epoch(zxid), effects);
+    }
+
     /** The history is replaced by what was received. */
     void replace(long link, long zxid, EnsembleEffects effects) {
         assert unapplied.isEmpty() : "what this step has committed is being replaced";

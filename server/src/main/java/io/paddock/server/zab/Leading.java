@@ -499,6 +499,11 @@ public final class Leading implements EnsembleRole {
         return resign(why, false, effects);
     }
 
+    /** Gives up the leadership although nothing has failed. */
+    public EnsembleRole stepDown(String why, EnsembleEffects effects) {
+        return resign(why, false, effects);
+    }
+
     private EnsembleRole resign(String why, boolean failed, EnsembleEffects effects) {
         learners.dropAll("this server does not lead any more: " + why, effects);
         return new Looking(why, failed);

@@ -21,11 +21,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The HTTP command that takes a server back to a snapshot while it runs. */
 class RestoreTest {
@@ -69,9 +72,20 @@ class RestoreTest {
         return client.call(Op.EXISTS, Requests.read(path, false)).err() != NO_NODE;
     }
 
-    @Test
-    void aServerGoesBackStaysThereAndKeepsWhatItHad() throws IOException {
-        try (ServerProcess server = start(Installation.underTest(), "server")) {
+    private ServerProcess startSoleMember(String name) throws IOException {
+        ServerSetup setup = setup(Installation.underTest(), name)
+                .config("standaloneEnabled", "false")
+                .config("initLimit", "10")
+                .config("syncLimit", "5")
+                .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
+        Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), "1");
+        return setup.start();
+    }
+
+    @ParameterizedTest(name = "as the only member of an ensemble: {0}")
+    @ValueSource(booleans = {false, true})
+    void aServerGoesBackStaysThereAndKeepsWhatItHad(boolean member) throws IOException {
+        try (ServerProcess server = member ? startSoleMember("server") : start(Installation.underTest(), "server")) {
             RawClient.Session session;
             long lastZxid;
             byte[] snapshot;
@@ -125,6 +139,9 @@ class RestoreTest {
 
     private byte[] former() throws IOException {
         Path folder = directory.resolve("server/data/version-2/before-restore-1");
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
         try (Stream<Path> files = Files.list(folder)) {
             return Files.readAllBytes(files.findFirst().orElseThrow());
         }

@@ -164,6 +164,13 @@ public final class Database {
         return kept;
     }
 
+    /** Writes the tree that a restore replaces into a new folder, and returns the folder. Closes the capture. */
+    public Path keep(TreeCapture former) throws IOException {
+        try (former) {
+            return GivenSnapshot.keep(disk, directories.snapshots(), former, StorageSettings.snapshots(config));
+        }
+    }
+
     public HistoryChanges changes() {
         return changes;
     }

@@ -89,6 +89,8 @@ final class Membership implements RunMode, PeerWorld {
     private final ServerTls tls;
     private final Replica replica;
     private final Self self;
+    private final SoleMemberRestoration restoreTarget;
+    private final Restoration restoration;
     private final WaitingRoom waitingRoom = new WaitingRoom(Runtime.getRuntime().maxMemory());
 
     /** Whether clients of the last term may still see what they were told: the leader has changed as it was planned. */
@@ -114,6 +116,8 @@ final class Membership implements RunMode, PeerWorld {
         this.readOnlyDelay = new ReadOnlyDelay(configuration, System.nanoTime());
         this.config = configuration.ensemble();
         this.memory = new MemberMemory(config);
+        this.restoreTarget = new SoleMemberRestoration(parts, memory::current);
+        this.restoration = new Restoration(parts, restoreTarget);
         this.tls = parts.tls();
         this.sid = configuration.serverId();
         this.replicaThread = parts.replicaThread();
@@ -157,6 +161,11 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public Replica replica() {
         return replica;
+    }
+
+    @Override
+    public Restoration restoration() {
+        return restoration;
     }
 
     @Override
@@ -273,6 +282,7 @@ final class Membership implements RunMode, PeerWorld {
                 snapshots.onLeading();
             }
             readyLines.member(mode, times.electionMs());
+            restoreTarget.onJoined();
             onRoleChanged.run();
         }
         if (replica.serves()) {

@@ -43,10 +43,8 @@ public interface RunMode {
     /** That of the start. */
     Replica replica();
 
-    /** Takes this server back to a snapshot; null if it cannot go back alone. */
-    default Restoration restoration() {
-        return null;
-    }
+    /** Takes this server back to a snapshot. */
+    Restoration restoration();
 
     /**
      * To be called before {@link #enter}.

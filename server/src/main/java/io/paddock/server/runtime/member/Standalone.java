@@ -29,12 +29,14 @@ final class Standalone implements RunMode {
         this.replica = replica(parts, tree, acls, listener, beginning);
         this.restoration = new Restoration(
                 parts,
-                given -> replica(
+                new StandaloneRestoration(
                         parts,
-                        given,
-                        acls,
-                        listener,
-                        RunMode.beginning(parts.machine().clock(), given.newestTimeMs())));
+                        given -> replica(
+                                parts,
+                                given,
+                                acls,
+                                listener,
+                                RunMode.beginning(parts.machine().clock(), given.newestTimeMs()))));
     }
 
     private static Replica replica(

@@ -20,7 +20,6 @@ final class WholeData implements DataAccess {
     private final Database database;
     private final Restoration restoration;
 
-    /** @param restoration null for a member of an ensemble */
     WholeData(Access access, ClientAdmission admission, ServerState state, Database database, Restoration restoration) {
         this.access = access;
         this.admission = admission;
@@ -57,10 +56,7 @@ final class WholeData implements DataAccess {
 
     @Override
     public String whyNoRestore() {
-        return restoration == null
-                ? "The members of an ensemble go back together or not at all: stop them, and start them with the file alone in"
-                        + " dataDir/version-2"
-                : null;
+        return restoration.refusal();
     }
 
     @Override

@@ -1,0 +1,77 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.tree.Tree;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Restores a snapshot on the only member of an ensemble. The member stops leading, replaces its history as a follower does with
+ * a leader's snapshot, and elects itself again. That removes the old transaction logs, so a server that joins later with old data
+ * cannot be sent a diff that skips the restore.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class SoleMemberRestoration implements Restoration.Target {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
+
+    private final ServerParts parts;
+    private final Supplier<Ensemble> members;
+
+    /** Reports the restore that is being written; null if there is none. */
+    private Runnable report;
+
+    SoleMemberRestoration(ServerParts parts, Supplier<Ensemble> members) {
+        this.parts = parts;
+        this.members = members;
+    }
+
+    @Override
+    public String refusal() {
+        Ensemble ensemble = members.get();
+        return ensemble.peers().size() == 1 && ensemble.isVoter(parts.config().serverId())
+                ? null
+                : "Cannot restore over HTTP in an ensemble of several servers, because their data would differ. Stop all"
+                        + " servers and restore each one with zkBackup.sh, or start each one with only the snapshot file in"
+                        + " dataDir/version-2";
+    }
+
+    @Override
+    public void install(Tree given, CompletableFuture<Long> done) {
+        Replica replica = parts.replicaThread().replica();
+        if (!replica.isSoleLeader()) {
+            done.completeExceptionally(
+                    new IllegalStateException("an election or a reconfiguration is in progress. Try again"));
+            return;
+        }
+        Path kept;
+        try {
+            // The replica thread waits for the disk, so that no write is acknowledged after this copy.
+            kept = parts.database().keep(replica.captureCommitted());
+        } catch (IOException unwritten) {
+            done.completeExceptionally(unwritten);
+            return;
+        }
+        long zxid = given.lastZxid();
+        replica.restore(given);
+        report = () -> {
+            LOG.info("Restored the snapshot with last zxid {}. The previous data is in {}", Zxid.toHex(zxid), kept);
+            done.complete(zxid);
+        };
+    }
+
+    /** The member has a quorum again, so a restored tree is on disk. */
+    void onJoined() {
+        if (report != null) {
+            report.run();
+            report = null;
+        }
+    }
+}

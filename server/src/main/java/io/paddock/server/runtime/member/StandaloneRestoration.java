@@ -1,0 +1,83 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.tree.Tree;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Restores a snapshot on a standalone server, which continues with a new replica. Owned by the replica thread. */
+final class StandaloneRestoration implements Restoration.Target {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
+
+    private final ServerParts parts;
+    private final ReplicaThread replicaThread;
+    private final Function<Tree, Replica> replicas;
+
+    /** @param replicas creates the replica for a restored tree */
+    StandaloneRestoration(ServerParts parts, Function<Tree, Replica> replicas) {
+        this.parts = parts;
+        this.replicaThread = parts.replicaThread();
+        this.replicas = replicas;
+    }
+
+    @Override
+    public String refusal() {
+        return null;
+    }
+
+    @Override
+    public void install(Tree given, CompletableFuture<Long> done) {
+        parts.database().snapshotSchedule().onAgreementLost();
+        parts.clients().stopServing();
+        replace(given, done);
+    }
+
+    /**
+     * Replica thread, which stands still until the files are written: nobody is served, and nothing may happen to the tree that goes. First
+     * all that was proposed is committed, for the folder to have what clients were told.
+     */
+    private void replace(Tree given, CompletableFuture<Long> done) {
+        Replica former = replicaThread.replica();
+        if (former.hasNews()) {
+            replicaThread.alone(former::applyCommitted);
+        }
+        if (former.outstanding() > 0) {
+            replicaThread.post(() -> replace(given, done));
+            return;
+        }
+        long zxid = given.lastZxid();
+        // Clients have seen zxids of both histories, and come back only to a server that is not behind them.
+        given.lastZxid(Math.max(zxid, former.tree().lastZxid()) + 1);
+        parts.database().changes().begin();
+        try {
+            replicaThread.handOverAppends();
+            Path kept = parts.database().replace(former.tree(), given).join();
+            LOG.info(
+                    "Restored the snapshot with last zxid {}; continuing at zxid {}. The previous data is in {}",
+                    Zxid.toHex(zxid),
+                    Zxid.toHex(given.lastZxid()),
+                    kept);
+            Replica restored = replicas.apply(given);
+            replicaThread.goOnWith(restored);
+            serve(restored);
+            done.complete(zxid);
+        } catch (CompletionException unwritten) {
+            serve(former);
+            done.completeExceptionally(unwritten.getCause());
+        } finally {
+            parts.database().changes().end();
+        }
+    }
+
+    private void serve(Replica replica) {
+        parts.clients().serve(replica, false);
+        parts.database().snapshotSchedule().onAgreed();
+    }
+}
