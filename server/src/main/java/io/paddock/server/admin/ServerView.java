@@ -127,6 +127,14 @@ public interface ServerView {
         return Map.of();
     }
 
+    /** The connections of followers and observers to this server, ordered by server id. */
+    default List<LearnerView> learnerConnections() {
+        return List.of();
+    }
+
+    /** Resets the packet counts of the observers' connections. */
+    default void resetObserverConnections() {}
+
     /** Sends this observer to that follower. Returns false if it cannot observe there. */
     default boolean tryObserveThrough(long master) {
         return false;

@@ -31,8 +31,8 @@ final class Families {
         switch (metric.kind()) {
             case GAUGE, FRACTION, ROLE_GAUGE -> {
                 Number value = metrics.gaugeNow(metric, reading);
-                if (value != null) {
-                    families.add(Family.gauge(name, value.doubleValue()));
+                if (value != null || metrics.isRegistered(metric)) {
+                    families.add(Family.gauge(name, value == null ? 0 : value.doubleValue()));
                 }
             }
             case COUNTER -> families.add(counter(metric, name));

@@ -81,6 +81,15 @@ public final class Metrics {
         gauges.put(gauge, reading -> value.apply(reading.of(source)));
     }
 
+    /** Registers a gauge that has no value. As in ZooKeeper, the default provider omits it and Prometheus shows 0. */
+    public void gaugeWithoutValue(Metric gauge) {
+        gauge(gauge, () -> 0, unused -> null);
+    }
+
+    boolean isRegistered(Metric gauge) {
+        return gauges.containsKey(gauge);
+    }
+
     /** A server that leaves a role takes the gauges of that role away. */
     public void removeGauge(Metric gauge) {
         gauges.remove(gauge);

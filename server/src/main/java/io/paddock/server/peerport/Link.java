@@ -72,6 +72,8 @@ final class Link {
     /** Null unless COMMITs wait. */
     private ScheduledFuture<?> lateFlush;
 
+    private LinkTraffic traffic = new LinkTraffic();
+
     private ByteBuf batch;
     private long batchBytes;
     private boolean ending;
@@ -226,6 +228,25 @@ final class Link {
 
     void onReceived(QuorumPacket packet) {
         commitWait.onReceived(packet);
+        traffic.onReceived(packet);
+    }
+
+    LearnerLink describe() {
+        return new LearnerLink(
+                peer,
+                toObserver,
+                remote,
+                channel.localAddress() instanceof InetSocketAddress local ? local.getPort() : 0,
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - madeNanos),
+                outbound.size(),
+                untakenBytes.get(),
+                traffic.counts());
+    }
+
+    void resetIfObserver() {
+        if (toObserver) {
+            traffic = new LinkTraffic();
+        }
     }
 
     /**
@@ -247,6 +268,7 @@ final class Link {
         }
         PacketCodec.write(packet, batch);
         commitWait.onWritten(packet);
+        traffic.onSent(packet);
         synchronizationSent |= packet.type() == PacketType.UP_TO_DATE;
         batchBytes += bytes;
         if (batchBytes >= BATCH_BYTES) {

@@ -194,6 +194,16 @@ public final class PeerPort implements AutoCloseable {
         return quorum.learners();
     }
 
+    /** The connections of learners to this server. Only for the thread that drives the loop. */
+    public List<LearnerLink> learnerLinks() {
+        return quorum.learnerLinks();
+    }
+
+    /** Resets the counts of the observers' connections. Only for the thread that drives the loop. */
+    public void resetObserverTraffic() {
+        quorum.resetObserverTraffic();
+    }
+
     /** Ends the link that a learner has made, as if the network had. Any thread. */
     public void endLearner(long sid, String why) {
         sockets.execute(() -> quorum.endLearner(sid, why));

@@ -268,6 +268,17 @@ final class QuorumPort {
         return learners;
     }
 
+    List<LearnerLink> learnerLinks() {
+        return links.values().stream()
+                .filter(link -> link.dialled() == EnsembleRole.INBOUND)
+                .map(Link::describe)
+                .toList();
+    }
+
+    void resetObserverTraffic() {
+        links.values().forEach(Link::resetIfObserver);
+    }
+
     /** Ends the link that a learner has made, as if the network had. */
     void endLearner(long sid, String why) {
         for (Link link : List.copyOf(links.values())) {

@@ -105,6 +105,7 @@ class ServerLogTest {
             assertThat(FourLetterWord.ask(server.port(), "mntr"))
                     .contains("zk_hard_quota_exceeded_error_per_namespace\t1\n")
                     .contains("zk_soft_quota_count_limit_per_namespace\t2\n")
+                    .contains("zk_soft_quota_bytes_limit_per_namespace\t-1\n")
                     .contains("zk_soft_quota_count_usage_per_namespace\t6\n");
             assertThat(server.log().lines().filter(line -> line.contains("Quota of ")))
                     .hasSize(1)

@@ -86,8 +86,9 @@ public final class Commands {
             }
             case LEADER -> fields.putAll(EnsembleFields.leader(config, server, server.ensemble()));
             case MONITOR -> fields.putAll(words.monitored());
-            case OBSERVERS -> fields.putAll(EnsembleFields.observers(server.ensemble()));
-            case OBSERVER_CONNECTION_STAT_RESET, RUOK -> {} // Nothing is counted for each observer.
+            case OBSERVERS -> fields.putAll(EnsembleFields.observers(server.ensemble(), server.learnerConnections()));
+            case OBSERVER_CONNECTION_STAT_RESET -> server.resetObserverConnections();
+            case RUOK -> {}
             case SERVER_STATS -> fields.putAll(statistics());
             case SET_TRACE_MASK -> fields.putAll(setTraceMask(parameters.getOrDefault(TRACE_MASK, List.of())));
             case STAT_RESET -> words.resetStatistics();

@@ -2,6 +2,7 @@ package io.paddock.server.admin.http;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.ServerConfig;
@@ -32,7 +33,7 @@ final class EnsembleFields {
     }
 
     /** Of a leader or an observer master: the observers that are connected. Empty for anybody else. */
-    static Map<String, Object> observers(EnsembleView ensemble) {
+    static Map<String, Object> observers(EnsembleView ensemble, List<LearnerView> connections) {
         List<EnsembleView.Member> observers = ensemble == null
                 ? List.of()
                 : ensemble.members().stream()
@@ -46,7 +47,25 @@ final class EnsembleFields {
                         .count());
         fields.put(
                 "observers",
-                observers.stream().map(member -> Map.of("sid", member.sid())).toList());
+                connections.stream()
+                        .filter(LearnerView::observer)
+                        .map(EnsembleFields::observer)
+                        .toList());
+        return fields;
+    }
+
+    private static Map<String, Object> observer(LearnerView connection) {
+        InetSocketAddress remote = connection.remote();
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("remote_socket_address", "/" + text(remote.getAddress().getHostAddress(), remote.getPort()));
+        fields.put("sid", connection.sid());
+        fields.put("established", connection.establishedMs());
+        fields.put("queued_packets", connection.queuedPackets());
+        fields.put("queued_packets_size", connection.queuedBytes());
+        fields.put("packets_received", connection.packetsReceived());
+        fields.put("packets_sent", connection.packetsSent());
+        fields.put("requests", connection.requests());
+        fields.put("last_zxid", connection.lastZxid());
         return fields;
     }
 

@@ -2,6 +2,7 @@ package io.paddock.server.admin.jmx;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.EnsembleConfig;
@@ -11,6 +12,7 @@ import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -99,8 +101,7 @@ final class MemberBeans {
                         () -> ensemble.withMembers(server.members(ensemble)).members())
                 .isFlag("PartOfEnsemble", () -> server.members(ensemble).peer(peer.sid()) != null)
                 .int32("ElectionType", () -> 3)
-                .int32("Tick", () -> (int) (metrics.gaugeNow(Metric.UPTIME).longValue()
-                        / config.sessions().tickMs()))
+                .int32("Tick", this::tick)
                 .int32("TickTime", () -> config.sessions().tickMs())
                 .int32("MinSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN))
                 .int32("MaxSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX))
@@ -144,8 +145,8 @@ final class MemberBeans {
                 .int32("MinProposalSize", () -> proposals(Metric.MIN_PROPOSAL_SIZE))
                 .int32("MaxProposalSize", () -> proposals(Metric.MAX_PROPOSAL_SIZE))
                 .action("resetProposalStatistics", server::resetProposalSizes)
-                .operation("followerInfo", String.class.getName(), () -> learners(EnsembleView.Member::voter))
-                .operation("nonVotingFollowerInfo", String.class.getName(), () -> learners(member -> !member.voter()));
+                .operation("followerInfo", String.class.getName(), () -> followers(member -> true))
+                .operation("nonVotingFollowerInfo", String.class.getName(), () -> followers(member -> !member.voter()));
     }
 
     private int proposals(Metric size) {
@@ -153,16 +154,34 @@ final class MemberBeans {
         return value == null ? -1 : value.intValue(); // It leads no more.
     }
 
-    private String learners(Predicate<EnsembleView.Member> which) {
+    private int tick() {
+        return (int)
+                (metrics.gaugeNow(Metric.UPTIME).longValue() / config.sessions().tickMs());
+    }
+
+    /** One line for each connected follower. As in ZooKeeper, observers are not listed. */
+    private String followers(Predicate<EnsembleView.Member> which) {
         EnsembleView now = server.ensemble();
-        return now == null
-                ? ""
-                : now.members().stream()
-                        .filter(which)
-                        .map(member -> "sid " + member.sid() + ": "
-                                + member.progress().name().toLowerCase(Locale.ROOT) + ", " + member.behind()
-                                + " transactions behind\n")
-                        .collect(Collectors.joining());
+        List<EnsembleView.Member> members = now == null ? List.of() : now.members();
+        StringBuilder lines = new StringBuilder();
+        for (LearnerView connection : server.learnerConnections()) {
+            members.stream()
+                    .filter(member -> member.sid() == connection.sid() && !connection.observer())
+                    .filter(which)
+                    .forEach(member -> lines.append(followerLine(member, connection)));
+        }
+        return lines.toString();
+    }
+
+    /** ZooKeeper's line, followed by the server id and the lag. */
+    private String followerLine(EnsembleView.Member member, LearnerView connection) {
+        InetSocketAddress remote = connection.remote();
+        return "LearnerHandler Socket[addr=/" + remote.getAddress().getHostAddress() + ",port=" + remote.getPort()
+                + ",localport=" + connection.localPort() + "] tickOfNextAckDeadline:" + (tick() + ensemble.syncLimit())
+                + " synced?:" + (member.progress() == EnsembleView.Progress.SERVES)
+                + " queuedPacketLength:" + connection.queuedPackets()
+                + " sid " + member.sid() + ": " + member.progress().name().toLowerCase(Locale.ROOT) + ", "
+                + member.behind() + " transactions behind\n";
     }
 
     /** Adds the connections of those who follow or observe this server. */

@@ -19,7 +19,9 @@ public final class OnDemandBuilder extends MBeanServerBuilder {
 
     /** Has the virtual machine call it, unless somebody has chosen another one. For a process that is a server and nothing else. */
     public static void install() {
-        if (System.getProperty(PROPERTY) != null) {
+        Registrations.mirrorConnections();
+        String builder = System.getProperty(PROPERTY);
+        if (builder != null && !builder.equals(OnDemandBuilder.class.getName())) {
             return;
         }
         ThreadGroup group = Thread.currentThread().getThreadGroup();

@@ -44,6 +44,10 @@ final class OnDemandServer implements InvocationHandler {
                 new OnDemandServer(registered));
     }
 
+    static boolean is(MBeanServer server) {
+        return Proxy.isProxyClass(server.getClass()) && Proxy.getInvocationHandler(server) instanceof OnDemandServer;
+    }
+
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         if (!used.getAndSet(true)) {

@@ -26,7 +26,15 @@ final class Registrations {
     /** By MBean server: what is registered there, and whose it is. */
     private static final Map<MBeanServer, Map<ObjectName, ManagedServer>> REGISTERED = new WeakHashMap<>();
 
+    /** False in an application that embeds the server: it must not be left with a thread that never ends. */
+    private static boolean mirrorsConnections;
+
     private Registrations() {}
+
+    /** From now on, MBean servers that cannot show connections on demand get a {@link ConnectionMirror}. */
+    static synchronized void mirrorConnections() {
+        mirrorsConnections = true;
+    }
 
     static synchronized void add(ManagedServer server) {
         SERVERS.add(server);
@@ -67,6 +75,9 @@ final class Registrations {
             });
         }
         for (MBeanServer place : places) {
+            if (mirrorsConnections && !REGISTERED.containsKey(place) && !OnDemandServer.is(place)) {
+                ConnectionMirror.start(place);
+            }
             Map<ObjectName, ManagedServer> there = REGISTERED.computeIfAbsent(place, first -> new HashMap<>());
             for (ObjectName name : List.copyOf(there.keySet())) {
                 if (owners.get(name) != there.get(name)) {
@@ -83,12 +94,12 @@ final class Registrations {
         }
     }
 
-    private interface Change {
+    interface Change {
         void apply() throws JMException;
     }
 
     /** Nobody is served worse for an MBean that is missing, or there too long. */
-    private static boolean attempt(Change change) {
+    static boolean attempt(Change change) {
         try {
             change.apply();
             return true;

@@ -3,8 +3,10 @@ package io.paddock.server.runtime.member;
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.EnsembleView.Member;
 import io.paddock.server.admin.EnsembleView.Progress;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.peerport.LearnerLink;
 import io.paddock.server.zab.Followership;
 import io.paddock.server.zab.InSync;
 import java.util.Comparator;
@@ -45,6 +47,24 @@ final class EnsembleViews {
         }
         int voters = ensemble.voters().size();
         return new EnsembleView(epoch, sid, 0, voters, inSync, List.copyOf(members.values()));
+    }
+
+    static List<LearnerView> ofLinks(List<LearnerLink> links, long wallMs) {
+        return links.stream()
+                .sorted(Comparator.comparingLong(LearnerLink::sid))
+                .map(link -> new LearnerView(
+                        link.sid(),
+                        link.observer(),
+                        link.remote(),
+                        link.localPort(),
+                        wallMs - link.ageMs(),
+                        link.queuedPackets(),
+                        link.queuedBytes(),
+                        link.counts().received(),
+                        link.counts().sent(),
+                        link.counts().requests(),
+                        link.counts().lastZxid()))
+                .toList();
     }
 
     private static Member member(Ensemble ensemble, Followership.Standing learner) {

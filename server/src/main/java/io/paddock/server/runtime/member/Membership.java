@@ -2,6 +2,7 @@ package io.paddock.server.runtime.member;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
@@ -46,6 +47,7 @@ import io.paddock.server.zab.Self;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -201,6 +203,16 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public Map<Long, InetSocketAddress> learners() {
         return port.learners();
+    }
+
+    @Override
+    public List<LearnerView> learnerConnections() {
+        return questions.learners(port);
+    }
+
+    @Override
+    public void resetObserverConnections() {
+        replicaThread.post(port::resetObserverTraffic);
     }
 
     @Override

@@ -85,6 +85,8 @@ final class RoleGauges {
         }
         if (role instanceof Following following && following.takesObservers()) {
             count(Metric.SYNCED_OBSERVERS, Followership::observers);
+        } else if (role instanceof Following) {
+            metrics.gaugeWithoutValue(Metric.SYNCED_OBSERVERS);
         }
     }
 

@@ -1,12 +1,15 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Followership;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -69,6 +72,11 @@ final class RoleQuestions {
                     return role instanceof InSync learner ? EnsembleViews.ofLearner(ensemble.get(), learner) : null;
                 },
                 null);
+    }
+
+    /** Empty if this server is too busy to say. The replica thread drives the port. */
+    List<LearnerView> learners(PeerPort port) {
+        return ask(role -> EnsembleViews.ofLinks(port.learnerLinks(), System.currentTimeMillis()), List.of());
     }
 
     /** False also if this server is too busy to say. */

@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
@@ -13,6 +14,7 @@ import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.tree.AclRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +96,14 @@ public interface RunMode {
     default Map<Long, InetSocketAddress> learners() {
         return Map.of();
     }
+
+    /** The connections of followers and observers to this server, ordered by server id. Any thread. */
+    default List<LearnerView> learnerConnections() {
+        return List.of();
+    }
+
+    /** Resets the packet counts of the observers' connections. Any thread. */
+    default void resetObserverConnections() {}
 
     /** Ends the connection of a learner, which may come again. Any thread. */
     default void endLearner(long sid) {}

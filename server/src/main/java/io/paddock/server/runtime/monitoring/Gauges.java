@@ -27,6 +27,8 @@ final class Gauges {
         }
     }
 
+    private static final long UNLIMITED = -1;
+
     private Gauges() {}
 
     static void register(ServerParts server, ServerState state) {
@@ -63,16 +65,18 @@ final class Gauges {
         return quota.byteHardLimit() >= 0 ? quota.byteHardLimit() : quota.byteLimit();
     }
 
-    /** Summed over the quotas below one znode of the root; what is not limited is left out. */
+    private static long sumOfLimited(long one, long other) {
+        return one == UNLIMITED || other == UNLIMITED ? Math.max(one, other) : one + other;
+    }
+
+    /** Summed over the quotas below one znode of the root; -1 if none of them sets this limit. */
     private static void ofQuotas(
             Metrics metrics, Metric gauge, Supplier<Collection<Quota>> quotas, ToLongFunction<Quota> value) {
         metrics.gaugeByKey(gauge, quotas, all -> {
             Map<String, Long> byNamespace = new TreeMap<>();
             for (Quota quota : all) {
-                long amount = value.applyAsLong(quota);
-                if (amount >= 0) {
-                    byNamespace.merge(ReplicaReports.namespace(quota.path()), amount, Long::sum);
-                }
+                long amount = Math.max(UNLIMITED, value.applyAsLong(quota));
+                byNamespace.merge(ReplicaReports.namespace(quota.path()), amount, Gauges::sumOfLimited);
             }
             return byNamespace;
         });

@@ -5,6 +5,7 @@ import io.paddock.common.Zxid;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.clientport.ClientPort;
@@ -255,6 +256,16 @@ final class ServerState implements ServerView {
     @Override
     public Map<Long, InetSocketAddress> learners() {
         return runMode.learners();
+    }
+
+    @Override
+    public List<LearnerView> learnerConnections() {
+        return runMode.learnerConnections();
+    }
+
+    @Override
+    public void resetObserverConnections() {
+        runMode.resetObserverConnections();
     }
 
     @Override

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Dashboards made for ZooKeeper find each family that they ask Prometheus for. {@code prometheus-families.txt} has those of a
- * server of release 3.9.5 and its JVM: name, type and labels, first of one alone and then what each role has besides. Left out
- * is {@code synced_observers} of a follower, which ours shows only as an observer master.
+ * server of release 3.9.5 and its JVM: name, type and labels, first of one alone and then what each role has besides.
  */
 class DashboardsTest {
 

@@ -41,9 +41,11 @@ class MemberBeansTest {
         Map<String, String> apaches = new TreeMap<>();
         try (TestEnsemble ensemble = ensemble(Installation.apache(), "apache")) {
             apaches.putAll(shapesByRole(ensemble));
+            theLeaderListsItsFollowersWithAddresses(ensemble);
         }
         try (TestEnsemble ensemble = ensemble(Installation.underTest(), "ours")) {
             assertThat(shapesByRole(ensemble)).containsExactlyEntriesOf(apaches);
+            theLeaderListsItsFollowersWithAddresses(ensemble);
             aLeaderThatIsLeftAloneIsShownAsLooking(ensemble);
         }
     }
@@ -97,6 +99,21 @@ class MemberBeansTest {
             }
         }
         return shapes;
+    }
+
+    private static void theLeaderListsItsFollowersWithAddresses(TestEnsemble ensemble) throws IOException, JMException {
+        long sid = ensemble.leader();
+        ObjectName leader = new ObjectName("org.apache.ZooKeeperService:name0=ReplicatedServer_id" + sid
+                + ",name1=replica." + sid + ",name2=Leader");
+        String followers =
+                ShownBean.ask(ensemble.server(sid), beans -> (String) beans.invoke(leader, "followerInfo", null, null));
+        String nonVoting = ShownBean.ask(
+                ensemble.server(sid), beans -> (String) beans.invoke(leader, "nonVotingFollowerInfo", null, null));
+        assertThat(followers.lines())
+                .hasSize(1)
+                .allMatch(line -> line.matches("LearnerHandler Socket\\[addr=/127.0.0.1,port=\\d+,localport=\\d+]"
+                        + " tickOfNextAckDeadline:\\d+ synced\\?:true queuedPacketLength:\\d+.*"));
+        assertThat(nonVoting).as("an observer is not a follower").isEmpty();
     }
 
     private static String withRoles(String name, TestEnsemble ensemble) {

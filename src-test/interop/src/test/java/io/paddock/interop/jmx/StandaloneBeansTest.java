@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The MBeans of a server that is alone, beside those of Apache's, each with a client that has done the same. */
 class StandaloneBeansTest {
 
+    private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final String SERVER = "name0=StandaloneServer_port#";
     private static final String CONNECTION = SERVER + ",name1=Connections,name2=127.0.0.1,name3=0x#";
 
@@ -99,6 +100,31 @@ class StandaloneBeansTest {
                 .start()) {
             assertThat(ShownBean.ask(server, ShownBean::all)).containsKey(SERVER);
         }
+    }
+
+    @Test
+    void connectionsAreShownInAnMBeanServerThatAnAgentCreatedBeforeMain() throws Exception {
+        try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("agent"))
+                .jvm("-Dcom.sun.management.jmxremote", "-Djava.rmi.server.hostname=127.0.0.1")
+                .start()) {
+            try (RawClient client = RawClient.session(server.port())) {
+                awaitLastOperation(server, "SESS");
+                client.call(Op.GET_DATA, Requests.read("/", false));
+                awaitLastOperation(server, "GETD");
+            }
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(ShownBean.ask(server, ShownBean::all)).doesNotContainKey(CONNECTION));
+        }
+    }
+
+    private static void awaitLastOperation(ServerProcess server, String operation) {
+        Eventually.eventually(
+                LIMIT,
+                () -> assertThat(ShownBean.ask(server, ShownBean::all))
+                        .hasEntrySatisfying(
+                                CONNECTION,
+                                bean -> assertThat(bean.values()).containsEntry("LastOperation", operation)));
     }
 
     @Test
