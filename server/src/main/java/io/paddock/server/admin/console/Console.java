@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /**
  * Answers what the page asks: {@code live} is its stream of events, the others are questions about the server, the tree, or changes
@@ -51,14 +53,23 @@ public final class Console implements WebPages {
     private final Visits visits;
     private final ServerFields server;
 
-    /** @param door by which pages become clients */
-    public Console(ServerConfig config, ServerView server, ClientDoor door, DataAccess data, BrowserGuard browsers) {
+    /**
+     * @param door by which pages become clients
+     * @param tls for asking other servers on their secure client ports; null if TLS is not configured for clients
+     */
+    public Console(
+            ServerConfig config,
+            ServerView server,
+            ClientDoor door,
+            DataAccess data,
+            BrowserGuard browsers,
+            Supplier<SSLContext> tls) {
         this.dataBytesMax = config.limits().recordBytesMax() - OTHER_BYTES;
         this.access = config.access();
         this.gate = new Gate(browsers);
         this.tree = new TreeAccess(data, access.requiredSchemes());
         this.visits = new Visits(door, System::nanoTime);
-        this.server = new ServerFields(config, server);
+        this.server = new ServerFields(config, server, tls);
     }
 
     @Override

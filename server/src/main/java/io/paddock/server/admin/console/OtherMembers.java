@@ -2,18 +2,24 @@ package io.paddock.server.admin.console;
 
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 
 /**
  * How the other members are, by the word {@code srvr}, which every server answers to everybody on its client port, those of Apache's
@@ -21,7 +27,8 @@ import java.util.regex.Pattern;
  */
 final class OtherMembers {
 
-    private static final int ANSWER_MS_MAX = 500;
+    private static final int CONNECT_MS_MAX = 500;
+    private static final int ANSWER_MS_MAX = 2_000;
     private static final int ANSWER_BYTES_MAX = 4096;
     private static final int IDLE_SECONDS = 10;
 
@@ -41,6 +48,8 @@ final class OtherMembers {
     private final ServerConfig config;
     private final ServerView server;
     private final Map<Long, Said> latest = new ConcurrentHashMap<>();
+    private final Set<Long> down = ConcurrentHashMap.newKeySet();
+    private final Supplier<SSLContext> tls;
     private final ThreadPoolExecutor asking = new ThreadPoolExecutor(
             0,
             1,
@@ -54,7 +63,9 @@ final class OtherMembers {
             },
             new ThreadPoolExecutor.DiscardPolicy()); // The last question is still under way.
 
-    OtherMembers(ServerConfig config, ServerView server) {
+    /** @param tls the stores of this server's secure client port; null if it has none */
+    OtherMembers(ServerConfig config, ServerView server, Supplier<SSLContext> tls) {
+        this.tls = tls;
         this.config = config;
         this.server = server;
     }
@@ -70,43 +81,70 @@ final class OtherMembers {
         return latest.get(sid);
     }
 
+    /** Whether the last attempt found a configured client port of that server closed, or the server not serving. */
+    boolean isDown(long sid) {
+        return down.contains(sid);
+    }
+
     private void askAll() {
-        for (Peer peer : server.members(config.ensemble()).peers()) {
+        Ensemble ensemble = server.members(config.ensemble());
+        for (Peer peer : ensemble.peers()) {
             if (peer.sid() != config.serverId()) {
-                Said said = ask(peer);
-                if (said == null) {
-                    latest.remove(peer.sid());
-                } else {
-                    latest.put(peer.sid(), said);
-                }
+                ask(peer, ensemble);
             }
         }
     }
 
-    /** Null if it does not answer, or does not serve. */
-    private Said ask(Peer peer) {
-        int port = port(peer);
-        if (port <= 0) {
-            return null;
+    private void ask(Peer peer, Ensemble ensemble) {
+        Said said = null;
+        boolean isDown = false;
+        for (StatusPorts.Port port : portsOf(peer, ensemble)) {
+            try (Socket socket = new Socket()) {
+                isDown |= port.configured();
+                socket.connect(port.address(), CONNECT_MS_MAX);
+                isDown = false; // It runs, even if it does not accept this server's certificate.
+                String answer = srvr(socket, port);
+                said = read(answer, System.currentTimeMillis());
+                isDown = answer.contains("not currently serving");
+            } catch (IOException noAnswer) {
+                continue;
+            }
+            if (said != null || isDown) {
+                break;
+            }
         }
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(ANSWER_MS_MAX);
-            socket.connect(new InetSocketAddress(peer.addresses().get(0).host(), port), ANSWER_MS_MAX);
-            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-            String answer = new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.US_ASCII);
-            return read(answer, System.currentTimeMillis());
-        } catch (IOException silent) {
-            return null;
+        if (said == null) {
+            latest.remove(peer.sid());
+        } else {
+            latest.put(peer.sid(), said);
+        }
+        if (isDown) {
+            down.add(peer.sid());
+        } else {
+            down.remove(peer.sid());
         }
     }
 
-    /** Where its line does not say it, members have the same client port by habit. */
-    private int port(Peer peer) {
-        if (peer.client() != null) {
-            return peer.client().port();
+    private List<StatusPorts.Port> portsOf(Peer peer, Ensemble ensemble) {
+        try {
+            return new StatusPorts(config.listen()).of(peer, ensemble);
+        } catch (SocketException noInterfaces) {
+            return List.of();
         }
-        InetSocketAddress own = config.listen().clientAddress();
-        return own == null ? 0 : own.getPort();
+    }
+
+    private String srvr(Socket connected, StatusPorts.Port port) throws IOException {
+        if (port.tls() && tls == null) {
+            return "";
+        }
+        connected.setSoTimeout(ANSWER_MS_MAX);
+        InetSocketAddress address = port.address();
+        try (Socket socket = port.tls()
+                ? tls.get().getSocketFactory().createSocket(connected, address.getHostString(), address.getPort(), true)
+                : connected) {
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readNBytes(ANSWER_BYTES_MAX), StandardCharsets.US_ASCII);
+        }
     }
 
     static Said read(String answer, long atMs) {

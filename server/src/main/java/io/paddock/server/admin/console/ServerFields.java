@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** The server, its ensemble and its clients as the page reads them. Owned by the thread of the port. */
 final class ServerFields {
@@ -33,10 +34,10 @@ final class ServerFields {
     private final OtherMembers others;
     private final Map<String, Kept> kept = new LinkedHashMap<>();
 
-    ServerFields(ServerConfig config, ServerView server) {
+    ServerFields(ServerConfig config, ServerView server, Supplier<SSLContext> tls) {
         this.config = config;
         this.server = server;
-        this.others = new OtherMembers(config, server);
+        this.others = new OtherMembers(config, server, tls);
     }
 
     private Map<String, Object> shared(String name, Supplier<Map<String, Object>> ask) {
@@ -104,12 +105,14 @@ final class ServerFields {
     private String role(Peer peer, Mode mode, EnsembleView view, OtherMembers.Said said) {
         if (peer.sid() == config.serverId()) {
             return mode.text();
+        } else if (view != null && peer.sid() == view.leader()) {
+            return Mode.LEADER.text();
         } else if (said != null) {
             return said.mode();
-        } else if (view == null) {
-            return null;
-        } else if (peer.sid() == view.leader()) {
-            return Mode.LEADER.text();
+        }
+        String otherwise = others.isDown(peer.sid()) ? "down" : null;
+        if (view == null) {
+            return otherwise;
         }
         return view.members().stream()
                 .filter(member -> member.sid() == peer.sid())
@@ -119,7 +122,7 @@ final class ServerFields {
                     case SERVES -> member.voter() ? Mode.FOLLOWER.text() : Mode.OBSERVER.text();
                 })
                 .findFirst()
-                .orElse(null);
+                .orElse(otherwise);
     }
 
     private Long behind(Peer peer, EnsembleView view, OtherMembers.Said said) {

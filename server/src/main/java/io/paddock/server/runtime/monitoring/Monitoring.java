@@ -10,6 +10,7 @@ import io.paddock.server.admin.http.AdminPort;
 import io.paddock.server.admin.http.Commands;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.admin.jmx.ManagedServer;
+import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.clientport.InnerClient;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.MetricsConfig;
@@ -57,16 +58,26 @@ public final class Monitoring {
         this.management = new ManagedServer(config, metrics, answers, state);
         runMode.onRoleChanged(management::onRoleChanged);
         this.browsers = new BrowserGuard(
-                config, () -> config.ensemble() == null ? List.of() : runMode.members().hosts());
+                config,
+                () -> config.ensemble() == null ? List.of() : runMode.members().hosts());
         ClientAdmission admission = new ClientAdmission(server, access.authenticator());
         WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());
+        ClientTls clientTls = server.tls().secureClientPort();
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(
                         config,
                         new Commands(config, metrics, answers, state),
                         data,
-browsers,
-                        config.admin().consoleEnabled() ? new Console(config, state, this::enter, data, browsers) : WebPages.NONE,
+                        browsers,
+                        config.admin().consoleEnabled()
+                                ? new Console(
+                                        config,
+                                        state,
+                                        this::enter,
+                                        data,
+                                        browsers,
+                                        clientTls == null ? null : clientTls.tls()::sslContext)
+                                : WebPages.NONE,
                         server.tls().adminPort(),
                         metrics)
                 : null;
@@ -109,8 +120,8 @@ browsers,
             jvm = new JvmFamilies();
             metrics.alsoShow(jvm::now);
         }
-        metricsPort =
-                new MetricsPort(() -> wanted.totalNames() ? Family.withTotals(metrics.families()) : metrics.families(), browsers);
+        metricsPort = new MetricsPort(
+                () -> wanted.totalNames() ? Family.withTotals(metrics.families()) : metrics.families(), browsers);
         InetSocketAddress address = metricsPort.bind(new InetSocketAddress(wanted.httpHost(), wanted.httpPort()));
         LOG.info("Serving metrics on address {}, port {} and URL /metrics", wanted.httpHost(), address.getPort());
     }

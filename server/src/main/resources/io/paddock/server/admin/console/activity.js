@@ -12,7 +12,7 @@ export class Activity {
   #paths = el('section', { className: 'card' });
   #slow = el('section', { className: 'card' });
   #caption = el('p', { className: 'quiet' }, CAPTION);
-  #results = el('div', {}, el('div', { className: 'cards' }, this.#clients, this.#paths), this.#slow);
+  #results = el('div', { className: 'results' }, el('div', { className: 'cards' }, this.#clients, this.#paths), this.#slow);
   #stop;
 
   element = el('div', { className: 'page' },

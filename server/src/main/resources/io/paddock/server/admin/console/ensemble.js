@@ -4,8 +4,9 @@ import { Plot } from './plot.js';
 
 const ROLES = {
   leader: 'leads', follower: 'follows', observer: 'observes', standalone: 'stands alone', 'read-only': 'can only be read',
-  synchronizes: 'catches up', absent: 'is not connected',
+  synchronizes: 'catches up', absent: 'is not connected', down: 'not serving',
 };
+const UNKNOWN = 'This server cannot query that server. The console of the leader shows all roles.';
 
 export class Ensemble {
   #plots = {
@@ -70,12 +71,12 @@ export class Ensemble {
     seen.before = member.received === null ? null : member;
     seen.behind.add(member.behind);
     seen.requests.add(seen.rate);
-    const role = ROLES[member.role] ?? (member.role === null ? 'does not answer' : 'does not serve');
-    const state = member.role === 'synchronizes' || member.role === 'read-only' ? 'busy' : member.role === null ? 'unknown' : ROLES[member.role] === undefined || member.role === 'absent' ? 'bad' : 'good';
+    const role = ROLES[member.role] ?? (member.role === null ? 'unknown' : 'not serving');
+    const state = member.role === 'synchronizes' || member.role === 'read-only' ? 'busy' : member.role === null ? 'unknown' : ROLES[member.role] === undefined || member.role === 'absent' || member.role === 'down' ? 'bad' : 'good';
     const latency = member.self ? this.#latency : member.latency;
     return el('tr', {},
       el('th', {}, el('span', { className: `dot ${state}` }), member.id === null ? '' : `${member.id} `, el('span', { className: 'quiet' }, member.host), member.self && member.id !== null && el('span', { className: 'badge' }, 'this one')),
-      el('td', { className: 'role' }, role),
+      el('td', { className: 'role', title: member.role === null ? UNKNOWN : '' }, role),
       el('td', { data: { name: 'Behind' } }, el('div', { className: 'spark' }, el('span', {}, member.behind === null ? '–' : member.behind === 0 ? 'nothing' : count(member.behind)), seen.behind.element)),
       el('td', { data: { name: 'Requests/s' } }, el('div', { className: 'spark' }, el('span', {}, seen.rate === null ? '–' : brief(seen.rate)), seen.requests.element)),
       el('td', { data: { name: 'Answers in' } }, latency === null ? '–' : member.self ? milliseconds(latency) : wholeMilliseconds(latency)));

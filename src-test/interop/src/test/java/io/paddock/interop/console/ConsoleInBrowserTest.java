@@ -236,4 +236,33 @@ class ConsoleInBrowserTest {
 
         sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
     }
+
+    @Test
+    void aServerThatEnforcesAuthenticationShowsItsStatusWithoutAnError() throws Exception {
+        try (ConsoleServer enforcing = new ConsoleServer(EnforcedAuthenticationTest.X509_ENFORCED);
+                Browser other = new Browser(directory.resolve("enforcing"))) {
+            other.open(enforcing.url());
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(other.value("document.body.innerText"))
+                            .contains("standalone", "requires authentication with x509")
+                            .doesNotContain("Log in"));
+            assertThat(other.value("document.getElementById('notice').hidden")).isEqualTo("true");
+        }
+    }
+
+    @Test
+    void aPageUnderAForeignHostNameCannotPoseAsAProgram() throws Exception {
+        try (Browser other = new Browser(directory.resolve("foreign"))) {
+            other.open("http://rebound.example:" + server.port() + "/");
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(other.value("document.body.innerText")).contains("DNS rebinding"));
+            assertThat(other.value("""
+                    fetch('/commands/snapshot', {
+                      referrerPolicy: 'no-referrer',
+                      headers: { authorization: 'ip', 'user-agent': 'curl', 'accept-language': '', 'sec-fetch-mode': 'cors' },
+                    }).then(response => response.status)""")).isEqualTo("403");
+        }
+    }
 }

@@ -10,9 +10,22 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 
 /** A server in this process, with its console. Owned by the test that closes it. */
 final class ConsoleServer implements AutoCloseable {
+
+    /** Requests that reveal or replace znodes, or their paths. */
+    static final List<String> ZNODE_ROUTES = List.of(
+            "GET /console/api/live",
+            "GET /console/api/activity",
+            "GET /console/api/session?id=0x1",
+            "GET /commands/snapshot",
+            "POST /commands/restore",
+            "GET /commands/dump",
+            "GET /commands/wchc",
+            "GET /commands/wchp",
+            "GET /commands/activity");
 
     private final TestServer server;
     private final int port = FreePorts.one();

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.client.Client;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
+import io.paddock.server.embedded.Configuration;
+import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -76,7 +82,11 @@ class HttpsTest {
 
     private HttpResponse<String> ask(ConsoleServer server, String scheme, Path own, String command)
             throws IOException, GeneralSecurityException, InterruptedException {
-        URI uri = URI.create(scheme + "://localhost:" + server.port() + "/commands/" + command);
+        return get(URI.create(scheme + "://localhost:" + server.port() + "/commands/" + command), own);
+    }
+
+    private HttpResponse<String> get(URI uri, Path own)
+            throws IOException, GeneralSecurityException, InterruptedException {
         return HttpClient.newBuilder()
                 .sslContext(context(own))
                 .version(HttpClient.Version.HTTP_1_1)
@@ -84,6 +94,7 @@ class HttpsTest {
                 .send(
                         HttpRequest.newBuilder(uri)
                                 .header("authorization", "x509")
+                                .header("x-paddock-console", "none")
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
     }
@@ -129,5 +140,78 @@ class HttpsTest {
             assertThat(ask(server, "https", guest, "snapshot?streaming=false").statusCode())
                     .isEqualTo(403);
         }
+    }
+
+    @Test
+    void aTlsOnlyServerShowsZnodesOnlyForACertificateThatTheClientPortAccepts() throws Exception {
+        Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
+        int port = FreePorts.one();
+        try (EmbeddedServer server = EmbeddedServer.start(tlsOnly(port, own, trusted))) {
+            awaitAdminServer(server, port);
+            String headers = "Host: localhost¶X-Paddock-Console: a¶Authorization: digest any:thing";
+            for (String line : ConsoleServer.ZNODE_ROUTES) {
+                assertThat(ConsoleServer.http(port, line, headers))
+                        .as(line)
+                        .startsWith("HTTP/1.1 403 ")
+                        .contains("ssl.clientAuth=need");
+            }
+            for (String line : List.of("GET /commands/ruok", "GET /commands/mntr", "GET /console/api/server")) {
+                assertThat(ConsoleServer.http(port, line, headers)).as(line).startsWith("HTTP/1.1 200 ");
+            }
+            assertThat(statusesWithCertificate(port, own)).containsOnly(200);
+        }
+    }
+
+    @Test
+    void aCertificateOfTheQuorumCaIsNotAClientCertificate() throws Exception {
+        Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
+        TestAuthority clients = TestAuthority.in(directory.resolve("clients"));
+        int port = FreePorts.one();
+        Configuration configuration = tlsOnly(port, own, clients.trustStore("clients.p12"))
+                .set(
+                        "ssl.keyStore.location",
+                        clients.keyStore("server.p12", TestAuthority.localhost("CN=server"))
+                                .toString());
+        try (EmbeddedServer server = EmbeddedServer.start(configuration)) {
+            awaitAdminServer(server, port);
+            assertThat(statusesWithCertificate(port, own)).containsOnly(403);
+        }
+    }
+
+    private Configuration tlsOnly(int adminPort, Path keys, Path trustedClients) {
+        Configuration configuration = new Configuration()
+                .withoutSystemProperties()
+                .dataDir(directory.resolve("data"))
+                .set("secureClientPort", Integer.toString(FreePorts.one()))
+                .set("secureClientPortAddress", "127.0.0.1")
+                .set("ssl.trustStore.location", trustedClients.toString())
+                .set("ssl.quorum.trustStore.location", trusted.toString())
+                .set("admin.enableServer", "true")
+                .set("admin.serverPort", Integer.toString(adminPort))
+                .set("admin.portUnification", "true")
+                .set("admin.needClientAuth", "true");
+        for (String prefix : List.of("ssl.", "ssl.quorum.")) {
+            configuration
+                    .set(prefix + "keyStore.location", keys.toString())
+                    .set(prefix + "keyStore.password", TestAuthority.PASSWORD)
+                    .set(prefix + "trustStore.password", TestAuthority.PASSWORD);
+        }
+        return configuration;
+    }
+
+    private static void awaitAdminServer(EmbeddedServer server, int port) {
+        Eventually.eventually(Duration.ofSeconds(20), () -> {
+            assertThat(server.isServing()).isTrue();
+            return ConsoleServer.http(port, "GET /commands", "Host: localhost");
+        });
+    }
+
+    private List<Integer> statusesWithCertificate(int port, Path own) throws Exception {
+        List<Integer> statuses = new ArrayList<>();
+        for (String path : List.of("/commands/snapshot?streaming=false", "/commands/dump", "/console/api/activity")) {
+            statuses.add(
+                    get(URI.create("https://localhost:" + port + path), own).statusCode());
+        }
+        return statuses;
     }
 }

@@ -31,12 +31,15 @@ final class Page implements AutoCloseable {
     private final BufferedReader events;
     private final JsonNode session;
 
-    Page(String url) throws IOException, InterruptedException {
+    /** @param headers names and values of more headers for the request that opens the session */
+    Page(String url, String... headers) throws IOException, InterruptedException {
         this.url = url;
-        HttpRequest live = HttpRequest.newBuilder(URI.create(url + "api/live"))
-                .header("x-paddock-console", "none")
-                .build();
-        HttpResponse<InputStream> answer = http.send(live, HttpResponse.BodyHandlers.ofInputStream());
+        HttpRequest.Builder live =
+                HttpRequest.newBuilder(URI.create(url + "api/live")).header("x-paddock-console", "none");
+        if (headers.length > 0) {
+            live.headers(headers);
+        }
+        HttpResponse<InputStream> answer = http.send(live.build(), HttpResponse.BodyHandlers.ofInputStream());
         assertThat(answer.statusCode()).isEqualTo(200);
         stream = answer.body();
         events = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));

@@ -1,0 +1,70 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.server.config.ListenConfig;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the client ports on which another server can be asked for its status. Host names are resolved, so it may block.
+ *
+ * @param listen the client ports of this server
+ */
+record StatusPorts(ListenConfig listen) {
+
+    /** @param configured true if the server's line names this port; false if it is a guess */
+    record Port(InetSocketAddress address, boolean tls, boolean configured) {}
+
+    /** Plain ports come first. */
+    List<Port> of(Peer peer, Ensemble ensemble) throws SocketException {
+        String name = peer.addresses().get(0).host();
+        InetAddress host = new InetSocketAddress(name, 0).getAddress();
+        List<Port> ports = new ArrayList<>();
+        if (host == null) {
+            return ports;
+        }
+        addConfigured(ports, host, peer.client(), false);
+        addConfigured(ports, host, peer.secureClient(), true);
+        // Servers usually have the same ports. Servers on one host cannot, and a guess would reach the wrong one.
+        if (ensemble.peers().stream().noneMatch(other -> other.sid() != peer.sid() && isOn(other, name))) {
+            if (peer.client() == null) {
+                addGuess(ports, host, listen.clientAddress(), false);
+            }
+            if (peer.secureClient() == null) {
+                addGuess(ports, host, listen.secureAddress(), true);
+            }
+        }
+        return ports;
+    }
+
+    private static boolean isOn(Peer peer, String host) {
+        return peer.addresses().get(0).host().equalsIgnoreCase(host);
+    }
+
+    private static void addConfigured(List<Port> ports, InetAddress host, Peer.ClientAddress line, boolean tls) {
+        InetAddress bound = line == null ? null : new InetSocketAddress(line.host(), 0).getAddress();
+        // A loopback port of another machine is out of reach.
+        if (bound != null && (!bound.isLoopbackAddress() || host.isLoopbackAddress())) {
+            ports.add(
+                    new Port(new InetSocketAddress(bound.isAnyLocalAddress() ? host : bound, line.port()), tls, true));
+        }
+    }
+
+    private static void addGuess(List<Port> ports, InetAddress host, InetSocketAddress own, boolean tls)
+            throws SocketException {
+        if (own == null || own.getPort() == 0) {
+            return;
+        }
+        boolean reachesThisServer = own.getAddress().isAnyLocalAddress()
+                ? host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null
+                : own.getAddress().equals(host);
+        if (!reachesThisServer) {
+            ports.add(new Port(new InetSocketAddress(host, own.getPort()), tls, false));
+        }
+    }
+}
