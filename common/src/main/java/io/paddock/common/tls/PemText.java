@@ -1,26 +1,33 @@
 package io.paddock.common.tls;
 
+import io.paddock.common.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.UnrecoverableKeyException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Keys and certificates as {@code openssl} writes them (RFC 7468): blocks between lines of dashes, anything around them.
@@ -36,17 +43,21 @@ final class PemText {
     /** Signed to see whether key and certificate belong together. */
     private static final byte[] PROBE = {1};
 
+    /** The last header of a traditional key that is encrypted (RFC 1421, 4.6.1.3). */
+    private static final Pattern DEK_INFO = Pattern.compile("DEK-Info: *([\\w-]+), *(\\p{XDigit}+)");
+
+    /** A private key of the file, as it would be if it belonged to a given public key. */
+    private interface Candidate {
+        PrivateKey matching(PublicKey publicKey) throws GeneralSecurityException;
+    }
+
     private record Block(String label, String base64) {
 
         byte[] content() throws IOException {
-            if (base64.contains("Proc-Type:")) {
-                throw new IOException(
-                        "its private key is encrypted in a way of old; openssl pkcs8 -topk8 writes it anew");
-            }
             try {
                 return Base64.getMimeDecoder().decode(base64);
             } catch (IllegalArgumentException e) {
-                throw new IOException("a block of it is damaged: " + e.getMessage(), e);
+                throw new IOException("a PEM block is corrupt: " + e.getMessage(), e);
             }
         }
     }
@@ -58,12 +69,15 @@ final class PemText {
     }
 
     static PemText parse(byte[] file) throws IOException {
-        String text = new String(file, StandardCharsets.ISO_8859_1);
+        StringWriter decoded = new StringWriter();
+        TextFile.reader(new ByteArrayInputStream(file), StandardCharsets.ISO_8859_1)
+                .transferTo(decoded);
+        String text = decoded.toString();
         List<Block> blocks = new ArrayList<>();
         for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at)) {
             int labelEnd = text.indexOf(DASHES, at + BEGIN.length());
             String label = labelEnd < 0 ? "" : text.substring(at + BEGIN.length(), labelEnd);
-            int end = labelEnd < 0 ? -1 : text.indexOf("-----END " + label + DASHES, labelEnd);
+            int end = labelEnd < 0 ? -1 : text.indexOf("-----END " + label + DASHES, labelEnd + DASHES.length());
             if (end < 0) {
                 throw new IOException("it is cut off in the middle of a block");
             }
@@ -90,23 +104,69 @@ final class PemText {
         return certificates;
     }
 
-    /** The first private key; null if there is none. */
-    PrivateKey privateKey(char[] password) throws IOException, GeneralSecurityException {
+    /** One entry for each certificate whose private key is in the file; empty if the file has no private key. */
+    List<OwnKeys.Entry> keys(char[] password) throws IOException, GeneralSecurityException {
+        List<Candidate> candidates = new ArrayList<>();
         for (Block block : blocks) {
-            switch (block.label()) {
-                case "PRIVATE KEY" -> {
-                    return key(new PKCS8EncodedKeySpec(block.content()));
-                }
-                case "ENCRYPTED PRIVATE KEY" -> {
-                    return key(decrypted(block.content(), password));
-                }
-                case "RSA PRIVATE KEY", "EC PRIVATE KEY", "DSA PRIVATE KEY" ->
-                    throw new IOException("its private key is in a form of old (" + block.label()
-                            + "); openssl pkcs8 -topk8 -nocrypt writes it anew");
-                default -> {} // Certificates, and parameters of curves.
+            if (block.label().endsWith("PRIVATE KEY")) {
+                candidates.add(candidate(block, password));
             }
         }
-        return null;
+        List<X509Certificate> certificates = certificates();
+        List<OwnKeys.Entry> entries = new ArrayList<>();
+        for (Candidate candidate : candidates) {
+            for (X509Certificate certificate : certificates) {
+                PrivateKey key = keyOf(certificate, candidate);
+                if (key != null) {
+                    entries.add(new OwnKeys.Entry(key, chainOf(certificate, certificates)));
+                }
+            }
+        }
+        if (entries.isEmpty() && !candidates.isEmpty()) {
+            throw new IOException("its private key belongs to none of its " + certificates.size() + " certificates");
+        }
+        return entries;
+    }
+
+    private static Candidate candidate(Block block, char[] password) throws IOException, GeneralSecurityException {
+        switch (block.label()) {
+            case "PRIVATE KEY", "ENCRYPTED PRIVATE KEY" -> {
+                PrivateKey key = key(
+                        block.label().startsWith("ENCRYPTED")
+                                ? decrypted(block.content(), password)
+                                : new PKCS8EncodedKeySpec(block.content()));
+                return publicKey -> key;
+            }
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> {
+                TraditionalKey key = traditional(block, password);
+                return publicKey ->
+                        KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(key.asPkcs8(publicKey));
+            }
+            default ->
+                throw new IOException("its private key has the unsupported format " + block.label()
+                        + "; convert the key to PKCS#8 with openssl pkcs8 -topk8 -nocrypt");
+        }
+    }
+
+    private static TraditionalKey traditional(Block block, char[] password)
+            throws IOException, GeneralSecurityException {
+        Matcher header = DEK_INFO.matcher(block.base64());
+        if (!header.find()) {
+            return new TraditionalKey(block.content());
+        }
+        byte[] encrypted = new Block(block.label(), block.base64().substring(header.end())).content();
+        return TraditionalKey.decrypt(encrypted, header.group(1), header.group(2), password);
+    }
+
+    /** Returns null if the candidate is not the key of this certificate. */
+    private static PrivateKey keyOf(X509Certificate certificate, Candidate candidate) {
+        try {
+            PrivateKey key = candidate.matching(certificate.getPublicKey());
+            return isPair(key, certificate) ? key : null;
+        } catch (GeneralSecurityException | RuntimeException otherKey) {
+            // Providers throw all sorts of exceptions for a key of another algorithm, size or curve.
+            return null;
+        }
     }
 
     private static PKCS8EncodedKeySpec decrypted(byte[] content, char[] password)
@@ -129,31 +189,27 @@ final class PemText {
         }
     }
 
-    /** The certificate of this key, and those that vouch for it one after the other, as far as they are in the file. */
-    List<Certificate> chainOf(PrivateKey key) throws IOException, GeneralSecurityException {
-        List<X509Certificate> certificates = certificates();
-        List<Certificate> chain = new ArrayList<>();
-        X509Certificate next = null;
-        for (X509Certificate certificate : certificates) {
-            next = next == null && isPair(key, certificate) ? certificate : next;
-        }
-        if (next == null) {
-            throw new IOException("its private key belongs to none of its " + certificates.size() + " certificates");
-        }
-        while (next != null && !chain.contains(next)) {
+    /** The certificate and its issuers in order, as far as they are in the file. */
+    private static List<X509Certificate> chainOf(X509Certificate leaf, List<X509Certificate> certificates) {
+        List<X509Certificate> chain = new ArrayList<>();
+        for (X509Certificate next = leaf; next != null && !chain.contains(next); next = issuerOf(next, certificates)) {
             chain.add(next);
-            next = issuerOf(next, certificates);
         }
         return chain;
     }
 
+    /** The first issuer that has not expired, otherwise the first; null if there is none. */
     private static X509Certificate issuerOf(X509Certificate certificate, List<X509Certificate> among) {
-        for (X509Certificate other : among) {
-            if (other.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
-                return other;
-            }
+        X500Principal issuer = certificate.getIssuerX500Principal();
+        if (issuer.equals(certificate.getSubjectX500Principal())) {
+            return null;
         }
-        return null;
+        Instant now = Instant.now();
+        return among.stream()
+                .filter(other -> other.getSubjectX500Principal().equals(issuer))
+                .min(Comparator.comparing(
+                        other -> other.getNotAfter().toInstant().isBefore(now)))
+                .orElse(null);
     }
 
     /** Whether this certificate confirms what that key signs. */

@@ -9,13 +9,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.KeyStore.PasswordProtection;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -31,56 +32,60 @@ import java.util.Set;
  */
 public record StoreFile(String prefix, Path location, String typeName, Path passwordFile, String givenPassword) {
 
-    /** The store in memory, with the password that opens its keys. */
-    record Opened(KeyStore store, PasswordProtection password) {}
-
-    private static final String ALIAS = "pem";
-
-    /** Of keys that were read from text: a store in memory wants one, and keeps nothing from anybody by it. */
-    private static final char[] IN_MEMORY = {'-'};
+    /** Reads the content of a store of a known type. */
+    private interface Parser<T> {
+        T parse(StoreType type, byte[] content, char[] password) throws IOException, GeneralSecurityException;
+    }
 
     /** The files that decide what is read here. */
     List<Path> files() {
         return passwordFile == null ? List.of(location) : List.of(location, passwordFile);
     }
 
-    /** A store with a private key and its certificate. */
-    Opened openKeys() throws TlsProblem {
-        Opened opened = open(true);
-        try {
-            for (String alias : Collections.list(opened.store.aliases())) {
-                if (opened.store.isKeyEntry(alias) && opened.store.getCertificateChain(alias) != null) {
-                    opened.store.getKey(alias, opened.password.getPassword());
-                    return opened;
-                }
-            }
-        } catch (UnrecoverableKeyException e) {
+    /** The private keys that have a certificate. */
+    OwnKeys openKeys() throws TlsProblem {
+        List<OwnKeys.Entry> entries = open((type, content, password) ->
+                type == StoreType.PEM ? pem(content).keys(password) : keys(load(type, content, password), password));
+        if (entries.isEmpty()) {
             throw new TlsProblem(
-                    prefix + "password",
+                    prefix + "location",
+                    location + " has no private key with a certificate",
+                    "a store with both, and not one for trusted certificates");
+        }
+        return new OwnKeys(entries);
+    }
+
+    /** Skips keys that have another password than the store, as ZooKeeper does, unless no other key is left. */
+    private List<OwnKeys.Entry> keys(KeyStore store, char[] password) throws TlsProblem, GeneralSecurityException {
+        List<OwnKeys.Entry> entries = new ArrayList<>();
+        boolean skipped = false;
+        for (String alias : Collections.list(store.aliases())) {
+            Certificate[] chain = store.getCertificateChain(alias);
+            try {
+                if (chain != null && chain.length > 0 && store.getKey(alias, password) instanceof PrivateKey key) {
+                    entries.add(new OwnKeys.Entry(
+                            key,
+                            Arrays.stream(chain)
+                                    .map(X509Certificate.class::cast)
+                                    .toList()));
+                }
+            } catch (UnrecoverableKeyException e) {
+                skipped = true;
+            }
+        }
+        if (entries.isEmpty() && skipped) {
+            throw new TlsProblem(
+                    passwordKey(),
                     "The private key in " + location + " has another password than the store",
                     "the same password for both: keytool -keypasswd sets it");
-        } catch (GeneralSecurityException e) {
-            throw unreadable(e);
         }
-        throw new TlsProblem(
-                prefix + "location",
-                location + " has no private key with a certificate",
-                "a store with both, and not one for trusted certificates");
+        return entries;
     }
 
     /** The certificates of those who are trusted: of every entry, as Java's own trust store has it. */
     Set<TrustAnchor> openTrusted() throws TlsProblem {
-        KeyStore store = open(false).store;
         Set<TrustAnchor> trusted = new HashSet<>();
-        try {
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.getCertificate(alias) instanceof X509Certificate certificate) {
-                    trusted.add(new TrustAnchor(certificate, null));
-                }
-            }
-        } catch (KeyStoreException e) {
-            throw unreadable(e);
-        }
+        open(this::certificates).forEach(certificate -> trusted.add(new TrustAnchor(certificate, null)));
         if (trusted.isEmpty()) {
             throw new TlsProblem(
                     prefix + "location",
@@ -90,43 +95,50 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         return trusted;
     }
 
-    private Opened open(boolean forKeys) throws TlsProblem {
+    private List<X509Certificate> certificates(StoreType type, byte[] content, char[] password)
+            throws IOException, GeneralSecurityException {
+        if (type == StoreType.PEM) {
+            return pem(content).certificates();
+        }
+        // Without a password a JKS file can be read all the same; only its integrity is not checked.
+        KeyStore store = load(type, content, type == StoreType.JKS && !hasPassword() ? null : password);
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getCertificate(alias) instanceof X509Certificate certificate) {
+                certificates.add(certificate);
+            }
+        }
+        return certificates;
+    }
+
+    private <T> T open(Parser<T> parser) throws TlsProblem {
         StoreType type = type();
         char[] password = password();
         byte[] content = content();
         try {
-            if (type == StoreType.PEM) {
-                return new Opened(ofPem(content, password, forKeys), new PasswordProtection(IN_MEMORY));
-            }
-            KeyStore store = newStore(type);
-            // Without a password a JKS file can be read all the same; only nobody checks that it is whole.
-            boolean unchecked = type == StoreType.JKS && !forKeys && !hasPassword();
-            store.load(new ByteArrayInputStream(content), unchecked ? null : password);
-            return new Opened(store, new PasswordProtection(password));
-        } catch (IOException e) {
+            return parser.parse(type, content, password);
+        } catch (IOException | GeneralSecurityException e) {
             throw e instanceof TlsProblem problem ? problem : explained(e, type, content);
-        } catch (GeneralSecurityException e) {
-            throw explained(e, type, content);
         }
     }
 
-    private static KeyStore ofPem(byte[] content, char[] password, boolean forKeys)
+    private KeyStore load(StoreType type, byte[] content, char[] password)
             throws IOException, GeneralSecurityException {
+        KeyStore store = newStore(type);
+        store.load(new ByteArrayInputStream(content), password);
+        return store;
+    }
+
+    private static PemText pem(byte[] content) throws IOException {
         PemText text = PemText.parse(content);
         if (text.isEmpty()) {
             throw new IOException("it has no block that begins with -----BEGIN");
         }
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        PrivateKey key = forKeys ? text.privateKey(password) : null;
-        if (key != null) {
-            store.setKeyEntry(ALIAS, key, IN_MEMORY, text.chainOf(key).toArray(Certificate[]::new));
-        } else if (!forKeys) {
-            for (Certificate certificate : text.certificates()) {
-                store.setCertificateEntry(ALIAS + store.size(), certificate);
-            }
-        }
-        return store;
+        return text;
+    }
+
+    private String passwordKey() {
+        return prefix + (passwordFile == null ? "password" : "passwordPath");
     }
 
     private KeyStore newStore(StoreType type) throws TlsProblem {
@@ -205,7 +217,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         }
         if (e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException) {
             return new TlsProblem(
-                    prefix + (passwordFile == null ? "password" : "passwordPath"),
+                    passwordKey(),
                     (hasPassword() ? "The password does not open " : "No password is set for ") + location,
                     "the password with which the store was made, in " + prefix + "password or " + prefix
                             + "passwordPath");

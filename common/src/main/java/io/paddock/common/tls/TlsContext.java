@@ -1,10 +1,8 @@
 package io.paddock.common.tls;
 
-import java.lang.reflect.InvocationTargetException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.KeyStoreException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
@@ -12,13 +10,12 @@ import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManagerFactory;
@@ -30,14 +27,18 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** What the stores held when they were read, ready for connections. Immutable. */
+/**
+ * The content of the stores, ready for connections. Thread-safe.
+ *
+ * <p>A resumed session skips the check of the peer's certificate, which may have expired or been revoked since. Java treats the
+ * session timeout only as a hint for its tickets, and issues a fresh ticket at each resumption. The {@code SSLContext}, which holds
+ * the ticket keys and the session cache, is therefore replaced after {@link #RESUMABLE}. An engine keeps the context that created
+ * it, so a connection that stays open cannot obtain a ticket for the next context.
+ */
 public final class TlsContext {
 
-    /**
-     * For so long somebody who comes again may go on with the secrets of the last handshake, which nobody judges anew: it must not be long
-     * after the certificate has expired or was revoked.
-     */
-    private static final int RESUMED_S_MAX = 300;
+    /** With the 30 s that a handshake may take, this stays below the documented limit of 5 minutes. */
+    private static final Duration RESUMABLE = Duration.ofMinutes(4);
 
     /**
      * What another engine than Java's needs to show the same and to judge alike.
@@ -46,35 +47,46 @@ public final class TlsContext {
      */
     public record Managers(KeyManagerFactory keys, TrustManager trust) {}
 
-    private final Managers managers;
+    /** One {@code SSLContext}; {@code managers} is null if a class has supplied it. */
+    private record Generation(SSLContext context, Managers managers) {}
+
     private final TlsSettings settings;
-    private final SSLContext context;
-    private final List<X509Certificate> ownCertificates;
+    /** Null without a key store. */
+    private final OwnKeys keys;
+
     private final boolean exactHost;
+    private final LongSupplier nanoTime;
     private final String[] protocols;
     private final String[] cipherSuites;
 
-    private TlsContext(
-            TlsSettings settings,
-            SSLContext context,
-            Managers managers,
-            List<X509Certificate> ownCertificates,
-            boolean exactHost)
+    /** Guarded by this, like the next field. */
+    private Generation generation;
+
+    private long createdNanos;
+
+    private TlsContext(TlsSettings settings, OwnKeys keys, Generation first, boolean exactHost, LongSupplier nanoTime)
             throws TlsProblem {
-        this.managers = managers;
-        this.exactHost = exactHost;
         this.settings = settings;
-        this.context = context;
-        this.ownCertificates = ownCertificates;
+        this.keys = keys;
+        this.generation = first;
+        this.exactHost = exactHost;
+        this.nanoTime = nanoTime;
+        createdNanos = nanoTime.getAsLong();
+        SSLContext context = first.context();
         SSLParameters supported = context.getSupportedSSLParameters();
-        protocols = known(settings.protocols(), supported.getProtocols(), "enabledProtocols");
+        protocols = known(settings.protocols(), supported.getProtocols(), settings.protocolsKey());
         cipherSuites = settings.cipherSuites().isEmpty()
                 ? context.getDefaultSSLParameters().getCipherSuites()
-                : known(settings.cipherSuites(), supported.getCipherSuites(), "ciphersuites");
+                : known(settings.cipherSuites(), supported.getCipherSuites(), settings.prefix() + "ciphersuites");
     }
 
     /** Reads the stores. Who is on the other side is checked as the settings say. */
     public static TlsContext load(TlsSettings settings) throws TlsProblem {
+        return loadWithClock(settings, System::nanoTime);
+    }
+
+    /** As {@link #load(TlsSettings)}, with the monotonic clock that decides when sessions can no longer be resumed. */
+    public static TlsContext loadWithClock(TlsSettings settings, LongSupplier nanoTime) throws TlsProblem {
         PeerCheck check = PeerCheck.ofHost(settings.reverseNames());
         // Java's own check of a server knows no other name than the one that was asked for.
         boolean otherNames = settings.reverseNames() && settings.supplierClass() == null;
@@ -82,7 +94,8 @@ public final class TlsContext {
                 settings,
                 settings.checksClientName() ? check : null,
                 settings.checksServerName() && otherNames ? check : null,
-                settings.checksServerName() && !otherNames);
+                settings.checksServerName() && !otherNames,
+                nanoTime);
     }
 
     /** Reads the stores, for connections among those whom this check lets in, on either side of them. */
@@ -91,35 +104,62 @@ public final class TlsContext {
                 settings,
                 settings.checksClientName() ? members : null,
                 settings.checksServerName() ? members : null,
-                false);
+                false,
+                System::nanoTime);
     }
 
     /** @param exactHost Java itself checks that the certificate of a server names the host that was dialled */
-    private static TlsContext load(TlsSettings settings, PeerCheck clients, PeerCheck servers, boolean exactHost)
+    private static TlsContext load(
+            TlsSettings settings, PeerCheck clients, PeerCheck servers, boolean exactHost, LongSupplier nanoTime)
             throws TlsProblem {
         if (settings.supplierClass() != null) {
-            return new TlsContext(settings, supplied(settings), null, List.of(), exactHost);
+            Generation only = new Generation(SuppliedContext.create(settings, RESUMABLE), null);
+            return new TlsContext(settings, null, only, exactHost, nanoTime);
         }
-        StoreFile.Opened keys =
-                settings.keyStore() == null ? null : settings.keyStore().openKeys();
+        OwnKeys keys = settings.keyStore() == null ? null : settings.keyStore().openKeys();
         Set<TrustAnchor> trusted =
                 settings.trustStore() == null ? null : settings.trustStore().openTrusted();
+        List<X509Certificate> own = keys == null ? List.of() : certificates(keys.entries());
+        TrustManager trust;
         try {
-            List<X509Certificate> own = keys == null ? List.of() : certificates(keys.store());
-            TrustManager[] managers = trustManagers(settings, trusted);
-            managers[0] = new CheckingTrustManager((X509ExtendedTrustManager) managers[0], own, clients, servers);
-            SSLContext context = SSLContext.getInstance("TLS");
-            KeyManagerFactory shown = keys == null ? null : keyManagers(keys);
-            context.init(shown == null ? null : shown.getKeyManagers(), managers, null);
-            context.getServerSessionContext().setSessionTimeout(RESUMED_S_MAX);
-            context.getClientSessionContext().setSessionTimeout(RESUMED_S_MAX);
-            return new TlsContext(settings, context, new Managers(shown, managers[0]), own, exactHost);
+            trust = new CheckingTrustManager(
+                    (X509ExtendedTrustManager) trustManagers(settings, trusted)[0], own, clients, servers);
+        } catch (GeneralSecurityException e) {
+            throw new TlsProblem(
+                    settings.prefix() + "trustStore.location",
+                    "Cannot load the trusted certificates: " + e.getMessage(),
+                    "a store with at least one CA certificate");
+        }
+        try {
+            return new TlsContext(settings, keys, generation(keys, trust), exactHost, nanoTime);
         } catch (GeneralSecurityException e) {
             throw new TlsProblem(
                     settings.prefix() + "keyStore.location",
-                    "The key and trust store are of no use together: " + e.getMessage(),
-                    "a key of a kind that this Java knows");
+                    "Cannot use the private key: " + e.getMessage(),
+                    "a key type that this JVM supports");
         }
+    }
+
+    private static Generation generation(OwnKeys keys, TrustManager trust) throws GeneralSecurityException {
+        KeyManagerFactory shown = keys == null ? null : keys.keyManagers(RESUMABLE);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(shown == null ? null : shown.getKeyManagers(), new TrustManager[] {trust}, null);
+        context.getServerSessionContext().setSessionTimeout((int) RESUMABLE.toSeconds());
+        context.getClientSessionContext().setSessionTimeout((int) RESUMABLE.toSeconds());
+        return new Generation(context, new Managers(shown, trust));
+    }
+
+    private synchronized Generation current() {
+        long now = nanoTime.getAsLong();
+        if (generation.managers() != null && now - createdNanos >= RESUMABLE.toNanos()) {
+            try {
+                generation = generation(keys, generation.managers().trust());
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("Cannot renew the TLS context for " + settings.prefix() + "*", e);
+            }
+            createdNanos = now;
+        }
+        return generation;
     }
 
     /** All that keeps these from working: the stores are tried one by one. */
@@ -153,26 +193,6 @@ public final class TlsContext {
         } catch (TlsProblem problem) {
             problems.add(problem);
         }
-    }
-
-    private static SSLContext supplied(TlsSettings settings) throws TlsProblem {
-        String name = settings.supplierClass();
-        try {
-            Object supplier = Class.forName(name).getConstructor().newInstance();
-            return (SSLContext) Objects.requireNonNull(((Supplier<?>) supplier).get(), "it answers null");
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) { // It may do anything.
-            Throwable reason = e instanceof InvocationTargetException ? e.getCause() : e;
-            throw new TlsProblem(
-                    settings.prefix() + "context.supplier.class",
-                    "The class " + name + " supplies no TLS context: " + reason,
-                    "a java.util.function.Supplier<SSLContext> in lib, with a public constructor without parameters");
-        }
-    }
-
-    private static KeyManagerFactory keyManagers(StoreFile.Opened keys) throws GeneralSecurityException {
-        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        factory.init(keys.store(), keys.password().getPassword());
-        return factory;
     }
 
     /** @param trusted null for the authorities of the platform */
@@ -209,24 +229,17 @@ public final class TlsContext {
         return parameters;
     }
 
-    /** The first certificate of each key. */
-    private static List<X509Certificate> certificates(KeyStore store) throws KeyStoreException {
-        List<X509Certificate> certificates = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate certificate) {
-                certificates.add(certificate);
-            }
-        }
-        return List.copyOf(certificates);
+    private static List<X509Certificate> certificates(List<OwnKeys.Entry> entries) {
+        return entries.stream().map(OwnKeys.Entry::certificate).toList();
     }
 
-    private String[] known(List<String> wanted, String[] supported, String key) throws TlsProblem {
+    private static String[] known(List<String> wanted, String[] supported, String key) throws TlsProblem {
         String[] known = wanted.stream()
                 .filter(name -> Arrays.asList(supported).contains(name))
                 .toArray(String[]::new);
         if (known.length == 0) {
             throw new TlsProblem(
-                    settings.prefix() + key,
+                    key,
                     "This Java knows none of " + String.join(", ", wanted),
                     "some of " + String.join(", ", supported));
         }
@@ -237,18 +250,19 @@ public final class TlsContext {
         return settings;
     }
 
-    /** What this side shows of itself; empty without a key store. */
+    /** The certificates that this side presents now; empty without a key store. */
     public List<X509Certificate> ownCertificates() {
-        return ownCertificates;
+        return keys == null ? List.of() : certificates(keys.presented(RESUMABLE));
     }
 
     /** Null if a class has supplied the context. */
     public Managers managers() {
-        return managers;
+        return current().managers();
     }
 
     /** Whether a handshake would accept this chain from a client at that address. False for a supplied context. */
     public boolean trustsClient(X509Certificate[] chain, String address) {
+        Managers managers = managers();
         return managers != null
                 && managers.trust() instanceof CheckingTrustManager trust
                 && trust.trustsClient(chain, address);
@@ -264,14 +278,14 @@ public final class TlsContext {
         return List.of(cipherSuites);
     }
 
-    /** For sockets that block. Protocols and suites are those of the platform. */
+    /** For blocking sockets, with the platform's protocols and suites. Ask again for each connection: the context is replaced. */
     public SSLContext sslContext() {
-        return context;
+        return current().context();
     }
 
     /** The side of a server, for a connection from there. */
     public SSLEngine serverEngine(InetSocketAddress client) {
-        SSLEngine engine = context.createSSLEngine(client.getAddress().getHostAddress(), client.getPort());
+        SSLEngine engine = sslContext().createSSLEngine(client.getAddress().getHostAddress(), client.getPort());
         engine.setUseClientMode(false);
         SSLParameters parameters = parameters(engine);
         switch (settings.clientCertificate()) {
@@ -289,7 +303,7 @@ public final class TlsContext {
      * @param host as it was asked for: the server's certificate has to name it
      */
     public SSLEngine clientEngine(String host, int port) {
-        SSLEngine engine = context.createSSLEngine(host, port);
+        SSLEngine engine = sslContext().createSSLEngine(host, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = parameters(engine);
         if (exactHost) {

@@ -34,9 +34,9 @@ public final class TlsFailure {
     /** What Java 17 makes of an alert that is not encrypted yet, as OpenSSL sends it; BoringSSL complains of its length. */
     private static final String PLAIN_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
 
-    private static final String SUITES = "Compare enabledProtocols and ciphersuites of both sides";
+    private static final String SUITES = "Compare enabledProtocols and ciphersuites on both sides";
     private static final String TRUST =
-            "Look whether ours is valid today, names this host, and is of an authority in the trust store there";
+            "Check that our certificate is valid today, names this host, and is signed by a CA in the other side's trust store";
 
     /** Either is without a full stop; the advice is null if there is none. */
     private record Finding(String reason, String advice) {}
@@ -62,7 +62,7 @@ public final class TlsFailure {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             for (Throwable note : cause.getSuppressed()) {
                 if (note instanceof CheckingTrustManager.Shown) {
-                    return ". It showed " + note.getMessage();
+                    return ". It presented " + note.getMessage();
                 }
             }
         }
@@ -71,12 +71,12 @@ public final class TlsFailure {
 
     private static Finding finding(Throwable failure, String peer) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            Finding judged = ofCertificate(cause, "the certificate of the " + peer);
+            Finding judged = ofCertificate(cause, peer);
             Matcher alert = ALERT.matcher(message(cause));
             if (judged != null) {
                 return judged;
             } else if (alert.find()) {
-                return ofAlert(alert.group(1).toLowerCase(Locale.ROOT), "the " + peer);
+                return ofAlert(alert.group(1).toLowerCase(Locale.ROOT), peer);
             }
         }
         return ofMessages(failure, peer);
@@ -86,34 +86,47 @@ public final class TlsFailure {
         return SENT_ALERT.matcher(String.valueOf(cause.getMessage())).replaceFirst("");
     }
 
-    /** Null if this is no judgement of a certificate. */
-    private static Finding ofCertificate(Throwable cause, String certificate) {
+    /** The prefix of the keys that apply to connections with this kind of peer. The AdminServer uses the quorum's. */
+    private static String prefix(String peer) {
+        return switch (peer) {
+            case "server" -> "zookeeper.ssl.";
+            case "client" -> "ssl.";
+            default -> "ssl.quorum.";
+        };
+    }
+
+    /** Returns null if the cause is not a refused certificate. */
+    private static Finding ofCertificate(Throwable cause, String peer) {
+        String certificate = "the certificate of the " + peer;
+        String prefix = prefix(peer);
         String message = message(cause);
+        String hostCheck = "Add the host to its subjectAltName, or turn the check off with " + prefix
+                + (peer.equals("server") || peer.equals("peer") ? "hostnameVerification" : "clientHostnameVerification")
+                + "=false";
         if (cause instanceof CertificateExpiredException) {
             return new Finding(
-                    certificate + " or of its authority has expired (" + message + ")",
-                    "Renew it, or set the clock of this machine");
+                    certificate + " or of its CA has expired (" + message + ")",
+                    "Renew it, or correct the clock of this machine");
         } else if (cause instanceof CertificateNotYetValidException) {
             return new Finding(
-                    certificate + " or of its authority is not valid yet (" + message + ")",
-                    "Set the clock of this machine, or of the one that made it");
+                    certificate + " or of its CA is not valid yet (" + message + ")",
+                    "Correct the clock of this machine, or of the machine that issued it");
         } else if (cause instanceof CertPathValidatorException invalid && isAboutRevocation(invalid)) {
             return invalid.getReason() == BasicReason.REVOKED
-                    ? new Finding(certificate + " was revoked", "It needs a new one")
+                    ? new Finding(certificate + " was revoked", "Issue a new certificate")
                     : new Finding(
-                            "nobody says whether " + certificate + " was revoked: " + message,
-                            "With crl or ocsp, it has to name a list or responder that this machine reaches");
+                            "the revocation status of " + certificate + " is unknown: " + message,
+                            "It must name a CRL or OCSP responder that this machine can reach; " + prefix
+                                    + "crl=false with " + prefix + "ocsp=false turns the check off");
         } else if (cause instanceof CheckingTrustManager.NotLetIn) {
-            return new Finding(
-                    certificate + " does not let it in: " + message, "It needs one with its host in subjectAltName");
+            return new Finding(certificate + " failed hostname verification: " + message, hostCheck);
         } else if (cause instanceof CertPathBuilderException) {
             return new Finding(
-                    certificate + " is of an authority that the trust store does not have",
-                    "If you trust that authority, add it to the file of trustStore.location");
+                    certificate + " is signed by a CA that is not in the trust store",
+                    "If you trust that CA, add it to the store of " + prefix + "trustStore.location");
         } else if (cause instanceof CertificateException && isAboutNames(message)) {
             return new Finding(
-                    certificate + " does not name the host that was asked for: " + message.replaceFirst("\\.$", ""),
-                    "Call it by a name that it has, or add this one to its subjectAltName");
+                    certificate + " failed hostname verification: " + message.replaceFirst("\\.$", ""), hostCheck);
         }
         return null;
     }
@@ -134,19 +147,20 @@ public final class TlsFailure {
         return message.startsWith("No subject alternative") || message.startsWith("No name matching");
     }
 
-    private static Finding ofAlert(String alert, String other) {
+    private static Finding ofAlert(String alert, String peer) {
+        String other = "the " + peer;
         String shown = " (alert " + alert + ")";
         return switch (alert) {
             case "bad_certificate", "certificate_required" ->
                 new Finding(
-                        other + " wants a certificate, and was shown none that it takes" + shown,
-                        "Set keyStore.location to one of an authority that it trusts");
+                        other + " requires a client certificate and received none that it accepts" + shown,
+                        "Set " + prefix(peer) + "keyStore.location to a certificate from a CA that it trusts");
             case "certificate_unknown", "unknown_ca", "certificate_expired", "certificate_revoked" ->
                 new Finding(other + " does not trust our certificate" + shown, TRUST);
             case "handshake_failure", "protocol_version", "insufficient_security" ->
                 new Finding(
-                        other + " speaks no version of TLS with a cipher suite that is enabled here" + shown,
-                        SUITES + "; in TLS 1.2 it may also miss a certificate");
+                        other + " has no TLS version or cipher suite in common with this side" + shown,
+                        SUITES + "; with TLS 1.2 a missing client certificate has the same effect");
             case "internal_error" -> // All that Netty's native engine says of an unknown authority.
                 new Finding(
                         other + " ended the handshake, perhaps because it does not trust our certificate" + shown,
@@ -168,21 +182,24 @@ public final class TlsFailure {
                 || message.contains("HTTP_REQUEST")) {
             return new Finding(
                     other + " does not speak TLS",
-                    "Switch it on there" + (peer.equals("client") ? " (in Java: zookeeper.client.secure=true)" : "")
+                    "Enable TLS there" + (peer.equals("client") ? " (in Java: zookeeper.client.secure=true)" : "")
                             + ", or use another port");
         } else if ((message.startsWith("Empty ") && message.endsWith("certificate chain"))
                 || message.contains("PEER_DID_NOT_RETURN_A_CERTIFICATE")) {
             return new Finding(
-                    other + " showed no certificate",
-                    "Give it a key store with one of an authority in the trust store here");
+                    other + " presented no certificate",
+                    "Give it a certificate from a CA in " + prefix(peer)
+                            + "trustStore.location, or make certificates optional with "
+                            + (peer.equals("client") || peer.equals("peer")
+                                    ? prefix(peer) + "clientAuth=want"
+                                    : "admin.needClientAuth=false"));
         } else if (isDeparture(last)) {
             return new Finding(
-                    other + " closed the connection instead of a TLS handshake",
-                    "Look whether that port is one for TLS");
+                    other + " closed the connection during the TLS handshake",
+                    "Check that the port is a TLS port, and read the log of the " + peer);
         } else if (NOTHING_SHARED.matcher(message).find()) {
             return new Finding(
-                    other + " speaks no version of TLS with a cipher suite that is enabled here (" + message + ")",
-                    SUITES);
+                    other + " has no TLS version or cipher suite in common with this side (" + message + ")", SUITES);
         } else if (message.startsWith(PLAIN_ALERT) || message.endsWith("BAD_PACKET_LENGTH")) {
             return new Finding(
                     other + " ended the handshake, probably because it does not trust our certificate", TRUST);

@@ -1,5 +1,6 @@
 package io.paddock.common.tls;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.function.UnaryOperator;
  * @param keyStore null for no certificate of our own
  * @param trustStore null for the authorities that the platform trusts
  * @param protocols versions to speak; empty for the default
+ * @param protocolsKey the key that has set {@code protocols}, with its prefix
  * @param cipherSuites empty for the default
  * @param checksServerName a server's certificate has to name the host that was asked for
  * @param checksClientName a client's certificate has to name the host that it comes from
@@ -27,6 +29,7 @@ public record TlsSettings(
         StoreFile keyStore,
         StoreFile trustStore,
         List<String> protocols,
+        String protocolsKey,
         List<String> cipherSuites,
         ClientCertificate clientCertificate,
         boolean checksServerName,
@@ -67,6 +70,11 @@ public record TlsSettings(
                 store(prefix + "keyStore.", values),
                 store(prefix + "trustStore.", values),
                 protocols(own),
+                prefix
+                        + (words(own.apply("enabledProtocols")).isEmpty()
+                                        && !own.apply("protocol").isEmpty()
+                                ? "protocol"
+                                : "enabledProtocols"),
                 words(own.apply("ciphersuites")),
                 clientCertificate(prefix, own.apply("clientAuth")),
                 checksServerName,
@@ -100,7 +108,11 @@ public record TlsSettings(
         if (!enabled.isEmpty()) {
             return enabled;
         }
-        return one.isEmpty() || one.equals("TLS") ? TLS_DEFAULT : List.of(one);
+        // ZooKeeper passes the value to SSLContext.getInstance, which ignores case and has two names for "any version".
+        String name = one.toUpperCase(Locale.ROOT);
+        return List.of("", "TLS", "SSL").contains(name)
+                ? TLS_DEFAULT
+                : List.of(name.startsWith("TLSV") ? name.replace('V', 'v') : one);
     }
 
     private static ClientCertificate clientCertificate(String prefix, String word) throws TlsProblem {
@@ -117,7 +129,7 @@ public record TlsSettings(
         }
     }
 
-    private static StoreFile store(String prefix, UnaryOperator<String> values) {
+    private static StoreFile store(String prefix, UnaryOperator<String> values) throws TlsProblem {
         String location = text(values, prefix + "location").strip();
         String passwordPath = text(values, prefix + "passwordPath").strip();
         String type = text(values, prefix + "type").strip();
@@ -126,10 +138,18 @@ public record TlsSettings(
                 ? null
                 : new StoreFile(
                         prefix,
-                        Path.of(location),
+                        path(prefix + "location", location),
                         type,
-                        passwordPath.isEmpty() ? null : Path.of(passwordPath),
+                        passwordPath.isEmpty() ? null : path(prefix + "passwordPath", passwordPath),
                         password);
+    }
+
+    private static Path path(String key, String value) throws TlsProblem {
+        try {
+            return Path.of(value);
+        } catch (InvalidPathException e) {
+            throw new TlsProblem(key, "Invalid file name: " + e.getReason(), "the path of a file");
+        }
     }
 
     private static String text(UnaryOperator<String> values, String key) {

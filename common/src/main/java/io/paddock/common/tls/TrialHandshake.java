@@ -27,7 +27,7 @@ final class TrialHandshake {
                     .map(own -> own.getPublicKey().getAlgorithm())
                     .toList();
             throw new TlsProblem(
-                    settings.prefix() + (settings.cipherSuites().isEmpty() ? "enabledProtocols" : "ciphersuites"),
+                    settings.cipherSuites().isEmpty() ? settings.protocolsKey() : settings.prefix() + "ciphersuites",
                     "Nobody could connect by " + String.join(" or ", context.protocols()) + " with the "
                             + String.join(" or ", keys) + " key in "
                             + settings.keyStore().location() + ": " + e.getMessage(),

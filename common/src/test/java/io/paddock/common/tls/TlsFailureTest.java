@@ -11,13 +11,13 @@ class TlsFailureTest {
     /** As Java 17 and Java 25 have said them. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Received fatal alert: bad_certificate                                | wants a certificate   | keyStore.location
-            (certificate_required) Received fatal alert: certificate_required    | wants a certificate   | keyStore.location
-            Empty client certificate chain                                       | showed no certificate | Give it a key store
-            (certificate_required) Empty client certificate chain                | showed no certificate | Give it a key store
-            Unexpected plaintext alert received: Level: fatal; Alert: unknown_ca | does not trust our    | trust store there
-            Insufficient buffer remaining for AEAD cipher fragment (2). Needs to | does not trust our    | trust store there
-            (handshake_failure) no cipher suites in common                       | here (no cipher       | ciphersuites
+            Received fatal alert: bad_certificate                                | requires a client certificate      | keyStore.location
+            (certificate_required) Received fatal alert: certificate_required    | requires a client certificate      | keyStore.location
+            Empty client certificate chain                                       | presented no certificate      | ssl.quorum.clientAuth=want
+            (certificate_required) Empty client certificate chain                | presented no certificate      | ssl.quorum.clientAuth=want
+            Unexpected plaintext alert received: Level: fatal; Alert: unknown_ca | does not trust our            | other side's trust store
+            Insufficient buffer remaining for AEAD cipher fragment (2). Needs to | does not trust our            | other side's trust store
+            (handshake_failure) no cipher suites in common                       | side (no cipher               | ciphersuites
             """)
     void eachJavaIsUnderstoodAndThereIsSomethingToDo(String message, String reason, String advice) {
         assertThat(TlsFailure.explanation(new SSLException(message), "peer"))

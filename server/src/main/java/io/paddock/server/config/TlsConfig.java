@@ -4,6 +4,10 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.common.tls.TlsSettings.ClientCertificate;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Who speaks TLS, and with what (operations, section 5).
@@ -28,6 +32,8 @@ public record TlsConfig(
         boolean dropsEarly) {
 
     private static final String SCHEME = "x509";
+    private static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
+    private static final Set<String> MEANS_FALSE = Set.of("no", "off", "0");
 
     /** With handshakes at any time. */
     public TlsConfig(
@@ -94,45 +100,72 @@ public record TlsConfig(
     }
 
     /**
-     * Null if nobody wants it, or it was refused: a port that lets in whom it should not is never opened.
+     * Returns null if no port uses these settings. Stores that cannot be loaded do not end the start, as in ZooKeeper: the port then
+     * refuses every TLS connection.
      *
-     * @param demanding that cannot be done without it; null for none
-     * @param allowing what takes plain connections as well; null for none
+     * @param demanding the setting that requires TLS; null for none
+     * @param allowing the setting that accepts TLS as well as plaintext; null for none
      */
     private static TlsSettings read(Settings settings, String prefix, Setting demanding, Setting allowing) {
-        boolean wanted = demanding != null || allowing != null;
+        if (demanding == null && allowing == null) {
+            return null;
+        }
         TlsSettings words;
         try {
             words = words(settings, prefix);
         } catch (TlsProblem problem) {
-            if (wanted) {
-                refuse(settings, problem);
-            }
+            settings.refuse(place(settings, problem), problem.text(), problem.expected());
             return null;
         }
-        boolean hasKeys = words.keyStore() != null || words.supplierClass() != null;
-        if (demanding != null && !hasKeys) {
-            settings.refuse(
+        if (words.keyStore() != null || words.supplierClass() != null) {
+            check(settings, words);
+        } else if (demanding != null) {
+            settings.warn(
                     demanding,
-                    "Keystore is required for SSL server: zookeeper." + prefix + "keyStore.location",
+                    "Keystore is required for SSL server: zookeeper." + prefix + "keyStore.location" + REFUSES_ALL,
                     prefix + "keyStore.location with the private key and the certificate of this server");
-        } else if (wanted && !hasKeys) {
+        } else {
             settings.warn(
                     allowing,
-                    "Without " + prefix + "keyStore.location only plain connections are taken",
+                    "Without " + prefix + "keyStore.location only plaintext connections are accepted",
                     "a store with the private key and the certificate of this server");
-        } else if (wanted) {
-            check(settings, words);
-            return words;
+            return null;
         }
-        return null;
+        return words;
     }
 
+    /** Replaces each invalid boolean or {@code clientAuth} with a warning, and never with a weaker check than it may have meant. */
     private static TlsSettings words(Settings settings, String prefix) throws TlsProblem {
-        return TlsSettings.read(
-                prefix,
-                name -> settings.text(Key.under(prefix, name.substring(prefix.length()))),
-                prefix.equals(TlsKeys.SERVERS));
+        Map<String, String> replaced = new HashMap<>();
+        while (true) {
+            try {
+                return TlsSettings.read(
+                        prefix,
+                        name -> replaced.getOrDefault(
+                                name, settings.text(Key.under(prefix, name.substring(prefix.length())))),
+                        prefix.equals(TlsKeys.SERVERS));
+            } catch (TlsProblem problem) {
+                Setting at = place(settings, problem);
+                String substitute = substitute(problem.key().substring(prefix.length()), at.value());
+                if (substitute == null) {
+                    throw problem;
+                }
+                settings.warn(at, problem.text() + "; using " + substitute, problem.expected());
+                replaced.put(problem.key(), substitute);
+            }
+        }
+    }
+
+    /** Returns null if the key has no safe substitute. */
+    private static String substitute(String name, String invalid) {
+        return switch (name) {
+            case "clientAuth" -> "need";
+            case "allowReverseDnsLookup" -> "false";
+            // ZooKeeper reads every other value as false. That is kept only where the operator clearly meant it.
+            case "hostnameVerification", "clientHostnameVerification", "crl", "ocsp" ->
+                String.valueOf(!MEANS_FALSE.contains(invalid.strip().toLowerCase(Locale.ROOT)));
+            default -> null;
+        };
     }
 
     /** For a port that a reconfiguration may open; null without both stores. No port needs them yet, so no mistake ends the start. */
@@ -149,7 +182,9 @@ public record TlsConfig(
     }
 
     private static void check(Settings settings, TlsSettings words) {
-        TlsContext.problems(words).forEach(problem -> refuse(settings, problem));
+        TlsContext.problems(words)
+                .forEach(problem ->
+                        settings.warn(place(settings, problem), problem.text() + REFUSES_ALL, problem.expected()));
         if (words.prefix().equals(TlsKeys.SERVERS) && words.clientCertificate() != ClientCertificate.NEED) {
             settings.warn(
                     settings.find(Key.under(TlsKeys.SERVERS, "clientAuth")),
@@ -164,10 +199,6 @@ public record TlsConfig(
                             + " not specified: a certificate of any authority that Java comes with is let in",
                     "a store with the authority of those who may connect");
         }
-    }
-
-    private static void refuse(Settings settings, TlsProblem problem) {
-        settings.refuse(place(settings, problem), problem.text(), problem.expected());
     }
 
     private static Setting place(Settings settings, TlsProblem problem) {

@@ -33,6 +33,11 @@ public record PeerTls(LiveTls tls, boolean dials, boolean plainToo) {
 
     /** Encrypts a connection that was made to that host; then tells on its loop. */
     void dialled(Channel channel, String host, int port, Runnable ready, Consumer<String> failed) {
+        String refusal = tls.refusal();
+        if (refusal != null) {
+            failed.accept(refusal);
+            return;
+        }
         SslHandler handler = tls.clientHandler(host, port);
         TlsGuard untilThen = new TlsGuard(PEER, why -> {}); // The future says it, too.
         handler.handshakeFuture().addListener(done -> {

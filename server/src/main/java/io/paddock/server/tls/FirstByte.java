@@ -1,9 +1,9 @@
 package io.paddock.server.tls;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
 import java.util.function.Supplier;
 
 /**
@@ -17,10 +17,10 @@ public final class FirstByte extends ChannelInboundHandlerAdapter {
     /** The type of a TLS record that holds a part of a handshake (RFC 8446, 5.1). */
     public static final int HANDSHAKE = 22;
 
-    private final Supplier<SslHandler> tls;
+    private final Supplier<? extends ChannelHandler> tls;
 
     /** @param tls makes what decrypts, for a connection that needs it */
-    public FirstByte(Supplier<SslHandler> tls) {
+    public FirstByte(Supplier<? extends ChannelHandler> tls) {
         this.tls = tls;
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.tls;
 
+import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.tls.FileState;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The TLS of one kind of connections, with the certificates that are in force: those that could last be read. Any thread may
  * ask; {@link Renewal} alone changes it.
+ *
+ * <p>If the stores cannot be loaded at the start, every TLS connection is refused until they can. It never falls back to plaintext.
  */
 public final class LiveTls {
 
@@ -56,8 +59,11 @@ public final class LiveTls {
 
     private final HandshakeQueue queue;
 
-    /** Written by the thread of {@link Renewal}, read by all. */
+    /** Null until the stores could be loaded for the first time. Written by the thread of {@link Renewal}, read by all. */
     private volatile TlsContext context;
+
+    /** Why {@link #context} is null; written like it. */
+    private volatile String unusable;
 
     private final boolean wantsNative;
     /** Of {@link #context}, and written like it; null while Java's engine encrypts. */
@@ -71,7 +77,7 @@ public final class LiveTls {
     /** Looks until files that could not be used are tried again, unless they change before. */
     private int pause;
 
-    private LiveTls(String whom, TlsSettings settings, PeerCheck members, boolean wantsNative) throws TlsProblem {
+    private LiveTls(String whom, TlsSettings settings, PeerCheck members, boolean wantsNative) {
         this.wantsNative = wantsNative;
         this.whom = whom;
         this.settings = settings;
@@ -82,23 +88,36 @@ public final class LiveTls {
         int threads = asking ? Math.max(ASKING_THREADS, 2 * cores) : Math.max(1, cores / 2);
         calculator = calculator("paddock-tls-" + whom, threads);
         queue = new HandshakeQueue(calculator, threads);
-        inForce = FileState.of(settings.files());
-        use(load());
-        LOG.info("TLS for {}: {}", whom, description());
+        List<FileState> files = FileState.of(settings.files());
+        try {
+            if (settings.keyStore() == null && settings.supplierClass() == null) {
+                unusable = settings.prefix() + "keyStore.location is not set";
+                LOG.error(
+                        "TLS for {}: all TLS connections are refused: {}. Set it and restart the server",
+                        whom,
+                        unusable);
+                return;
+            }
+            use(load());
+            inForce = files;
+            LOG.info("TLS for {}: {}", whom, description());
+        } catch (TlsProblem problem) {
+            complain(problem.getMessage());
+        }
     }
 
     /** Reads the stores. */
-    public static LiveTls forClients(TlsSettings settings) throws TlsProblem {
+    public static LiveTls forClients(TlsSettings settings) {
         return new LiveTls("clients", settings, null, false);
     }
 
     /** As {@link #forClients}, with the native engine if that can do what the settings say. */
-    public static LiveTls nativeForClients(TlsSettings settings) throws TlsProblem {
+    public static LiveTls nativeForClients(TlsSettings settings) {
         return new LiveTls("clients", settings, null, true);
     }
 
     /** Reads the stores. */
-    public static LiveTls forOperators(TlsSettings settings) throws TlsProblem {
+    public static LiveTls forOperators(TlsSettings settings) {
         return new LiveTls("operators", settings, null, false);
     }
 
@@ -107,7 +126,7 @@ public final class LiveTls {
      *
      * @param members which of those who show a certificate are servers of this ensemble
      */
-    public static LiveTls forServers(TlsSettings settings, PeerCheck members) throws TlsProblem {
+    public static LiveTls forServers(TlsSettings settings, PeerCheck members) {
         return new LiveTls("servers", settings, members, false);
     }
 
@@ -128,7 +147,6 @@ public final class LiveTls {
     }
 
     private void use(TlsContext next) {
-        context = next;
         try {
             nativeEngines = wantsNative ? NativeEngines.like(next) : null;
         } catch (SSLException cannot) {
@@ -138,6 +156,7 @@ public final class LiveTls {
                     whom,
                     cannot.getMessage());
         }
+        context = next;
     }
 
     private String description() {
@@ -160,14 +179,28 @@ public final class LiveTls {
                 .toString();
     }
 
-    /** Encrypts as a server, a connection from there. */
-    public SslHandler serverHandler(InetSocketAddress client) {
-        NativeEngines engines = nativeEngines;
-        SSLEngine engine = engines == null ? context.serverEngine(client) : engines.serverEngine(client);
-        return timed(new AcceptingHandler(engine, queue, engines != null));
+    /** Returns why no TLS connection can be made, or null. Once it is null it stays null. */
+    public String refusal() {
+        return context == null ? "this server cannot load its TLS settings: " + unusable : null;
     }
 
-    /** Encrypts as a client of that host. */
+    /** Encrypts as a server, a connection from there. */
+    public ChannelHandler serverHandler(InetSocketAddress client) {
+        String refusal = refusal();
+        if (refusal != null) {
+            return new RefusingHandler(refusal);
+        }
+        NativeEngines engines = nativeEngines;
+        SSLEngine engine = engines == null ? context.serverEngine(client) : engines.serverEngine(client);
+        SslHandler handler = new AcceptingHandler(engine, queue, engines != null);
+        if (settings.supplierClass() != null) {
+            // A supplied context cannot be replaced to limit resumption, so its sessions are never resumed.
+            handler.handshakeFuture().addListener(done -> engine.getSession().invalidate());
+        }
+        return timed(handler);
+    }
+
+    /** Encrypts as a client of that host. Requires that {@link #refusal} is null. */
     public SslHandler clientHandler(String host, int port) {
         return timed(new SslHandler(context.clientEngine(host, port), calculator));
     }
@@ -177,18 +210,21 @@ public final class LiveTls {
         return handler;
     }
 
-    /** For blocking sockets, with the certificates that are current now. */
+    /** For blocking sockets, with the certificates that are current now. Null while the stores cannot be loaded. */
     public SSLContext sslContext() {
-        return context.sslContext();
+        return context == null ? null : context.sslContext();
     }
 
-    /** See {@link TlsContext#trustsClient}. */
+    /** See {@link TlsContext#trustsClient}. False while the stores cannot be loaded. */
     public boolean trustsClient(X509Certificate[] chain, String address) {
-        return context.trustsClient(chain, address);
+        return context != null && context.trustsClient(chain, address);
     }
 
-    /** Days until the first certificate of ours expires, below 0 if one has; null if there is none. */
+    /** Days until the first certificate of ours expires, below 0 if one has or none can be loaded; null if a class supplies them. */
     public Long daysLeft() {
+        if (context == null) {
+            return settings.supplierClass() == null ? Long.valueOf(-1) : null;
+        }
         return context.ownCertificates().stream()
                 .map(LiveTls::left)
                 .min(Comparator.naturalOrder())
@@ -202,11 +238,8 @@ public final class LiveTls {
 
     /** Takes up files that have changed and are at rest, if they can be used. If not, what is in force stays. */
     void refresh() {
-        if (nativeEngines != null) {
-            nativeEngines.expireTickets(System.nanoTime());
-        }
         List<FileState> now = FileState.of(settings.files());
-        if (now.equals(inForce)) {
+        if (now.equals(inForce) || (settings.keyStore() == null && settings.supplierClass() == null)) {
             changed = null;
             complaint = null;
         } else if (!now.equals(changed)) {
@@ -222,7 +255,7 @@ public final class LiveTls {
         String problem;
         try {
             TlsContext next = load();
-            problem = areValid(context) && !areValid(next)
+            problem = context != null && areValid(context) && !areValid(next)
                     ? "the certificate in " + settings.keyStore().location() + " is not valid today"
                     : null;
             if (problem == null) {
@@ -231,10 +264,22 @@ public final class LiveTls {
                 LOG.info("TLS for {}: new files are in force for new connections: {}", whom, description());
                 warnOfExpiry();
             }
-        } catch (TlsProblem unusable) {
-            problem = unusable.getMessage();
+        } catch (TlsProblem e) {
+            problem = e.getMessage();
         }
-        if (problem != null && !problem.equals(complaint)) {
+        complain(problem);
+    }
+
+    /** Logs a problem once; null for none. */
+    private void complain(String problem) {
+        boolean isNew = problem != null && !problem.equals(complaint);
+        if (isNew && context == null) {
+            unusable = problem;
+            LOG.error(
+                    "TLS for {}: all TLS connections are refused: {}. Corrected files are loaded without a restart",
+                    whom,
+                    problem);
+        } else if (isNew) {
             LOG.error("TLS for {}: the new files cannot be used, and what was in force stays: {}", whom, problem);
         }
         complaint = problem;
@@ -252,6 +297,9 @@ public final class LiveTls {
     }
 
     void warnOfExpiry() {
+        if (context == null) {
+            return;
+        }
         for (X509Certificate certificate : context.ownCertificates()) {
             Duration left = left(certificate);
             Path store = settings.keyStore().location();

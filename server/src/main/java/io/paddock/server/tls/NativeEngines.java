@@ -4,18 +4,14 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCachingX509KeyManagerFactory;
-import io.netty.handler.ssl.OpenSslSessionContext;
-import io.netty.handler.ssl.OpenSslSessionTicketKey;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.paddock.common.tls.TlsContext;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
@@ -32,15 +28,15 @@ public final class NativeEngines {
     private static final List<String> SUITES_13 =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
-    private static final int TICKET_KEY_BYTES = 16;
+    private final TlsContext java;
 
-    private final SslContext context;
-    private final SecureRandom random = new SecureRandom();
-    /** Owned by who calls {@link #expireTickets}. */
-    private long ticketsSinceNanos = System.nanoTime();
+    /** What {@link #context} was built from. Guarded by this, like the next field. */
+    private TlsContext.Managers managers;
 
-    private NativeEngines(SslContext context) {
-        this.context = context;
+    private SslContext context;
+
+    private NativeEngines(TlsContext java) {
+        this.java = java;
     }
 
     /** Throws, with a clause, if the library is not there or cannot do what the keys say. */
@@ -58,13 +54,32 @@ public final class NativeEngines {
                 throw new SSLException("the key of this server is " + kind + ", and it takes EC and RSA");
             }
         }
+        NativeEngines engines = new NativeEngines(java);
+        engines.current();
+        return engines;
+    }
+
+    /**
+     * Replaces the native context whenever {@link TlsContext} replaces Java's. BoringSSL accepts its TLS 1.3 tickets for days, whatever
+     * the timeout. New ticket keys alone would not do: a connection that resumed before the change could still obtain a new ticket.
+     */
+    @SuppressWarnings("ReferenceEquality") // The instance identifies Java's context.
+    private synchronized SslContext current() throws SSLException {
+        TlsContext.Managers now = java.managers();
+        if (now != managers) {
+            context = build(now);
+            managers = now;
+        }
+        return context;
+    }
+
+    private SslContext build(TlsContext.Managers from) throws SSLException {
         List<String> suites = java.cipherSuites().stream()
                 .filter(suite -> !suite.endsWith("_SCSV") && OpenSsl.isCipherSuiteAvailable(suite))
                 .toList();
-        return new NativeEngines(SslContextBuilder.forServer(
-                        new OpenSslCachingX509KeyManagerFactory(java.managers().keys()))
+        return SslContextBuilder.forServer(new OpenSslCachingX509KeyManagerFactory(from.keys()))
                 .sslProvider(SslProvider.OPENSSL)
-                .trustManager(java.managers().trust())
+                .trustManager(from.trust())
                 .clientAuth(
                         switch (java.settings().clientCertificate()) {
                             case NONE -> ClientAuth.NONE;
@@ -74,7 +89,7 @@ public final class NativeEngines {
                 .protocols(protocols(java.protocols(), suites))
                 .ciphers(suites)
                 .sessionTimeout(java.sslContext().getServerSessionContext().getSessionTimeout())
-                .build());
+                .build();
     }
 
     /** Those that have a suite: for one without, the library would take its own. */
@@ -97,24 +112,11 @@ public final class NativeEngines {
 
     /** For a connection from there. The handler that it is given to releases it. */
     public SSLEngine serverEngine(InetSocketAddress client) {
-        return context.newEngine(ByteBufAllocator.DEFAULT, client.getAddress().getHostAddress(), client.getPort());
-    }
-
-    /**
-     * To be called often. BoringSSL honours its tickets of TLS 1.3 for two days whatever the timeout is, also those of a certificate that
-     * was revoked since. Another key ends them all.
-     */
-    public void expireTickets(long nowNanos) {
-        if (nowNanos - ticketsSinceNanos >= TimeUnit.SECONDS.toNanos(context.sessionTimeout())) {
-            ticketsSinceNanos = nowNanos;
-            ((OpenSslSessionContext) context.sessionContext())
-                    .setTicketKeys(new OpenSslSessionTicketKey(secret(), secret(), secret()));
+        try {
+            return current()
+                    .newEngine(ByteBufAllocator.DEFAULT, client.getAddress().getHostAddress(), client.getPort());
+        } catch (SSLException e) {
+            throw new IllegalStateException("Cannot renew the native TLS context", e);
         }
-    }
-
-    private byte[] secret() {
-        byte[] secret = new byte[TICKET_KEY_BYTES];
-        random.nextBytes(secret);
-        return secret;
     }
 }

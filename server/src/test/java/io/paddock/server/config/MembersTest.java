@@ -154,12 +154,12 @@ class MembersTest {
             sslQuorum=true                 | Keystore is required for SSL server: zookeeper.ssl.quorum.keyStore.location
             sslQuorum=TRUE,portUnification=true | Keystore is required for SSL server: zookeeper.ssl.quorum.keyStore.location
             """)
-    void aProtectionBetweenServersThatCannotWorkIsRefused(String lines, String text) throws IOException {
+    void quorumTlsWithoutAKeyStoreStaysOnWithAWarning(String lines, String text) throws IOException {
         Files.writeString(directory.resolve("myid"), "1\n");
         ConfigResult result = read(MEMBER + members(3, 0) + lines.replace(',', '\n') + "\n");
-        assertThat(result).isInstanceOf(ConfigResult.Refused.class);
+        assertThat(((ConfigResult.Accepted) result).config().tls().servers()).isNotNull();
         assertThat(result.problems()).singleElement().satisfies(problem -> {
-            assertThat(problem.text()).isEqualTo(text);
+            assertThat(problem.text()).isEqualTo(text + "; all TLS connections are refused until this is corrected");
             assertThat(problem.sentence())
                     .contains(lines.split(",")[0])
                     .contains("expected ssl.quorum.keyStore.location");
@@ -168,7 +168,7 @@ class MembersTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            portUnification=true          | Without ssl.quorum.keyStore.location only plain connections are taken
+            portUnification=true          | Without ssl.quorum.keyStore.location only plaintext connections are accepted
             oraclePath=/tmp/oracle        | no oracle
             observerMasterPort=70000      | This is no port
             """)
@@ -424,7 +424,7 @@ class MembersTest {
         Files.writeString(directory.resolve("myid"), "1\n");
         assertThat(read(MEMBER + "server.1=a:1:2;1;2281\nserver.2=b:1:2\nserver.3=c:1:2\n")
                         .problems())
-                .filteredOn(problem -> problem.severity().refuses())
+                .filteredOn(problem -> problem.severity() == Severity.WARN)
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.text()).startsWith("Keystore is required"))
                 .satisfies(problem -> assertThat(problem.at().key()).isEqualTo("server.1"));

@@ -35,7 +35,6 @@ class ServerConfigReaderTest {
             dataDir=/d;clientPort=-1                         | 2 | port out of range:-1
             dataDir=/d;clientPortAddress=localhost           | 2 | clientPortAddress is set but clientPort is not set
             dataDir=/d;secureClientPortAddress=localhost     | 2 | secureClientPortAddress is set but secureClientPort is not set
-            dataDir=/d;secureClientPort=2281                 | 2 | Keystore is required for SSL server: zookeeper.ssl.keyStore.location
             dataDir=/d;clientPort=1;clientPortAddress=no.invalid | 3 | no.invalid: Name or service not known
             dataDir=/d;tickTime=0                            | 2 | tickTime is not set
             dataDir=/d;tickTime=0x10                         | 2 | For input string: "0x10"
@@ -114,7 +113,7 @@ class ServerConfigReaderTest {
             connection_throttle_freeze_time=1 | INFO  | Without connection_throttle_tokens no connect request is dropped at random
             emulate353TTLNodes=true           | WARN  | TTL nodes are marked as 3.5.4 and later mark them, whatever this says
             metricsProvider.httpport=7        | WARN  | Nothing reads this key; did you mean metricsProvider.httpPort?
-            client.portUnification=true       | WARN  | Without ssl.keyStore.location only plain connections are taken
+            client.portUnification=true       | WARN  | Without ssl.keyStore.location only plaintext connections are accepted
             audit.impl.class=a.B              | ERROR | Other audit loggers cannot be loaded; audit events go to the logger org.apache.zookeeper.audit.Slf4jAuditLogger
             """)
     void aDoubtfulEntryIsAcceptedAndReportedOnce(String entry, Severity severity, String text) throws IOException {

@@ -111,7 +111,7 @@ class TlsEnsembleTest {
                     LIMIT,
                     () -> assertThat(ensemble.server(1).log())
                             .contains(
-                                    "does not let it in: it is for client.example.com, and the member list has 127.0.0.1"));
+                                    "failed hostname verification: it is for client.example.com, and the member list has 127.0.0.1"));
         }
     }
 

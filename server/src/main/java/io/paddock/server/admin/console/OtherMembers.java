@@ -134,7 +134,7 @@ final class OtherMembers {
     }
 
     private String srvr(Socket connected, StatusPorts.Port port) throws IOException {
-        if (port.tls() && tls == null) {
+        if (port.tls() && (tls == null || tls.get() == null)) {
             return "";
         }
         connected.setSoTimeout(ANSWER_MS_MAX);

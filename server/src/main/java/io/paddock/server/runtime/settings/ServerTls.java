@@ -1,6 +1,5 @@
 package io.paddock.server.runtime.settings;
 
-import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.admin.http.Https;
 import io.paddock.server.auth.AuthOptions;
@@ -33,7 +32,7 @@ public final class ServerTls implements AutoCloseable {
     /** Null if this server speaks no TLS. */
     private final Renewal renewal;
 
-    private ServerTls(ServerConfig config, Metrics metrics) throws TlsProblem {
+    private ServerTls(ServerConfig config, Metrics metrics) {
         this.config = config;
         List<LiveTls> all = new ArrayList<>();
         clients = config.tls().clients() == null ? null : forClients(config.tls());
@@ -65,12 +64,12 @@ public final class ServerTls implements AutoCloseable {
         }
     }
 
-    private static LiveTls forClients(TlsConfig tls) throws TlsProblem {
+    private static LiveTls forClients(TlsConfig tls) {
         return tls.nativeEngine() ? LiveTls.nativeForClients(tls.clients()) : LiveTls.forClients(tls.clients());
     }
 
     /** Reads the stores that the configuration names. */
-    public static ServerTls of(ServerConfig config, Metrics metrics) throws TlsProblem {
+    public static ServerTls of(ServerConfig config, Metrics metrics) {
         return new ServerTls(config, metrics);
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.interop.tls;
 
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.common.tls.TlsContext;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,6 +39,17 @@ final class Handshake {
             }
         }
         throw new AssertionError("the handshake does not end");
+    }
+
+    /** Delivers what two channels in memory send to each other, until both are silent. */
+    static void exchange(EmbeddedChannel one, EmbeddedChannel other) {
+        while (!one.outboundMessages().isEmpty() || !other.outboundMessages().isEmpty()) {
+            if (one.outboundMessages().isEmpty()) {
+                one.writeInbound(other.outboundMessages().remove());
+            } else {
+                other.writeInbound(one.outboundMessages().remove());
+            }
+        }
     }
 
     private static boolean isDone(SSLEngine engine) {

@@ -85,7 +85,7 @@ class JudgementTest {
                 .isEqualTo(
                         isLetIn
                                 ? ""
-                                : "the certificate of the peer does not let it in: it is for "
+                                : "the certificate of the peer failed hostname verification: it is for "
                                         + (isAddress ? "client, " : "") + host + ", and not for 127.0.0.1");
         server.put("ssl.hostnameVerification", "false"); // It stands above the other key.
         assertThat(refusal("localhost")).isEmpty();
@@ -115,7 +115,7 @@ class JudgementTest {
             assertThat(refusal("localhost")).isEqualTo("the certificate of the peer was revoked");
             assertThat(responder.answers()).isEqualTo(2);
         }
-        assertThat(refusal("localhost")).startsWith("nobody says whether the certificate of the peer was revoked");
+        assertThat(refusal("localhost")).startsWith("the revocation status of the certificate of the peer is unknown");
     }
 
     /** Certificates are looked up in lists as well where nobody names the authorities but the platform. */
@@ -143,13 +143,6 @@ class JudgementTest {
                 System.setProperty(PLATFORM_TRUST, before);
             }
         }
-    }
-
-    /** Nobody judges it anew when it comes back with the secrets of its last handshake. */
-    @Test
-    void aCertificateIsJudgedAnewAfterSomeMinutes() throws Exception {
-        assertThat(context(server).sslContext().getServerSessionContext().getSessionTimeout())
-                .isBetween(1, 600);
     }
 
     /** A context of an operator's own, as {@code context.supplier.class} names one. */
@@ -196,9 +189,9 @@ class JudgementTest {
         server.clear();
         server.put("ssl.context.supplier.class", OwnContext.class.getName());
         assertThat(refusal("localhost")).isEmpty();
-        assertThat(refusal("elsewhere.invalid")).contains("does not name the host");
+        assertThat(refusal("elsewhere.invalid")).contains("failed hostname verification");
         client.remove("ssl.keyStore.location");
-        assertThat(refusal("localhost")).isEqualTo("the peer showed no certificate");
+        assertThat(refusal("localhost")).isEqualTo("the peer presented no certificate");
     }
 
     @ParameterizedTest

@@ -5,25 +5,15 @@ import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.netty.buffer.Unpooled;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.OpenSsl;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.Client;
 import io.paddock.client.Tls;
-import io.paddock.common.tls.TlsContext;
-import io.paddock.common.tls.TlsProblem;
-import io.paddock.common.tls.TlsSettings;
-import io.paddock.server.tls.NativeEngines;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestAuthority;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -70,7 +60,7 @@ class NativeEngineTest {
 
             String at = setup.connectString();
             assertRefused(at, null, "closed the connection");
-            assertRefused(at, trusting, "wants a certificate");
+            assertRefused(at, trusting, "requires a client certificate");
             assertRefused(
                     at,
                     showing(TestAuthority.localhost("CN=old")
@@ -80,14 +70,14 @@ class NativeEngineTest {
             eventually(
                     SOON,
                     () -> assertThat(server.log())
-                            .contains("the client does not speak TLS", "the client showed no certificate")
+                            .contains("the client does not speak TLS", "the client presented no certificate")
                             .containsPattern(
-                                    "has expired .*It showed 'CN=old', signed by 'CN=Authority of a test'. Renew it")
+                                    "has expired .*It presented 'CN=old', signed by 'CN=Authority of a test'. Renew it")
                             .contains("it is for elsewhere, and not for 127.0.0.1"));
 
             setup.authority.keyStore("server.pem", new CertificateBuilder().subject("CN=renewed"));
             eventually(SOON, () -> assertThat(server.log()).containsPattern("new files are in force.*; native engine"));
-            assertRefused(at, trusting, "It showed 'CN=renewed'");
+            assertRefused(at, trusting, "It presented 'CN=renewed'");
             assertThat(client.blocking().exists("/")).isPresent();
         }
     }
@@ -100,57 +90,6 @@ class NativeEngineTest {
             assertThat(server.log())
                     .contains("Java's engine encrypts, and not that of ssl.sslProvider: ciphersuites has only some");
             assertThat(client.blocking().exists("/")).isPresent();
-        }
-    }
-
-    @Test
-    void whoComesBackWithATicketIsJudgedAnewAfterFiveMinutes() throws Exception {
-        try (OcspResponder responder = new OcspResponder(setup.authority.bundle())) {
-            Path own =
-                    setup.authority.keyStore("own.pem", responder.namedIn(new CertificateBuilder().subject("CN=app")));
-            TlsContext client = context(own, "false");
-            NativeEngines server = NativeEngines.like(context(folder.resolve("stores/server.pem"), "true"));
-            for (int period = 1; period <= 3; period++) {
-                greet(client, server);
-                greet(client, server);
-                assertThat(responder.answers()).isEqualTo(period);
-                server.expireTickets(
-                        System.nanoTime() + Duration.ofMinutes(5L * period).toNanos());
-            }
-        }
-    }
-
-    private TlsContext context(Path own, String ocsp) throws TlsProblem {
-        Map<String, String> keys = Map.of(
-                "keyStore.location",
-                own.toString(),
-                "trustStore.location",
-                folder.resolve("stores/trusted.pem").toString(),
-                "ocsp",
-                ocsp);
-        return TlsContext.load(TlsSettings.read("", keys::get, false));
-    }
-
-    /** A handshake in memory, and a byte from the server, with which its tickets come. */
-    private static void greet(TlsContext client, NativeEngines server) {
-        EmbeddedChannel dials = new EmbeddedChannel(new SslHandler(client.clientEngine("localhost", 1)));
-        EmbeddedChannel accepts = new EmbeddedChannel(
-                new SslHandler(server.serverEngine(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1))));
-        exchange(dials, accepts);
-        accepts.writeOutbound(Unpooled.wrappedBuffer(new byte[1]));
-        exchange(dials, accepts);
-        assertThat(dials.inboundMessages()).hasSize(1);
-        dials.finishAndReleaseAll();
-        accepts.finishAndReleaseAll();
-    }
-
-    private static void exchange(EmbeddedChannel one, EmbeddedChannel other) {
-        while (!one.outboundMessages().isEmpty() || !other.outboundMessages().isEmpty()) {
-            if (one.outboundMessages().isEmpty()) {
-                one.writeInbound(other.outboundMessages().remove());
-            } else {
-                other.writeInbound(one.outboundMessages().remove());
-            }
         }
     }
 }

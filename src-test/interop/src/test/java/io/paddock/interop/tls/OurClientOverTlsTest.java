@@ -39,12 +39,14 @@ class OurClientOverTlsTest {
             assertThat(whoAmI(both, null)).isEqualTo("ip:127.0.0.1");
 
             assertRefused(setup.connectString(), null, "closed the connection");
-            assertRefused(setup.connectString(), Tls.trusting(trusted, ""), "wants a certificate");
+            assertRefused(setup.connectString(), Tls.trusting(trusted, ""), "requires a client certificate");
             assertRefused(
-                    setup.connectString(), Tls.ofPlatform().showing(own, ""), "of an authority that the trust store");
+                    setup.connectString(),
+                    Tls.ofPlatform().showing(own, ""),
+                    "signed by a CA that is not in the trust store");
             assertThat(server.log())
                     .contains(": the client does not speak TLS")
-                    .contains(": the client showed no certificate");
+                    .contains(": the client presented no certificate");
         }
     }
 
@@ -103,9 +105,9 @@ class OurClientOverTlsTest {
                         "elsewhere.p12",
                         new CertificateBuilder().subject("CN=x").addSanDnsName("elsewhere.example.com")));
         try (ServerProcess server = setup.setup.start()) {
-            assertRefused(setup.connectString(), tls, "does not name the host that was asked for");
+            assertRefused(setup.connectString(), tls, "failed hostname verification");
             assertThat(whoAmI(setup.connectString(), tls.withoutNameCheck())).isEqualTo("ip:127.0.0.1");
-            assertRefused("localhost:" + server.port(), tls, "closed the connection instead of a TLS handshake");
+            assertRefused("localhost:" + server.port(), tls, "closed the connection during the TLS handshake");
             assertThat(server.log()).contains("it speaks TLS, and this port does not");
         }
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS);

@@ -42,7 +42,7 @@ class RevocationTest {
             }
             assertThat(server.log())
                     .contains("the certificate of the client was revoked")
-                    .contains("nobody says whether the certificate of the client was revoked");
+                    .contains("the revocation status of the certificate of the client is unknown");
         }
     }
 

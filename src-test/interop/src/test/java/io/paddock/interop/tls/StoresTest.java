@@ -74,7 +74,7 @@ class StoresTest {
     }
 
     @Test
-    void encryptedKeysAreReadAndThoseOfOldAreExplained() throws Exception {
+    void encryptedKeysAreRead() throws Exception {
         X509Bundle identity =
                 authority.issue(new CertificateBuilder().subject("CN=me").rsa2048());
         PrivateKey key = identity.getKeyPair().getPrivate();
@@ -94,8 +94,6 @@ class StoresTest {
         assertThat(problems()).isEmpty();
         keys.put("ssl.keyStore.password", "other");
         assertThat(problems()).singleElement().asString().contains("The password does not open " + store);
-        Files.writeString(store, certificates + pem(key));
-        assertThat(problems()).singleElement().asString().contains("openssl pkcs8 -topk8 -nocrypt writes it anew");
     }
 
     private static String pem(Object object) throws IOException {

@@ -1,0 +1,57 @@
+package io.paddock.common.tls;
+
+import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSessionContext;
+
+/**
+ * Obtains the context of {@code context.supplier.class}.
+ *
+ * <p>Such a context cannot be replaced to end its session tickets: the supplier may return the same instance each time. It is
+ * therefore created without stateless tickets. Java then keeps the sessions in its cache, from which a server can
+ * remove them. The session timeout alone does not suffice: with TLS 1.3, each resumption starts it again.
+ */
+final class SuppliedContext {
+
+    /** Java reads this property once for each context, when it creates the context. There is no API for it. */
+    private static final String STATELESS_TICKETS = "jdk.tls.server.enableSessionTicketExtension";
+
+    private SuppliedContext() {}
+
+    /** Returns a context whose session timeout is at most this long. */
+    static synchronized SSLContext create(TlsSettings settings, Duration resumable) throws TlsProblem {
+        String name = settings.supplierClass();
+        String before = System.setProperty(STATELESS_TICKETS, "false");
+        try {
+            Object supplier = Class.forName(name).getConstructor().newInstance();
+            SSLContext context =
+                    (SSLContext) Objects.requireNonNull(((Supplier<?>) supplier).get(), "it returned null");
+            limit(context.getServerSessionContext(), resumable);
+            limit(context.getClientSessionContext(), resumable);
+            return context;
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) { // The class may do anything.
+            Throwable reason = e instanceof InvocationTargetException ? e.getCause() : e;
+            throw new TlsProblem(
+                    settings.prefix() + "context.supplier.class",
+                    "The class " + name + " supplies no TLS context: " + reason,
+                    "a java.util.function.Supplier<SSLContext> in lib, with a public constructor without parameters");
+        } finally {
+            if (before == null) {
+                System.clearProperty(STATELESS_TICKETS);
+            } else {
+                System.setProperty(STATELESS_TICKETS, before);
+            }
+        }
+    }
+
+    private static void limit(SSLSessionContext sessions, Duration resumable) {
+        // A timeout of 0 means no limit.
+        if (sessions != null
+                && (sessions.getSessionTimeout() == 0 || sessions.getSessionTimeout() > resumable.toSeconds())) {
+            sessions.setSessionTimeout((int) resumable.toSeconds());
+        }
+    }
+}
