@@ -7,12 +7,10 @@ import io.paddock.server.ensemble.Peer;
 import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Compares what peers say about the ensemble with what we know. Files that were edited one by one can leave two
@@ -21,8 +19,6 @@ import java.util.stream.Stream;
  * <p>Owned by the replica thread.
  */
 final class ConfigurationCheck {
-
-    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "0:0:0:0:0:0:0:0");
 
     private final Ensemble ours;
     private final String ourText;
@@ -178,8 +174,7 @@ final class ConfigurationCheck {
 
     /** Within containers a server often writes of itself only that it listens everywhere. */
     private static boolean sameButForWildcards(Peer here, Peer there) {
-        boolean wild = Stream.concat(here.addresses().stream(), there.addresses().stream())
-                .anyMatch(at -> WILDCARDS.contains(at.host()));
+        boolean wild = here.hasWildcard() || there.hasWildcard();
         return wild && line(here, host -> "*").equals(line(there, host -> "*"));
     }
 }

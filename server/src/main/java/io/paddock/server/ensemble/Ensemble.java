@@ -82,6 +82,14 @@ public final class Ensemble implements Quorums {
         return new Ensemble(other, peers.values(), groups, weights);
     }
 
+    /** This configuration with each wildcard host replaced by the host that the other one has for the same server and ports. */
+    public Ensemble withHostsOf(Ensemble other) {
+        List<Peer> named = peers.values().stream()
+                .map(peer -> peer.withHostsOf(other.peer(peer.sid())))
+                .toList();
+        return new Ensemble(version, named, groups, weights);
+    }
+
     /** All peers, by ascending sid. */
     public Collection<Peer> peers() {
         return peers.values();

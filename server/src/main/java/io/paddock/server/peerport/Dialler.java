@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.event.Level;
 
 /**
  * Connects to a peer that may have several addresses: all are tried at once, and the first that answers is taken. Owned by the event loop.
@@ -24,6 +25,8 @@ final class Dialler {
 
     /** Ends what is said of an address where nobody listens. */
     static final String REFUSED = " refuses connections";
+
+    private static final String TLS_FAILED = " failed the TLS handshake: ";
 
     /** Told on the loop, exactly once unless the attempt is cancelled. */
     interface Outcome {
@@ -152,7 +155,7 @@ final class Dialler {
                                     endpoint.host(),
                                     endpoint.port(),
                                     () -> open(future, endpoint.host()),
-                                    why -> failOne(address + " has no TLS: " + why));
+                                    why -> failOne(address + TLS_FAILED + why));
                 }
             });
         }
@@ -228,6 +231,11 @@ final class Dialler {
             }
         });
         return attempt;
+    }
+
+    /** The log level of a failed attempt: a server that is down is routine, but a failed handshake needs an operator. */
+    static Level levelOf(String why) {
+        return why.contains(TLS_FAILED) ? Level.WARN : Level.INFO;
     }
 
     private static String describe(InetSocketAddress address, Throwable cause) {

@@ -209,7 +209,7 @@ final class ElectionPeer {
         announced = List.of(); // Next time where it is said to be.
         if (!why.equals(trouble)) {
             trouble = why;
-            LOG.info("Server {} cannot be reached on its election port: {}", sid, why);
+            LOG.atLevel(Dialler.levelOf(why)).log("Server {} cannot be reached on its election port: {}", sid, why);
         }
         if (connection == null || !silence.wasHeardSince(dialledMs)) {
             port.tellReachable(sid, false);

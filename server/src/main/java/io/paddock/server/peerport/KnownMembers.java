@@ -3,6 +3,7 @@ package io.paddock.server.peerport;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -26,7 +27,21 @@ final class KnownMembers {
         proposed.peers().forEach(peer -> known.put(peer.sid(), peer));
         current.peers().forEach(peer -> known.put(peer.sid(), peer));
         peers = known;
-        own = known.getOrDefault(self, own);
+        Peer line = known.getOrDefault(self, own);
+        own = own == null ? line : keepingWildcards(line);
+    }
+
+    /** A socket on the wildcard address also serves the host that the new line names, and would prevent binding that host. */
+    private Peer keepingWildcards(Peer line) {
+        List<Peer.Address> addresses = line.addresses().stream()
+                .map(next -> own.addresses().stream()
+                        .filter(bound -> bound.isWildcard() && bound.electionPort() == next.electionPort())
+                        .map(bound -> new Peer.Address(bound.host(), next.quorumPort(), next.electionPort()))
+                        .findFirst()
+                        .orElse(next))
+                .distinct()
+                .toList();
+        return new Peer(self, addresses, line.voter(), line.client(), line.secureClient());
     }
 
     Collection<Peer> all() {

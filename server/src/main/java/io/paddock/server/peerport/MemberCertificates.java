@@ -3,12 +3,16 @@ package io.paddock.server.peerport;
 import io.paddock.common.tls.CertificateNames;
 import io.paddock.common.tls.PeerCheck;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Lets in who shows a certificate for a host of the member list: that of a client makes no server, though the same authority
@@ -16,7 +20,10 @@ import java.util.Set;
  */
 public final class MemberCertificates implements PeerCheck {
 
-    private volatile Set<String> hosts = Set.of();
+    /** The hosts of the members, and the ids of the members whose address is a wildcard, which names no host. */
+    private record Listed(Set<String> hosts, Set<Long> unnamed) {}
+
+    private volatile Listed listed;
     private final boolean reverseNames;
 
     /** @param reverseNames a certificate may also have the name that belongs to the address of a member */
@@ -27,19 +34,32 @@ public final class MemberCertificates implements PeerCheck {
 
     /** The members are others, or others are proposed: those are let in too. */
     public void set(Ensemble current, Ensemble proposed) {
-        Set<String> all = new LinkedHashSet<>(current.hosts());
-        all.addAll(proposed.hosts());
-        hosts = all;
+        Listed next = new Listed(new LinkedHashSet<>(), new TreeSet<>());
+        for (Ensemble ensemble : List.of(current, proposed)) {
+            for (Peer peer : ensemble.peers()) {
+                for (Peer.Address at : peer.addresses()) {
+                    if (at.isWildcard()) {
+                        next.unnamed().add(peer.sid());
+                    } else {
+                        next.hosts().add(at.host());
+                    }
+                }
+            }
+        }
+        listed = next;
     }
 
     @Override
     public void check(X509Certificate certificate, String host) throws CertificateException {
         CertificateNames names = CertificateNames.of(certificate);
-        Set<String> now = hosts;
-        if (now.stream().noneMatch(names::include) && now.stream().noneMatch(member -> isFor(names, member))) {
-            throw new CertificateException(
-                    "it is for " + names + ", and the member list has " + String.join(", ", now)
-                            + " (ssl.quorum.hostnameVerification=false lets in everybody with a certificate of that authority)");
+        Listed now = listed;
+        if (now.hosts().stream().noneMatch(names::include)
+                && now.hosts().stream().noneMatch(member -> isFor(names, member))) {
+            throw new CertificateException("it is for " + names + ", and the member list has "
+                    + (now.hosts().isEmpty() ? "no host" : String.join(", ", now.hosts()))
+                    + now.unnamed().stream()
+                            .map(sid -> "; server." + sid + " has a wildcard address instead of a host name")
+                            .collect(Collectors.joining()));
         }
     }
 

@@ -250,7 +250,7 @@ final class QuorumPort {
     private void onDialFailed(long sid, LearnerPort port, String why) {
         if (!why.equals(dialTrouble)) {
             dialTrouble = why;
-            LOG.info("Server {} cannot be reached on its {}: {}", sid, port, why);
+            LOG.atLevel(Dialler.levelOf(why)).log("Server {} cannot be reached on its {}: {}", sid, port, why);
         }
         refusedSid = sid;
         refusedNanos = System.nanoTime();

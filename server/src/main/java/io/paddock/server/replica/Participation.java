@@ -137,7 +137,7 @@ final class Participation {
         if (notification.state() == PeerState.LEADING) {
             self.silenceLimit().onLeading(from, nowMs);
         }
-        if (!tryAdopt(notification)) {
+        if (!tryAdopt(from, notification)) {
             election.onNotification(from, notification, nowMs, world);
             self.configuration().isInForceAs(election.configurationVersion());
         }
@@ -148,7 +148,7 @@ final class Participation {
      * Who looks for a leader takes over later members that are in force elsewhere: it may be the only one who does not know them.
      * What was said to it goes by with that, as it has to begin anew.
      */
-    private boolean tryAdopt(Notification notification) {
+    private boolean tryAdopt(long from, Notification notification) {
         Configuration ours = self.configuration();
         String text = notification.configuration();
         if (!ours.changeable() || !(role instanceof Looking) || text == null || ours.isCurrent(text)) {
@@ -161,6 +161,9 @@ final class Participation {
             proposed = EnsembleText.proposed(text);
         } catch (MalformedRecord unreadable) {
             return false; // The election complains about it.
+        }
+        if (ours.current().peer(from) != null) {
+            ours.learnHosts(theirs);
         }
         boolean others = !theirs.sameMembers(ours.current());
         boolean later = theirs.version() > ours.current().version();

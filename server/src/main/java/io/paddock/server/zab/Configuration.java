@@ -26,6 +26,9 @@ public final class Configuration {
 
     private Ensemble current;
     private Ensemble lastSeen;
+    /** The members of the configuration file, with wildcard hosts replaced by what other servers call them. */
+    private Ensemble named;
+
     private Quorums quorums;
     /** The latest number under which the members are in force anywhere. */
     private long version;
@@ -39,6 +42,7 @@ public final class Configuration {
         this.votersMin = votersMin;
         this.current = current;
         this.lastSeen = lastSeen;
+        this.named = current;
         derive();
     }
 
@@ -131,6 +135,18 @@ public final class Configuration {
      */
     boolean observes(long sid) {
         return current.peer(sid) != null && !quorums.isVoter(sid);
+    }
+
+    /** Another member has this configuration. A server whose own line says 0.0.0.0 learns its host name from it. */
+    public void learnHosts(Ensemble theirs) {
+        if (current.version() == 0) {
+            named = named.withHostsOf(theirs);
+        }
+    }
+
+    /** The members under their first version. All servers will adopt them, so wildcard hosts are replaced where possible. */
+    Ensemble firstVersion(long first) {
+        return current.withHostsOf(named).withVersion(first);
     }
 
     /** Some servers have these members under that number. Does nothing unless it is later. */

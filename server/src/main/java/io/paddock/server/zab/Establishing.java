@@ -195,7 +195,7 @@ public final class Establishing implements EnsembleRole {
     private void numberMembers(EnsembleEffects effects) {
         Configuration members = self.configuration();
         if (members.changeable() && members.lastSeen().version() == 0) {
-            members.seen(members.current().withVersion(Zxid.of(epoch, 0)), effects);
+            members.seen(members.firstVersion(Zxid.of(epoch, 0)), effects);
         }
     }
 

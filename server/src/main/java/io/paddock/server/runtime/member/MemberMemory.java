@@ -3,6 +3,8 @@ package io.paddock.server.runtime.member;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.MemberFiles;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
 import io.paddock.server.zab.Configuration;
 import java.io.IOException;
 import java.util.Collection;
@@ -13,6 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The members of the ensemble as they are now: written to the files that the next start reads, and told to operators.
+ *
+ * <p>A leader whose own line says 0.0.0.0 may spread that line, if it is ZooKeeper or an earlier release. This server then keeps the
+ * host that it knew for that member, because it needs the host to connect and to check certificates.
  *
  * <p>Changed by the replica thread.
  */
@@ -44,17 +49,25 @@ final class MemberMemory {
         return hosts;
     }
 
+    /** The proposed members; the same as {@link #current} if none are proposed. Any thread. */
+    Ensemble proposed() {
+        return proposed;
+    }
+
     void remember(Configuration members) {
-        boolean activated = !members.current().equals(current);
+        Ensemble nextCurrent = members.current().withHostsOf(current).withHostsOf(proposed);
+        Ensemble nextProposed = members.lastSeen().withHostsOf(proposed).withHostsOf(current);
+        boolean activated = !nextCurrent.equals(current);
         if (activated) {
-            LOG.info("Members of the ensemble: {}", members.current());
+            LOG.info("Members of the ensemble: {}", nextCurrent);
+            warnOfWildcards(members.current(), nextCurrent);
         }
         try {
-            if (members.changes() && !members.lastSeen().equals(proposed) && files != null) {
-                files.propose(members.lastSeen());
+            if (members.changes() && !nextProposed.equals(proposed) && files != null) {
+                files.propose(nextProposed);
             }
             if (activated && files != null) {
-                files.activate(members.current(), current);
+                files.activate(nextCurrent, current);
             }
             if (!members.changes() && files != null) {
                 files.propose(null);
@@ -65,7 +78,20 @@ final class MemberMemory {
                             + " configuration names, and asks the others",
                     e.toString());
         }
-        current = members.current();
-        proposed = members.lastSeen();
+        current = nextCurrent;
+        proposed = nextProposed;
+    }
+
+    private static void warnOfWildcards(Ensemble agreed, Ensemble used) {
+        for (Peer peer : agreed.peers()) {
+            if (peer.hasWildcard() && agreed.peers().size() > 1) {
+                LOG.warn(
+                        "The dynamic configuration has a wildcard address for server {}, which other hosts cannot connect to."
+                                + " This server uses server.{}={}. Set the host name with reconfig",
+                        peer.sid(),
+                        peer.sid(),
+                        EnsembleText.line(used.peer(peer.sid())));
+            }
+        }
     }
 }

@@ -356,8 +356,8 @@ final class Membership implements RunMode, PeerWorld {
         Peer before = memory.current().peer(sid);
         memory.remember(members);
         clientPorts.onLine(before, members.current().peer(sid), port::lookUp);
-        tls.onMembersChanged(members.current(), members.lastSeen());
-        port.configure(members.current(), members.lastSeen());
+        tls.onMembersChanged(memory.current(), memory.proposed());
+        port.configure(memory.current(), memory.proposed());
         onRoleChanged.run();
     }
 
