@@ -182,8 +182,9 @@ public final class BlockingClient {
     /** The client, for a thread that is going to wait for it. Asked first: what is refused must not have been sent. */
     private Client mayWait() {
         if (client.isCallbackThread()) {
-            throw new IllegalStateException("A callback of the client waits for the client: it would wait for itself."
-                    + " Go on with a stage of the future, or hand the work to another thread.");
+            throw new IllegalStateException(
+                    "A callback must not wait for its own client; that would deadlock. Chain a stage such"
+                            + " as thenCompose, or hand the work to another thread.");
         }
         return client;
     }

@@ -178,7 +178,7 @@ public final class ClientBuilder {
      * DidNotHappenException}.
      */
     public ClientBuilder outstandingMax(int requests) {
-        outstandingMax = requirePositive(requests, "limit of outstanding requests");
+        outstandingMax = requirePositive(requests, "outstandingMax");
         return this;
     }
 
@@ -188,7 +188,7 @@ public final class ClientBuilder {
      * MARSHALLING_ERROR}: a server would say nothing and end the connection, and with it all that is under way.
      */
     public ClientBuilder requestBytesMax(int bytes) {
-        requestBytesMax = requirePositive(bytes, "limit of a request");
+        requestBytesMax = requirePositive(bytes, "requestBytesMax");
         return this;
     }
 
@@ -197,7 +197,7 @@ public final class ClientBuilder {
      * MARSHALLING_ERROR}.
      */
     public ClientBuilder replyBytesMax(int bytes) {
-        replyBytesMax = requirePositive(bytes, "limit of a reply");
+        replyBytesMax = requirePositive(bytes, "replyBytesMax");
         return this;
     }
 
@@ -271,22 +271,23 @@ public final class ClientBuilder {
     private ClientLoop chosenLoop() {
         boolean needsNetty = readOnlyAllowed || channelSetup != ChannelSetup.PLAIN;
         if (loop != null && loop.isLight() && needsNetty) {
-            throw new IllegalArgumentException(
-                    "TLS and read-only servers need a loop of ClientLoop.open(), not a light one");
+            throw new IllegalArgumentException("TLS and read-only servers need a loop from ClientLoop.open(), not from"
+                    + " ClientLoop.openLight()");
         }
         return loop == null && shortLived && !needsNetty ? ClientLoop.openLight() : loop;
     }
 
     private static Duration requirePositive(Duration value, String what) {
         if (value.isNegative() || value.isZero() || value.toMillis() > Integer.MAX_VALUE) {
-            throw new IllegalArgumentException("a " + what + " of " + value + " is not possible");
+            throw new IllegalArgumentException(
+                    "Invalid " + what + " " + value + ": it must be positive and at most " + Integer.MAX_VALUE + " ms");
         }
         return value;
     }
 
     private static int requirePositive(int value, String what) {
         if (value <= 0) {
-            throw new IllegalArgumentException("a " + what + " of " + value + " is not possible");
+            throw new IllegalArgumentException("Invalid " + what + " " + value + ": it must be positive");
         }
         return value;
     }

@@ -38,7 +38,7 @@ public record ConnectString(List<Server> servers, String chroot) {
         if (!chroot.isEmpty()) {
             String problem = Path.of(chroot).problem();
             if (problem != null) {
-                throw refusal(text, "of the chroot " + chroot + ": " + problem);
+                throw refusal(text, "the chroot " + chroot + " is not valid: " + problem);
             }
         }
         List<Server> servers = new ArrayList<>();
@@ -74,7 +74,7 @@ public record ConnectString(List<Server> servers, String chroot) {
             throw refusal(text, item + " has no host");
         }
         if (item.indexOf(':') != colon) {
-            throw refusal(text, "an IPv6 address stands in brackets, unlike " + item);
+            throw refusal(text, "the IPv6 address in " + item + " must be in brackets");
         }
         return new Server(item.substring(0, colon), port(item.substring(colon + 1), text));
     }

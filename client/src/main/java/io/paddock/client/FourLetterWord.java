@@ -58,7 +58,7 @@ public final class FourLetterWord {
         try (Socket socket = new Socket()) {
             InetSocketAddress address = new InetSocketAddress(name, port);
             if (address.isUnresolved()) {
-                throw new UnknownHostException("The host name " + name + " has no address.");
+                throw new UnknownHostException("DNS lookup of " + name + " failed.");
             }
             socket.connect(address, leftMs(end));
             socket.setSoTimeout(leftMs(end));
@@ -68,11 +68,11 @@ public final class FourLetterWord {
         } catch (SocketTimeoutException e) {
             throw new IOException("No answer from " + place + " within " + limit.toMillis() + " ms.", e);
         } catch (ConnectException e) {
-            throw new IOException("Nobody listens on " + place + ": " + e.getMessage(), e);
+            throw new IOException("Cannot connect to " + place + ": " + e.getMessage(), e);
         } catch (UnknownHostException e) {
             throw e;
         } catch (SSLException e) {
-            throw new IOException("No TLS connection to " + place + ": " + e.getMessage(), e);
+            throw new IOException("TLS connection to " + place + " failed: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IOException("The connection to " + place + " broke: " + e.getMessage(), e);
         }
@@ -137,7 +137,7 @@ public final class FourLetterWord {
             return 2;
         }
         if (arguments[2].length() != 4) {
-            System.err.println(arguments[2] + " is not a word of four letters.");
+            System.err.println(arguments[2] + " is not a four-letter command.");
             return 2;
         }
         try {

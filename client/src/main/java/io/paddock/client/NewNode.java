@@ -38,7 +38,7 @@ public final class NewNode {
     /** A znode of this mode; for the TTL modes see {@link #ttl}. */
     public static NewNode of(String path, CreateMode mode) {
         if (mode.isTtl()) {
-            throw new IllegalArgumentException("a TTL znode needs its time: NewNode.ttl");
+            throw new IllegalArgumentException("a TTL znode needs a time to live; use NewNode.ttl");
         }
         return new NewNode(Objects.requireNonNull(path, "path"), mode, EMPTY, null, 0);
     }
@@ -64,7 +64,7 @@ public final class NewNode {
      */
     public static NewNode ttl(String path, Duration time) {
         if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(TTL_MAX) > 0) {
-            throw new IllegalArgumentException("a TTL is 1 ms to " + TTL_MAX.toMillis() + " ms, not " + time);
+            throw new IllegalArgumentException("a TTL must be 1 ms to " + TTL_MAX.toMillis() + " ms, not " + time);
         }
         return new NewNode(
                 Objects.requireNonNull(path, "path"), CreateMode.PERSISTENT_WITH_TTL, EMPTY, null, time.toMillis());

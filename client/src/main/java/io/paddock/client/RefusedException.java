@@ -35,14 +35,14 @@ public sealed class RefusedException extends DidNotHappenException
 
     static String reason(ErrorCode error) {
         return switch (error) {
-            case NO_CHILDREN_FOR_EPHEMERALS -> "an ephemeral znode has no children";
+            case NO_CHILDREN_FOR_EPHEMERALS -> "an ephemeral znode cannot have children";
             case NOT_READ_ONLY -> "the server has no quorum and serves reads only";
             case INVALID_ACL -> "the access control list is empty or names an unknown identity";
             case QUOTA_EXCEEDED -> "the quota would be exceeded";
             case NO_WATCHER -> "there is no such watch";
             case BAD_ARGUMENTS -> "the server does not accept an argument";
-            case UNIMPLEMENTED -> "the server does not have or allow this operation";
-            case SESSION_EXPIRED -> "the session is over";
+            case UNIMPLEMENTED -> "the server does not support this operation, or has it disabled";
+            case SESSION_EXPIRED -> "the session has expired";
             default -> error.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         };
     }
@@ -50,21 +50,21 @@ public sealed class RefusedException extends DidNotHappenException
     /** The znode, or for a create its parent, is missing. */
     public static final class NoNode extends RefusedException {
         NoNode(OpCode operation, String path) {
-            super(ErrorCode.NO_NODE.code(), operation, path, "there is no such znode, or no parent for it");
+            super(ErrorCode.NO_NODE.code(), operation, path, "the znode or its parent does not exist");
         }
     }
 
     /** The znode to create is there already. */
     public static final class NodeExists extends RefusedException {
         NodeExists(OpCode operation, String path) {
-            super(ErrorCode.NODE_EXISTS.code(), operation, path, "the znode exists already");
+            super(ErrorCode.NODE_EXISTS.code(), operation, path, "the znode already exists");
         }
     }
 
     /** The expected version is not the current one. */
     public static final class BadVersion extends RefusedException {
         BadVersion(OpCode operation, String path) {
-            super(ErrorCode.BAD_VERSION.code(), operation, path, "the version is another one");
+            super(ErrorCode.BAD_VERSION.code(), operation, path, "the version does not match");
         }
     }
 

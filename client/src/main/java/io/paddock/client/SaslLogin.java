@@ -127,7 +127,8 @@ public final class SaslLogin {
             try {
                 keepFresh(); // Nobody has, if no client was open for a while.
             } catch (LoginException refused) {
-                LoggerFactory.getLogger(SaslLogin.class).warn("The old ticket is tried. {}", refused.getMessage());
+                LoggerFactory.getLogger(SaslLogin.class)
+                        .warn("Cannot renew the Kerberos ticket; trying the old ticket. {}", refused.getMessage());
             }
         }
         return login;

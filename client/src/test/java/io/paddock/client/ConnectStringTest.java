@@ -37,7 +37,7 @@ class ConnectStringTest {
             a:0       | the port 0 is not a number from 1 to 65535
             a:65536   | the port 65536
             a:x       | the port x
-            ::1       | stands in brackets
+            ::1       | must be in brackets
             [::1      | a ] is missing
             [::1]1    | there is no :port
             a:1/x/    | it ends with /

@@ -65,7 +65,7 @@ class FourLetterWordTest {
         }
         assertThatThrownBy(() -> FourLetterWord.ask("127.0.0.1", port, "ruok"))
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith("Nobody listens on 127.0.0.1:" + port + ": ");
+                .hasMessageStartingWith("Cannot connect to 127.0.0.1:" + port + ": ");
     }
 
     @Test
@@ -97,7 +97,7 @@ class FourLetterWordTest {
     void aNameWithoutAnAddressIsNamed() {
         assertThatThrownBy(() -> FourLetterWord.ask("no-such-host.invalid", 2181, "ruok"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("The host name no-such-host.invalid has no address.");
+                .hasMessage("DNS lookup of no-such-host.invalid failed.");
     }
 
     @Test
@@ -126,7 +126,7 @@ class FourLetterWordTest {
             SSLContext context = Tls.ofPlatform().context().sslContext();
             assertThatThrownBy(() -> FourLetterWord.ask(
                             "127.0.0.1", server.getLocalPort(), "srvr", FourLetterWord.LIMIT, context))
-                    .hasMessageStartingWith("No TLS connection to 127.0.0.1:" + server.getLocalPort() + ": ");
+                    .hasMessageStartingWith("TLS connection to 127.0.0.1:" + server.getLocalPort() + " failed: ");
         }
     }
 

@@ -115,7 +115,7 @@ public final class TextFile {
         private final String message;
 
         public NotInEncoding(Charset expected) {
-            message = "it is not encoded in " + expected + "; save it so";
+            message = "it is not encoded in " + expected + "; save it in that encoding";
         }
 
         @Override

@@ -65,7 +65,7 @@ class TextFileTest {
                 Files.write(directory.resolve("file"), new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf, (byte) 0xe4});
         assertThat(TextFile.read(file, StandardCharsets.ISO_8859_1)).isEqualTo("\u00e4");
         assertThatThrownBy(() -> TextFile.read(file, StandardCharsets.UTF_8))
-                .hasMessage("it is not encoded in UTF-8; save it so");
+                .hasMessage("it is not encoded in UTF-8; save it in that encoding");
     }
 
     /** The other end may wait for an answer before it writes more. */

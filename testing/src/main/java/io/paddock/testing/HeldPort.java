@@ -58,7 +58,7 @@ final class HeldPort implements AutoCloseable {
         try {
             holder.close();
         } catch (IOException e) {
-            throw new IllegalStateException("The port " + number + " could not be given back: " + e.getMessage(), e);
+            throw new IllegalStateException("Cannot release port " + number + ": " + e.getMessage(), e);
         }
     }
 }

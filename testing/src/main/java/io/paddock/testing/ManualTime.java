@@ -83,7 +83,7 @@ final class ManualTime implements ServerClock {
             return answer.get(ANSWER_S_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while the server was asked", e);
+            throw new IllegalStateException("Interrupted while waiting for the server", e);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("The server did not answer within " + ANSWER_S_MAX + " s", e);
         }

@@ -40,8 +40,8 @@ public final class TestEnsemble implements AutoCloseable {
 
     private TestEnsemble(TestSetup setup, int voters, int observers) {
         if (voters < 2 || observers < 0) {
-            throw new IllegalArgumentException("An ensemble has 2 voters or more, here " + voters
-                    + ", and 0 observers or" + " more, here " + observers + ". One server alone is a TestServer");
+            throw new IllegalArgumentException("An ensemble needs at least 2 voters and 0 or more observers, not "
+                    + voters + " and " + observers + ". Use TestServer for a standalone server");
         }
         ManualTime time = setup.isRealTime() ? null : new ManualTime();
         try {
@@ -91,7 +91,7 @@ public final class TestEnsemble implements AutoCloseable {
             ports.add(port);
             return port.number();
         } catch (IOException e) {
-            throw new UncheckedIOException("No port of this machine can be had", e);
+            throw new UncheckedIOException("Cannot bind a local port", e);
         }
     }
 
@@ -108,7 +108,8 @@ public final class TestEnsemble implements AutoCloseable {
     /** The server with that number, from 1. */
     public TestServer server(long id) {
         if (id < 1 || id > members.size()) {
-            throw new IllegalArgumentException("There is no server " + id + ", they are 1 to " + members.size());
+            throw new IllegalArgumentException(
+                    "There is no server " + id + "; the server IDs are 1 to " + members.size());
         }
         return members.get((int) id - 1);
     }
@@ -141,13 +142,13 @@ public final class TestEnsemble implements AutoCloseable {
                 return member;
             }
         }
-        throw new IllegalStateException("No follower serves now");
+        throw new IllegalStateException("No follower is serving");
     }
 
     /** Returns when there is a leader and every server that runs and is not cut off serves. */
     public void awaitServing() {
         await(
-                "not all servers serve",
+                "not all servers are serving",
                 () -> tryLeader() != null && members.stream().allMatch(this::doesItsPart));
     }
 

@@ -76,7 +76,7 @@ public final class TestServer implements AutoCloseable {
         try {
             this.port = new HeldPort();
         } catch (IOException e) {
-            throw new UncheckedIOException("No port of this machine can be had", e);
+            throw new UncheckedIOException("Cannot bind a local port", e);
         }
     }
 
@@ -184,7 +184,7 @@ public final class TestServer implements AutoCloseable {
     ServerParts inside() {
         EmbeddedServer running = server;
         if (running == null) {
-            throw new IllegalStateException("The server does not run: startAgain() lets it");
+            throw new IllegalStateException("The server is not running; call startAgain()");
         }
         return running.server().parts();
     }
@@ -204,14 +204,17 @@ public final class TestServer implements AutoCloseable {
      */
     public void passTime(Duration duration) {
         if (time == null) {
-            throw new IllegalStateException("This server runs in real time: without realTime() a test lets it pass");
+            throw new IllegalStateException(
+                    "This server runs in real time; passTime() needs a server without realTime()");
         }
         TestServer decider = decider();
         Set<Long> heard = ensemble == null ? heardSessions() : ensemble.heardSessions();
         Set<Long> before = decider.sessions();
         time.pass(duration, decider, heard);
         before.removeAll(decider.sessions());
-        journal.add("test", "lets " + duration + " pass" + (before.isEmpty() ? "" : ", expired are " + text(before)));
+        journal.add(
+                "test",
+                "advances the clock by " + duration + (before.isEmpty() ? "" : "; expired sessions: " + text(before)));
     }
 
     /** Who decides about sessions. */
@@ -248,9 +251,9 @@ public final class TestServer implements AutoCloseable {
         Set<Long> open = sessions();
         if (!open.contains(session)) {
             throw new IllegalArgumentException(
-                    "There is no session 0x" + Long.toHexString(session) + ". Open are: " + text(open));
+                    "There is no session 0x" + Long.toHexString(session) + ". Open sessions: " + text(open));
         }
-        journal.add("test", "lets session 0x" + Long.toHexString(session) + " expire");
+        journal.add("test", "expires session 0x" + Long.toHexString(session));
         ReplicaThread decider = decider().inside().replicaThread();
         WriteRequest close = new WriteRequest(null, session, 0, OpCode.CLOSE_SESSION, null, List.of());
         decider.post(() -> decider.replica().onWrite(close, null));
@@ -296,13 +299,13 @@ public final class TestServer implements AutoCloseable {
      * most libraries.
      */
     public void fallSilent() {
-        journal.add("test", "lets the server fall silent");
+        journal.add("test", "freezes the server's connections");
         wires.silence();
     }
 
     /** Ends {@link #fallSilent}: what was under way arrives. */
     public void speakAgain() {
-        journal.add("test", "lets the server speak again");
+        journal.add("test", "unfreezes the server's connections");
         wires.speak();
     }
 
@@ -311,7 +314,7 @@ public final class TestServer implements AutoCloseable {
      * there after {@link #startAgain}, which also repairs the disk.
      */
     public synchronized void failDisk() {
-        journal.add("test", "lets the disk fail");
+        journal.add("test", "makes the disk fail");
         disk.fail("Input/output error");
     }
 
@@ -341,7 +344,7 @@ public final class TestServer implements AutoCloseable {
     /** Starts it again on its data and its port. It is killed before, if it runs. */
     public synchronized void startAgain() {
         if (closed) {
-            throw new IllegalStateException("The server was closed: its port and its data are given back");
+            throw new IllegalStateException("The server was closed: its port is released and it cannot be restarted");
         }
         kill();
         memberWires.connect();

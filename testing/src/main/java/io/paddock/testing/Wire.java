@@ -246,7 +246,7 @@ final class Wire extends ChannelDuplexHandler {
             if (xid == Frames.PING_XID) {
                 return false;
             } else if (xid == Frames.EVENT_XID) {
-                journal.add(name, "is told of an event: " + Frames.event(reply));
+                journal.add(name, "gets an event: " + Frames.event(reply));
                 return false;
             }
             String what = asked.remove(xid);
@@ -261,7 +261,7 @@ final class Wire extends ChannelDuplexHandler {
             }
             journal.add(name, "is answered: " + what + ": " + Frames.outcome(error, zxid));
             if (last) {
-                journal.add("test", "breaks the connection of " + name + " behind that answer");
+                journal.add("test", "breaks the connection of " + name + " after that answer");
             }
             return last;
         } catch (MalformedRecord notOurs) {

@@ -38,7 +38,7 @@ class FaultsTest {
                 .isEmpty();
         assertThatThrownBy(() -> server.expire(5))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("There is no session 0x5. Open are: [0x");
+                .hasMessageStartingWith("There is no session 0x5. Open sessions: [0x");
     }
 
     @Test

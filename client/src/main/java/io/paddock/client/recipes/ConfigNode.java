@@ -184,8 +184,8 @@ public final class ConfigNode implements AutoCloseable {
                                     ErrorCode.CONNECTION_LOSS,
                                     OpCode.SET_DATA,
                                     path,
-                                    "the answer was lost, and version " + now + " that is there now can be of this"
-                                            + " change or of others"))
+                                    "the response was lost, and the current version " + now
+                                            + " may come from this update or from another client"))
                             : update(change);
                 })
                 .thenCompose(next -> next);

@@ -45,7 +45,7 @@ public final class Counter {
                         List.of(words).subList(1, words.length),
                         data.version());
             } catch (NumberFormatException e) {
-                throw new IllegalStateException("The znode of a counter holds no number: \"" + words[0] + "\"");
+                throw new IllegalStateException("The counter's znode does not contain a number: \"" + words[0] + "\"");
             }
         }
 
@@ -113,7 +113,8 @@ public final class Counter {
                                     ErrorCode.CONNECTION_LOSS,
                                     OpCode.SET_DATA,
                                     path,
-                                    "the answer was lost, and others have made too many changes since"));
+                                    "the response was lost, and other clients have since made too many changes to"
+                                            + " determine the outcome"));
                 })
                 .thenCompose(next -> next);
     }

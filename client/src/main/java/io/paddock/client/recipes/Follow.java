@@ -17,11 +17,11 @@ final class Follow {
                         ErrorCode.SESSION_EXPIRED,
                         OpCode.ADD_WATCH,
                         path,
-                        "it is followed no more: the client has ended")
+                        "stopped following the path: the client has ended")
                 : new DidNotHappenException(
                         ErrorCode.NO_WATCHER,
                         OpCode.ADD_WATCH,
                         path,
-                        "it is followed no more: the application has removed the watches on this path");
+                        "stopped following the path: the application has removed the watches on this path");
     }
 }

@@ -213,7 +213,7 @@ final class KeptNode {
     private void warn(Throwable failure) {
         if (failure != null && !client.isEnded()) {
             LOG.warn(
-                    "The znode {} is not as it should be: {}.",
+                    "Cannot create or update the ephemeral znode {}: {}.",
                     path,
                     Retry.cause(failure).getMessage());
         }

@@ -193,7 +193,7 @@ public final class LeaderElection implements AutoCloseable {
             attempts = lasting ? failures++ : 0;
         }
         if (lasting && attempts == 0) {
-            LOG.warn("The candidate {} cannot stand for the election {}: {}.", candidate, path, why.getMessage());
+            LOG.warn("The candidate {} cannot join the election {}: {}.", candidate, path, why.getMessage());
             if (why instanceof ClientException refusal) {
                 Listeners.tell(() -> listener.onRefused(refusal));
             }

@@ -14,7 +14,7 @@ final class Listeners {
         try {
             listener.run();
         } catch (RuntimeException e) {
-            LOG.warn("A listener of the application failed; the recipe goes on.", e);
+            LOG.warn("An application listener threw an exception; the recipe continues.", e);
         }
     }
 }

@@ -130,7 +130,7 @@ final class Place {
         leave().whenComplete((gone, failure) -> {
             if (failure != null) {
                 LOG.warn(
-                        "A place in the line {} stays until its session ends: {}.",
+                        "Cannot delete this client's znode under {}; it remains until the session ends: {}.",
                         line,
                         Retry.cause(failure).getMessage());
             }
@@ -223,6 +223,6 @@ final class Place {
                 ErrorCode.SESSION_EXPIRED,
                 OpCode.CREATE2,
                 line,
-                "the place in the line is gone: the session ended, or somebody deleted the znode");
+                "the waiter's znode is gone: the session ended, or another client deleted it");
     }
 }

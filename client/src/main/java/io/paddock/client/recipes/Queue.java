@@ -137,7 +137,7 @@ public final class Queue {
                                         ErrorCode.SESSION_EXPIRED,
                                         OpCode.MULTI,
                                         item(),
-                                        "the answer was lost, and somebody else may have taken the item away since"));
+                                        "the response was lost, and another client may have removed the item since"));
                     })
                     .thenCompose(next -> next);
         }

@@ -19,8 +19,9 @@ final class RecipeFuture<T> extends CompletableFuture<T> {
     /** For what waits: before anything is sent. */
     static void requireOutside(Client client) {
         if (client.isCallbackThread()) {
-            throw new IllegalStateException("A callback of the client waits for the client: it would wait for itself."
-                    + " Go on with a stage of the future, or hand the work to another thread.");
+            throw new IllegalStateException(
+                    "A callback must not wait for its own client; that would deadlock. Chain a stage such"
+                            + " as thenCompose, or hand the work to another thread.");
         }
     }
 

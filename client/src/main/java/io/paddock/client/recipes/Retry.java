@@ -93,7 +93,7 @@ final class Retry {
                 error,
                 write.operation(),
                 write.path(),
-                "the answer was lost, and it could not be found out what became of it: "
+                "the response was lost, and the outcome could not be determined: "
                         + cause(failure).getMessage());
     }
 
@@ -113,7 +113,7 @@ final class Retry {
 
     private static DidNotHappenException sessionOver() {
         return new DidNotHappenException(
-                ErrorCode.SESSION_EXPIRED, OpCode.CREATE_SESSION, null, "the session of the recipe is over");
+                ErrorCode.SESSION_EXPIRED, OpCode.CREATE_SESSION, null, "the recipe's session has ended");
     }
 
     /** One operation, from its first attempt to its result. Each attempt begins when the one before has ended. */

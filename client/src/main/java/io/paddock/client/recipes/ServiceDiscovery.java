@@ -151,7 +151,7 @@ public final class ServiceDiscovery {
                 try {
                     found.add(ServiceInstance.parse(id, data));
                 } catch (IllegalArgumentException e) {
-                    LOG.warn("An instance of the service {} is passed over: {}.", name, e.getMessage());
+                    LOG.warn("Ignoring an invalid instance of the service {}: {}.", name, e.getMessage());
                 }
             });
             return List.copyOf(found);

@@ -30,7 +30,7 @@ public record ServiceInstance(String id, String host, int port, long load, Map<S
                 throw new IllegalArgumentException("the attribute " + key + " cannot be written as a line key=value");
             }
             if (key.equals(HOST) || key.equals(PORT) || key.equals(LOAD)) {
-                throw new IllegalArgumentException(key + " is no attribute but a field of its own");
+                throw new IllegalArgumentException(key + " is a reserved field and cannot be an attribute");
             }
         });
     }

@@ -147,7 +147,7 @@ public final class TreeCache implements AutoCloseable {
             closed = true;
         }
         if (!client.isEnded()) {
-            LOG.warn("The subtree {} is followed no more: {}.", root, why.getMessage());
+            LOG.warn("Stopped following the subtree {}: {}.", root, why.getMessage());
         }
         ready.completeExceptionally(why);
         ended.completeExceptionally(why);

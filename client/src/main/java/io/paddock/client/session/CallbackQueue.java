@@ -160,7 +160,7 @@ final class CallbackQueue {
         if (turn == null || !turn.isRescuable()) {
             return false;
         }
-        LOG.warn("The callback executor does not run what it was given; callbacks go on in the pool of the client.");
+        LOG.warn("The callback executor is not running its tasks; callbacks continue in the client's" + " own pool.");
         fallback.execute(turn);
         return true;
     }
@@ -229,7 +229,7 @@ final class CallbackQueue {
         try {
             delivery.deliver();
         } catch (Throwable e) {
-            LOG.warn("A callback of the application failed; the client goes on.", e);
+            LOG.warn("An application callback threw an exception; the client continues.", e);
         }
     }
 
@@ -237,7 +237,7 @@ final class CallbackQueue {
         try {
             executor.execute(turn);
         } catch (RuntimeException e) {
-            LOG.warn("The callback executor takes no more tasks; callbacks go on in the pool of the client.");
+            LOG.warn("The callback executor rejected a task; callbacks continue in the client's own pool.");
             fallback.execute(turn);
         }
     }

@@ -102,7 +102,7 @@ final class Link implements FrameListener {
             return;
         }
         if (failure != null) {
-            onClosed("its name cannot be resolved");
+            onClosed("DNS lookup of its name failed");
             return;
         }
         channel = FrameChannel.connect(
@@ -164,8 +164,8 @@ final class Link implements FrameListener {
             try {
                 channel.send(output);
             } catch (RuntimeException | Error e) {
-                LOG.warn("Nothing can be sent to {}.", server, e);
-                close("nothing can be sent: " + e);
+                LOG.warn("Cannot send to {}.", server, e);
+                close("cannot send: " + e);
             }
             if (bytes > 8 * SEND_BYTES && output.size() == 0) {
                 output.release();
@@ -200,7 +200,7 @@ final class Link implements FrameListener {
         switch (phase) {
             case CONNECTING, HANDSHAKE, LOGIN -> {
                 if (nowMs > deadlineMs) {
-                    close(phase == Phase.LOGIN ? "the login takes too long" : "it does not answer");
+                    close(phase == Phase.LOGIN ? "SASL authentication timed out" : "it does not answer");
                 }
             }
             case OPEN, DRAINING -> {
@@ -209,7 +209,7 @@ final class Link implements FrameListener {
                     lastHeardMs = nowMs; // It is us who do not listen.
                 }
                 if (nowMs - lastHeardMs > timeoutMs * 2 / 3) {
-                    close("it was silent for " + (nowMs - lastHeardMs) + " ms");
+                    close("no response or heartbeat for " + (nowMs - lastHeardMs) + " ms");
                 } else if (nowMs - lastSentMs >= Math.min(timeoutMs / 3, Session.PING_MS_MAX)) {
                     encode(RequestHeader.PING_XID, new Ping());
                     flush();
@@ -271,10 +271,10 @@ final class Link implements FrameListener {
         try {
             reading.run();
         } catch (MalformedRecord e) {
-            close("it broke the protocol: " + e.getMessage());
+            close("protocol error: " + e.getMessage());
         } catch (RuntimeException e) {
             LOG.warn("A frame of {} cannot be read.", server, e);
-            close("it broke the protocol: " + e);
+            close("protocol error: " + e);
         }
     }
 
@@ -377,7 +377,7 @@ final class Link implements FrameListener {
             session.onZxid(beginning.int64());
             call.settleUnknown(
                     ErrorCode.MARSHALLING_ERROR,
-                    "the reply has " + length + " bytes, and the client takes at most "
+                    "the reply has " + length + " bytes, and the client accepts at most "
                             + session.options().replyBytesMax() + " (ClientBuilder.replyBytesMax)");
             closeIfDrained();
         });

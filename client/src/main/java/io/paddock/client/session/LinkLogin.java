@@ -67,18 +67,19 @@ final class LinkLogin {
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code() || code == ErrorCode.AUTH_FAILED.code()) {
             boolean byPassword = talk.mechanism().equals("DIGEST-MD5");
             String ofPassword = challenged
-                    ? "does not know the user, or has another password"
-                    : "takes no passwords, perhaps only Kerberos";
-            line.refused("the server refused the login by " + talk.mechanism() + " with " + login + ": it "
-                    + (byPassword ? ofPassword : "did not take the ticket")
-                    + ". Its log says more");
+                    ? "the user is unknown or the password is wrong"
+                    : "the server does not accept passwords, perhaps only Kerberos";
+            line.refused("the server rejected the SASL login by " + talk.mechanism() + " with " + login + ": "
+                    + (byPassword ? ofPassword : "the Kerberos ticket was not accepted")
+                    + ". See the server's log");
         } else if (code != 0) {
             line.refused("the server answered the login with error " + code);
         } else if (talk.isComplete()) {
             line.loggedIn();
         } else if (token == null) {
-            line.refused("the server did not take the login with " + login
-                    + ": it has no SASL set up, or it lets those stay who fail (allowSaslFailedClients)");
+            line.refused("the server did not complete the SASL login with " + login
+                    + ": SASL is not configured there, or authentication failed and the server allows that"
+                    + " (allowSaslFailedClients)");
         } else {
             challenged = true;
             work(() -> talk.answer(token));
@@ -92,7 +93,7 @@ final class LinkLogin {
                 token = step.take();
             } catch (SaslException | RuntimeException refused) {
                 String why = SaslFailure.reason(refused).replace("JAAS login failed for " + login + ": ", "");
-                owner.execute(() -> line.refused("no login with " + login + ": " + why));
+                owner.execute(() -> line.refused("the SASL login with " + login + " failed: " + why));
                 return;
             }
             owner.execute(() -> onStep(token));
@@ -105,7 +106,7 @@ final class LinkLogin {
         } else if (talk.isComplete()) {
             line.loggedIn();
         } else {
-            line.refused("this side has nothing to say, and the server wants more");
+            line.refused("the SASL exchange is incomplete, but the client has no further token to send");
         }
     }
 }

@@ -47,7 +47,7 @@ final class RequestEnd {
             try {
                 listener.accept(end.failure);
             } catch (Throwable e) {
-                LOG.warn("A request listener of the application failed; the client goes on.", e);
+                LOG.warn("A request listener threw an exception; the client continues.", e);
             }
         }
         end.completion.run();

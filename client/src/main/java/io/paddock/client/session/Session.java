@@ -355,7 +355,7 @@ final class Session {
     void onWatchesSet(int code, boolean nothingMissed) {
         watches.onReset(nothingMissed);
         if (code != 0) {
-            LOG.warn("The server did not set the watches again, error {}: events will be missing.", code);
+            LOG.warn("The server failed to restore the watches (error {}); events will be missed.", code);
         }
     }
 
@@ -480,7 +480,7 @@ final class Session {
     private void forgetZxidIfNoServerHasIt() {
         if (identity.lastZxid() > 0 && silence.isRenewingInVain(nowMs())) {
             LOG.warn(
-                    "No server takes a client that has seen zxid 0x{}: it begins anew.",
+                    "No server accepts a client that has seen zxid 0x{}; the client resets its last seen" + " zxid.",
                     Long.toHexString(identity.lastZxid()));
             identity.forgetZxid();
             watches.onDataSetBack();
@@ -490,9 +490,9 @@ final class Session {
     void onAuthRefused(int code) {
         boolean missing = code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code();
         String why = missing
-                ? "the server wants clients to authenticate first, and this one has not"
-                : "the server refused an identity of this client";
-        LOG.warn("The client ends: {} (error {}).", why, code);
+                ? "the server requires authentication, and this client has not authenticated"
+                : "the server rejected this client's credentials";
+        LOG.warn("Authentication failed: {} (error {}). The client stops.", why, code);
         finish(SessionState.AUTH_FAILED, why);
     }
 
@@ -505,7 +505,7 @@ final class Session {
             from.close(why);
             return;
         }
-        LOG.warn("The client ends at {}: {}.", from.server(), why);
+        LOG.warn("Authentication failed at {}: {}. The client stops.", from.server(), why);
         finish(SessionState.AUTH_FAILED, why);
     }
 
@@ -555,7 +555,7 @@ final class Session {
                 try {
                     options.sasl().keepFresh();
                 } catch (LoginException refused) {
-                    LOG.warn("The next connection may not be able to log in. {}", refused.getMessage());
+                    LOG.warn("Authentication may fail on the next connection. {}", refused.getMessage());
                 }
             });
         }

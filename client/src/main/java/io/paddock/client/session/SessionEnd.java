@@ -69,7 +69,7 @@ final class SessionEnd {
         if (left.isDone()) {
             loop.remove(onLoopClosed);
         } else if (callbacks.isStuck(Session.nowMs()) && !callbacks.rescue()) {
-            LOG.warn("A callback of the application does not end; the client ends without it.");
+            LOG.warn("An application callback has not returned; closing the client without waiting for it.");
             leave();
             loop.remove(onLoopClosed);
         } else if (!loop.isEnding()) {

@@ -99,7 +99,8 @@ public final class ClientLoop implements AutoCloseable {
         if (thread instanceof NettyThread netty) {
             return netty;
         }
-        throw new IllegalStateException("A light loop has no event loop of Netty: take one of ClientLoop.open()");
+        throw new IllegalStateException(
+                "A loop from ClientLoop.openLight() has no Netty event loop; use ClientLoop.open()");
     }
 
     /** Runs this before the loop ends, at once if that has begun; until it is {@link #remove}d. On the I/O thread. */

@@ -51,7 +51,7 @@ public final class FrameChannel {
 
     private FrameChannel(FrameListener listener, int frameBytesMax, boolean plain) {
         this.listener = listener;
-        this.silence = ": it may have no leader" + (plain ? ", or speak TLS on this port" : "");
+        this.silence = ": it may have no leader" + (plain ? ", or require TLS on this port" : "");
         this.frameBytesMax = frameBytesMax;
     }
 

@@ -36,6 +36,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     }
 
     private static void fail(ChannelHandlerContext ctx, Throwable cause) {
-        ctx.fireExceptionCaught(new IOException("no TLS: " + TlsFailure.explanation(cause, "server"), cause));
+        ctx.fireExceptionCaught(
+                new IOException("TLS handshake failed: " + TlsFailure.explanation(cause, "server"), cause));
     }
 }

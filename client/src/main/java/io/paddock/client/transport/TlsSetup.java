@@ -57,7 +57,7 @@ public final class TlsSetup implements ChannelSetup {
                 context = TlsContext.load(context.settings());
                 files = now;
             } catch (TlsProblem problem) {
-                LOG.warn("The new TLS files cannot be used, the former ones still are: {}", problem.getMessage());
+                LOG.warn("Cannot load the changed TLS files; still using the previous ones: {}", problem.getMessage());
             }
         }
     }

@@ -208,7 +208,7 @@ class LostAnswersTest {
                 .cause()
                 .isInstanceOfSatisfying(ClientException.class, e -> {
                     assertThat(e.operation()).isEqualTo(OpCode.SET_DATA);
-                    assertThat(e).hasMessageContaining("the answer was lost").hasMessageContaining("no connection");
+                    assertThat(e).hasMessageContaining("the response was lost").hasMessageContaining("no connection");
                 });
     }
 

@@ -84,7 +84,7 @@ public sealed interface ClientRequest
             case SASL -> Sasl.read(in);
             case CLOSE_SESSION -> new CloseSession();
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->
-                throw new IllegalArgumentException(op + " is no request of clients");
+                throw new IllegalArgumentException(op + " is not a client request");
         };
     }
 }

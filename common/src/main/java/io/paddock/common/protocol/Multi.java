@@ -20,7 +20,7 @@ public record Multi(List<ClientRequest> ops) implements ClientRequest {
     public Multi {
         for (ClientRequest op : ops) {
             if (op.op().batch() != OpCode.Batch.MULTI) {
-                throw new IllegalArgumentException("a multi does not hold " + op.op());
+                throw new IllegalArgumentException("a multi cannot contain " + op.op());
             }
         }
     }
@@ -31,7 +31,7 @@ public record Multi(List<ClientRequest> ops) implements ClientRequest {
 
     private static ClientRequest readOperation(OpCode op, WireInput in) {
         if (op.batch() != OpCode.Batch.MULTI) {
-            throw new MalformedRecord("a multi does not hold " + op);
+            throw new MalformedRecord("a multi cannot contain " + op);
         }
         return switch (op) {
             case CREATE, CREATE2, CREATE_CONTAINER -> checked(Create.read(op, in));
@@ -46,7 +46,7 @@ public record Multi(List<ClientRequest> ops) implements ClientRequest {
             throw new MalformedRecord(create.op() + " in a multi has the flags " + create.flags());
         }
         if (create.acl() == null) {
-            throw new MalformedRecord(create.op() + " in a multi has a null list of access rights");
+            throw new MalformedRecord(create.op() + " in a multi has a null ACL");
         }
         return create;
     }

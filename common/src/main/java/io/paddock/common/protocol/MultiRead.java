@@ -15,7 +15,7 @@ public record MultiRead(List<ClientRequest> ops) implements ClientRequest {
     public MultiRead {
         for (ClientRequest op : ops) {
             if (op.op().batch() != OpCode.Batch.MULTI_READ) {
-                throw new IllegalArgumentException("a multiRead does not hold " + op.op());
+                throw new IllegalArgumentException("a multiRead cannot contain " + op.op());
             }
         }
     }
@@ -26,7 +26,7 @@ public record MultiRead(List<ClientRequest> ops) implements ClientRequest {
 
     private static ClientRequest readOperation(OpCode op, WireInput in) {
         if (op.batch() != OpCode.Batch.MULTI_READ) {
-            throw new MalformedRecord("a multiRead does not hold " + op);
+            throw new MalformedRecord("a multiRead cannot contain " + op);
         }
         return ClientRequest.read(op, in);
     }

@@ -44,7 +44,7 @@ public sealed interface ServerReply {
             case DELETE, PING, CHECK, CHECK_WATCHES, REMOVE_WATCHES, SET_WATCHES, SET_WATCHES2, AUTH, CLOSE_SESSION ->
                 new EmptyReply();
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->
-                throw new IllegalArgumentException(op + " is no request of clients");
+                throw new IllegalArgumentException(op + " is not a client request");
         };
     }
 

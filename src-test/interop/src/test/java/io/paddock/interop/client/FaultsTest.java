@@ -333,7 +333,7 @@ class FaultsTest extends ClientSuite {
             seen.await("CONNECTED_READ_ONLY");
             assertThatThrownBy(() -> fooled.getData("/"))
                     .isInstanceOf(MayHaveHappenedException.class)
-                    .hasMessageContaining("it broke the protocol");
+                    .hasMessageContaining("protocol error");
             seen.await("CONNECTING");
             fooled.async().abandon();
         }

@@ -31,7 +31,7 @@ class MisuseTest extends ClientSuite {
             CompletableFuture<?> refused = inCallback(client.async(), wait);
             assertThatThrownBy(() -> refused.get(30, TimeUnit.SECONDS))
                     .hasCauseInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("A callback of the client waits for the client");
+                    .hasMessageContaining("A callback must not wait for its own client");
         }
         inCallback(client.async(), Executors.callable(client.async()::close)).get(30, TimeUnit.SECONDS);
     }

@@ -161,7 +161,7 @@ class KerberosLoginTest {
         try (Client client = Client.builder(ours.connectString())
                 .sasl(SaslLogin.password("bob", "any"))
                 .open()) {
-            assertThatThrownBy(() -> client.blocking().exists("/")).hasMessageContaining("takes no passwords");
+            assertThatThrownBy(() -> client.blocking().exists("/")).hasMessageContaining("does not accept passwords");
         }
     }
 }

@@ -175,7 +175,7 @@ class PasswordLoginTest {
                     client.exists("/").handle((stat, why) -> why).join();
             assertThat(failure.error()).isEqualTo(ErrorCode.AUTH_FAILED);
             assertThat(failure)
-                    .hasMessageContaining("the server refused the login by DIGEST-MD5 with the password of bob")
+                    .hasMessageContaining("the server rejected the SASL login by DIGEST-MD5 with the password of bob")
                     .hasMessageNotContaining("secret");
             assertThat(client.state()).isEqualTo(SessionState.AUTH_FAILED);
         }

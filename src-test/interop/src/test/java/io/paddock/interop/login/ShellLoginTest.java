@@ -80,7 +80,8 @@ class ShellLoginTest {
     void itSaysWhyItIsRefused() throws Exception {
         assertThat(shell(bob("wrong-secret"), "ls", "/"))
                 .contains("KeeperErrorCode = AuthFailed for /")
-                .contains("Authentication failed: the server refused the login by DIGEST-MD5 with section Client of")
+                .contains(
+                        "Authentication failed: the server rejected the SASL login by DIGEST-MD5 with section Client of")
                 .doesNotContain("secret", "addauth");
     }
 

@@ -52,7 +52,7 @@ class SecuredMemberScriptTest {
                 "join", "--host", "localhost", "--ports", ports.get(2) + ":" + ports.get(3), "127.0.0.1:" + first.port()
             };
             assertThat(member(here, second, "Wrong", join).err())
-                    .contains("the server refused the login by DIGEST-MD5 with section Wrong");
+                    .contains("the server rejected the SASL login by DIGEST-MD5 with section Wrong");
             Outcome joined = member(here, second, "Client", join);
             assertThat(joined.out())
                     .as("%s", joined)

@@ -91,7 +91,7 @@ class ZkServerStatusTest extends WithOneServer {
     void aPortWithoutAListenerIsNamed() throws IOException {
         Outcome status = status();
         assertThat(status.exitCode()).isEqualTo(1);
-        assertThat(status.err()).startsWith(server.preamble() + "Nobody listens on 127.0.0.1:" + server.port() + ": ");
+        assertThat(status.err()).startsWith(server.preamble() + "Cannot connect to 127.0.0.1:" + server.port() + ": ");
     }
 
     @Test

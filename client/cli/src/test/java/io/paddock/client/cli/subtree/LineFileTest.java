@@ -51,7 +51,7 @@ class LineFileTest {
     @Test
     void dataInAnotherEncodingIsRefusedRatherThanChanged() throws IOException {
         Path file = Files.write(directory.resolve("export"), EXPORT.getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> lines(file)).hasMessage("it is not encoded in UTF-8; save it so");
+        assertThatThrownBy(() -> lines(file)).hasMessage("it is not encoded in UTF-8; save it in that encoding");
     }
 
     private static List<String> lines(Path file) throws IOException {
