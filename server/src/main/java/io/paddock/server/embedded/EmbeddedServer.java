@@ -70,7 +70,7 @@ public final class EmbeddedServer implements AutoCloseable {
                 config,
                 (thread, cause) -> {
                     failure.set(cause);
-                    LOG.error("This server cannot go on, from thread {}: {}", thread, cause.getMessage());
+                    LOG.error("Fatal error in thread {}; the embedded server stops: {}", thread, cause.getMessage());
                     onFailure.fatal(thread, cause);
                 },
                 machine);
@@ -86,8 +86,9 @@ public final class EmbeddedServer implements AutoCloseable {
                 throw new IllegalStateException(
                         "The server has failed: " + failure().getMessage(), failure());
             } else if (System.nanoTime() - startNanos > limit.toNanos()) {
-                throw new TimeoutException("The server does not serve after " + limit.toMillis()
-                        + " ms. A member of an ensemble needs more than half of the others");
+                throw new TimeoutException("The server is not serving after " + limit.toMillis()
+                        + " ms. A server in an ensemble needs a quorum: check that a majority of the voters are"
+                        + " running and reachable");
             }
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }

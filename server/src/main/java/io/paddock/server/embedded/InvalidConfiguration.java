@@ -13,6 +13,6 @@ public final class InvalidConfiguration extends IllegalArgumentException {
         super(problems.stream()
                 .filter(problem -> problem.severity().refuses())
                 .map(Problem::sentence)
-                .collect(Collectors.joining("\n  ", "No server can run with this configuration:\n  ", "")));
+                .collect(Collectors.joining("\n  ", "Invalid server configuration:\n  ", "")));
     }
 }

@@ -56,8 +56,8 @@ final class Intake {
             connection.heard(clock.nowMs(nowNanos));
         }
         if (!backlog.hasRoomFor(connection, bytes)) {
-            return "with this request of " + bytes + " bytes there would be more bytes of large requests in work than"
-                    + " largeRequestMaxBytes allows";
+            return "this request of " + bytes + " bytes would raise the total size of large requests in flight above"
+                    + " largeRequestMaxBytes";
         }
         if (type == OpCode.SASL) {
             return takeLogin(connection, xid, in, bytes);

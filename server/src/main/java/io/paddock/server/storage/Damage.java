@@ -15,36 +15,38 @@ final class Damage {
      * @param after what was found behind it, or null
      */
     static DamagedData inLog(LogFile log, LogFileEnd end, long lastGoodZxid, String after) {
-        String finding = "Transaction log " + log.path() + " is damaged at byte " + end.offset() + ": " + end.detail()
+        String finding = "Transaction log " + log.path() + " is corrupt at byte " + end.offset() + ": " + end.detail()
                 + ".\n"
-                + "  The last good transaction before it is " + Zxid.toHex(lastGoodZxid) + "; the first one lost is "
+                + "  The last good transaction before it is " + Zxid.toHex(lastGoodZxid)
+                + "; the first lost transaction is "
                 + Zxid.toHex(lastGoodZxid + 1) + (after == null ? "" : "; " + after);
         return DamagedData.lost(finding, advice(log.path().getParent()));
     }
 
     /** A transaction that is whole but cannot be what it says. */
     static DamagedData inTransaction(Path log, long offset, long zxid, String detail) {
-        String finding = "Transaction log " + log + " is damaged at byte " + offset
+        String finding = "Transaction log " + log + " is corrupt at byte " + offset
                 + ": the checksum of transaction "
-                + Zxid.toHex(zxid) + " is right, but " + detail + ".\n"
-                + "  The last good transaction before it is " + Zxid.toHex(zxid - 1) + "; the first one lost is "
+                + Zxid.toHex(zxid) + " is correct, but " + detail + ".\n"
+                + "  The last good transaction before it is " + Zxid.toHex(zxid - 1)
+                + "; the first lost transaction is "
                 + Zxid.toHex(zxid);
         return DamagedData.lost(finding, advice(log.getParent()));
     }
 
     static DamagedData gap(LogFile log, long offset, long lastZxid, long foundZxid) {
-        String finding = "Transactions are missing: after " + Zxid.toHex(lastZxid) + " comes "
+        String finding = "Transactions are missing: zxid " + Zxid.toHex(lastZxid) + " is followed by "
                 + Zxid.toHex(foundZxid) + ", in " + log.path() + " at byte " + offset + ".\n"
-                + "  The last good transaction is " + Zxid.toHex(lastZxid) + "; the first one lost is "
-                + Zxid.toHex(lastZxid + 1) + ". A log may have been removed, or a newer snapshot is damaged";
+                + "  The last good transaction is " + Zxid.toHex(lastZxid) + "; the first lost transaction is "
+                + Zxid.toHex(lastZxid + 1) + ". A log file may have been deleted, or a newer snapshot is corrupt";
         return DamagedData.lost(finding, advice(log.path().getParent()));
     }
 
     static DamagedData backwards(LogFile log, long offset, long lastZxid, long foundZxid) {
-        String finding = "Transaction log " + log.path() + " goes back at byte " + offset + ": after "
-                + Zxid.toHex(lastZxid) + " comes " + Zxid.toHex(foundZxid)
-                + ", and it does not repeat the earlier transaction of that number.\n"
-                + "  Two histories lie in this directory";
+        String finding = "Transaction log " + log.path() + " is out of order at byte " + offset + ": zxid "
+                + Zxid.toHex(lastZxid) + " is followed by " + Zxid.toHex(foundZxid)
+                + ", which is not a duplicate of an earlier transaction.\n"
+                + "  This directory mixes log files of two different histories";
         return DamagedData.lost(finding, advice(log.path().getParent()));
     }
 
@@ -60,21 +62,23 @@ final class Damage {
     /** Nothing but copies, which nobody should take for an empty database. */
     static DamagedData onlyCopies(Path snapDirectory, List<String> copies, String formerName) {
         String finding = copies(snapDirectory, copies, formerName)
-                + ".\n  If the database shall begin anew: move the copies to another directory";
+                + ".\n  To start with an empty database: move the copies to another directory";
         return DamagedData.lost(finding, "  This server stopped rather than serve an empty database.");
     }
 
     /** The logs may go on behind a copy: for the operator to say, whatever snapshot.trust.empty is. */
     static DamagedData copiesBesideLogs(Path snapDirectory, List<String> copies, String formerName) {
         return new DamagedData(copies(snapDirectory, copies, formerName)
-                + ".\n  If the logs do not need it: move the copies to another directory.\n"
-                + "  This server stopped rather than serve a history with a hole.");
+                + ".\n  If the transaction logs do not need that snapshot: move the copies to another"
+                + " directory.\n"
+                + "  This server stopped rather than serve data with missing transactions.");
     }
 
     private static String copies(Path snapDirectory, List<String> copies, String formerName) {
-        return "There is no snapshot in " + snapDirectory + ", but " + String.join(", ", copies)
-                + ", which no server names so.\n"
-                + "  Such copies are never read. If this is the state to go on with: give it the name that it had, as "
+        return "There is no snapshot in " + snapDirectory + ", only " + String.join(", ", copies)
+                + " (not a valid snapshot file name).\n"
+                + "  The server never reads such copies. To start from a copy, give it its original"
+                + " name, such as "
                 + formerName;
     }
 
@@ -85,46 +89,34 @@ final class Damage {
     }
 
     static DamagedData snapshotNotReached(SnapshotFile damaged, long lastZxid) {
-        String finding = "Transactions are missing: snapshot " + damaged.path() + " cannot be read, and all else"
-                + " ends at " + Zxid.toHex(lastZxid) + ".\n"
-                + "  Its name proves that " + Zxid.toHex(damaged.zxid()) + " was applied; the first one lost is "
+        String finding = "Transactions are missing: snapshot " + damaged.path()
+                + " cannot be read, and the other snapshots and logs end at " + Zxid.toHex(lastZxid) + ".\n"
+                + "  The snapshot's name shows that " + Zxid.toHex(damaged.zxid())
+                + " was applied; the first lost transaction is "
                 + Zxid.toHex(lastZxid + 1);
         return DamagedData.lost(
                 finding,
                 advice(damaged.path().getParent()) + "\n"
-                        + "  To accept the loss on purpose: move " + damaged.path()
+                        + "  To accept the data loss: move " + damaged.path()
                         + " to another directory and start again.");
     }
 
     /** Data that was found wrong before, and nobody can bring it back. */
     static DamagedData quarantined(Path marker, String reason) {
-        return new DamagedData("The data beside " + marker + " was found to be wrong: " + reason.strip() + ".\n"
-                + "  This"
-                + " server"
-                + " stopped"
-                + " rather"
-                + " than"
-                + " serve it."
-                + " Compare"
-                + " it with"
-                + " the data"
-                + " of the"
-                + " other"
-                + " servers."
-                + " If it is"
-                + " right,"
-                + " remove"
-                + " " + marker + " and start again; if not, restore the newest state that is whole.");
+        return new DamagedData("The data is quarantined by " + marker + ": " + reason.strip() + ".\n"
+                + "  This server stopped rather than serve that data. Compare it with the data of the"
+                + " other servers. If it is correct, remove " + marker
+                + " and restart; otherwise restore the newest intact copy or backup.");
     }
 
     private static String advice(Path directory) {
-        return "  This server stopped rather than serve a history with a hole.\n"
-                + "  If the other members of its ensemble serve with a quorum: move " + directory
-                + " aside, start it; it gets the state from the leader.\n"
-                + "  If not: keep a copy of every data directory, and start this server alone on another copy of each: it"
-                + " says up to which transaction that one is whole. Go on with the one that reaches furthest, or restore a"
-                + " backup.\n"
-                + "  bin/zkTxnLogToolkit.sh shows what a log holds, and writes a copy that is repaired or ends before the"
-                + " damage.";
+        return "  This server stopped rather than serve data with missing transactions.\n"
+                + "  If the other servers of the ensemble have a quorum: move " + directory
+                + " aside and restart this server; it syncs from the leader.\n"
+                + "  Otherwise: back up every server's data directory. Start a standalone server on a"
+                + " second copy of each; its log shows the last intact zxid. Continue with the copy that"
+                + " has the highest zxid, or restore a backup.\n"
+                + "  bin/zkTxnLogToolkit.sh dumps a transaction log, and can write a copy that is"
+                + " repaired or truncated before the corruption.";
     }
 }

@@ -87,8 +87,9 @@ final class DigestCheck {
         }
         if (mismatches() > 0) {
             LOG.warn(
-                    "The tree differed from {} of {} digests on disk while it was restored. If this server is a member"
-                            + " of an ensemble, compare its digests with those of the others (command hash)",
+                    "Digest mismatch: the data tree differed from {} of {} digests on disk during"
+                            + " recovery. If this server is in an ensemble, compare its digests with those of the"
+                            + " other servers (command hash)",
                     mismatches(),
                     checks);
         }

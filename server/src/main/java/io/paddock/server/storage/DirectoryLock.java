@@ -90,7 +90,7 @@ public final class DirectoryLock implements Closeable {
             throw new UnusableDirectory(
                     "Cannot lock " + directories.snapshots() + " or " + directories.logs() + ": " + e.getMessage()
                             + (e instanceof AccessDeniedException
-                                    ? ": permission denied. Give the file to the user of this server"
+                                    ? ": permission denied. Make the server's user the owner of the file"
                                     : ""));
         } catch (UnusableDirectory e) {
             lock.close();
@@ -114,7 +114,8 @@ public final class DirectoryLock implements Closeable {
             write(besideLogs);
         } catch (IOException e) {
             LOG.warn(
-                    "{} could not be written: {}. After the next start all old snapshots and logs stay, unless"
+                    "Cannot write {}: {}. After the next start, old snapshots and logs will not be purged"
+                            + " unless"
                             + " autopurge.purgeInterval is set",
                     besideLogs,
                     e.getMessage());
@@ -177,8 +178,8 @@ public final class DirectoryLock implements Closeable {
             return how.tryLock(channel);
         } catch (IOException e) {
             LOG.warn(
-                    "{} cannot be locked: {}. This server goes on without: see to it that no second one is started on"
-                            + " this directory, it would destroy the data",
+                    "Cannot lock {}: {}. Continuing without a lock. Make sure that no second server uses"
+                            + " this directory; it would corrupt the data",
                     file,
                     e.getMessage());
             return true;
@@ -201,8 +202,8 @@ public final class DirectoryLock implements Closeable {
 
     private static UnusableDirectory inUse(Path directory, String process) {
         return new UnusableDirectory("Data directory " + directory + " is in use by another server (process " + process
-                + ").\n  Two servers on one directory would destroy the data: stop the other one, or give this one a"
-                + " dataDir of its own.");
+                + ").\n  Two servers on one directory would corrupt the data. Stop the other server, or"
+                + " give this server its own dataDir.");
     }
 
     private static String holder(FileChannel channel) throws IOException {
@@ -224,7 +225,7 @@ public final class DirectoryLock implements Closeable {
                     channel.close();
                 }
             } catch (IOException e) {
-                throw new StorageFailure("The lock " + file + " could not be given back", e);
+                throw new StorageFailure("Cannot release the lock " + file, e);
             } finally {
                 HELD.remove(file);
             }
@@ -234,7 +235,7 @@ public final class DirectoryLock implements Closeable {
             try {
                 old.close();
             } catch (IOException e) {
-                throw new StorageFailure("A former " + NAME + " could not be closed", e);
+                throw new StorageFailure("Cannot close the previous " + NAME, e);
             }
         }
         replaced.clear();

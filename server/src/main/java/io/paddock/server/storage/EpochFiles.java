@@ -104,7 +104,7 @@ public final class EpochFiles {
             if (name.endsWith(UNFINISHED)) {
                 return otherwise;
             }
-            throw new IOException("Found " + firstLine + " in " + path + ", where the number of an epoch should be");
+            throw new IOException("Found " + firstLine + " in " + path + "; expected an epoch number");
         }
     }
 }

@@ -155,8 +155,8 @@ public final class FileDisk implements Disk {
                 // Programs that write no log use this class, too: logging starts when there is something to say.
                 Logger log = LoggerFactory.getLogger(FileDisk.class);
                 log.warn(
-                        "The file system of {} cannot force directories to disk ({}). This server goes on without: a loss"
-                                + " of power may take new files away. A local disk is safer",
+                        "The file system of {} does not support fsync on directories ({}). Continuing without"
+                                + " it; a power failure may lose new files. Use a local disk if possible",
                         directory,
                         e.getMessage());
             }

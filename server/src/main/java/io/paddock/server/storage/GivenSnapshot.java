@@ -30,22 +30,21 @@ public final class GivenSnapshot {
                 options.recordBytesMax(),
                 options.trustMissingAcls() ? LostAcls.BORNE : LostAcls.REFUSED);
         if (content.lastProcessedZxid() < 0) {
-            throw new DamagedSnapshot(
-                    "it does not say with which transaction it ends: a server before 3.9 wrote it, or one"
-                            + " with serializeLastProcessedZxid.enabled=false");
+            throw new DamagedSnapshot("it does not record its last zxid: it was written by a server before 3.9, or with"
+                    + " serializeLastProcessedZxid.enabled=false");
         }
         Tree tree = content.tree();
         tree.lastZxid(content.lastProcessedZxid());
         try {
             tree.restored();
         } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot("it is no tree: " + e.getMessage());
+            throw new DamagedSnapshot("its znodes do not form a valid tree: " + e.getMessage());
         }
         io.paddock.common.Path withoutAcl = UnknownAcl.findUser(tree);
         if (withoutAcl != null && !options.trustMissingAcls()) {
-            throw new DamagedSnapshot(
-                    "it lacks the ACL of " + withoutAcl + ", which was set while it was written, or was lost before."
-                            + " A server with -Dpaddock.trustMissingAcls=true takes it");
+            throw new DamagedSnapshot("it lacks the ACL of " + withoutAcl
+                    + "; that ACL was set while the snapshot was written, or was lost earlier. A server"
+                    + " started with -Dpaddock.trustMissingAcls=true accepts the snapshot");
         }
         Recovery.removeDeadEphemerals(tree);
         return tree;

@@ -64,7 +64,9 @@ public final class HistoryFiles {
         try {
             place = find(zxid, base.zxid());
         } catch (DamagedData damage) {
-            LOG.warn("The log cannot be cut, so the leader has to send everything: {}", damage.getMessage());
+            LOG.warn(
+                    "Cannot truncate the transaction log, so the leader must send a full snapshot: {}",
+                    damage.getMessage());
             return false;
         }
         if (place == null && base.zxid() != zxid) {
@@ -129,7 +131,7 @@ public final class HistoryFiles {
         Path folder = null;
         if (keepReplaced && !files.isEmpty()) {
             folder = Quarantine.newFolder(disk, directory, REPLACED);
-            LOG.info("The leader sent a whole snapshot. The files that it replaces are kept in {}", folder);
+            LOG.info("The leader sent a full snapshot. The replaced files are kept in {}", folder);
         }
         for (Path file : files) {
             if (folder == null) {

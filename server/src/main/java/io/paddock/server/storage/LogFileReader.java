@@ -262,7 +262,7 @@ final class LogFileReader implements Closeable {
         if (length == 0) {
             return zerosFrom(at)
                     ? new LogFileEnd(LogFileEnd.Kind.PADDING, at, "", true)
-                    : torn(at, "the length of a record is 0, and what follows is not only zeros");
+                    : torn(at, "the length of a record is 0, but non-zero bytes follow");
         }
         if (length < 0) {
             return unreasonable(at, length);
@@ -270,7 +270,7 @@ final class LogFileReader implements Closeable {
         if (length + 1L > left - LogFormat.PREFIX_BYTES) {
             return length > recordBytesMax
                     ? unreasonable(at, length)
-                    : torn(at, "a record of " + length + " bytes began, and the file ends before it does");
+                    : torn(at, "the file ends inside a record of " + length + " bytes");
         }
         sum(at, length);
         if (summedMark != LogFormat.END_MARK || summed != checksum) {

@@ -34,8 +34,8 @@ final class LogRepair {
         List<String> done = new ArrayList<>();
         TxnLogReader.Repairs repairs = reader.repairs();
         for (TxnLogReader.Repairs.Cut cut : repairs.cuts()) {
-            done.add(cut.file() + " ended in a record that was never completed (" + cut.why() + "): cut at byte "
-                    + cut.size());
+            done.add(
+                    cut.file() + " ended in an incomplete record (" + cut.why() + "): truncated at byte " + cut.size());
             try (DiskFile file = disk.edit(cut.file())) {
                 file.truncate(cut.size());
                 file.force();

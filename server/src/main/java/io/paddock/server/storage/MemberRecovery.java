@@ -57,9 +57,9 @@ public final class MemberRecovery {
         RecoveredState proven = reason == null ? null : proven(Quarantine.divergedAt(reason));
         if (proven != null) {
             LOG.warn(
-                    "This server had left the history of its leader: {}.\n"
-                            + "  Its disk has not, as all digests in the log show: so its memory was wrong. It goes on"
-                            + " with what the disk holds. If that happens again, have the memory of the machine tested.",
+                    "This server's data had diverged from the leader's: {}.\n"
+                            + "  All digests in the transaction log match, so only the data in memory was corrupt."
+                            + " Continuing with the data on disk. If this happens again, test the machine's RAM.",
                     reason.strip());
             quarantine.lift();
             return proven;
@@ -81,13 +81,15 @@ public final class MemberRecovery {
         }
         List<Path> folders = quarantine.setAside();
         LOG.error(
-                "The data of this server cannot be trusted: {}.\n"
-                        + "  {}. This server comes back without its vote, gets everything from the leader, and then votes"
-                        + " again.\n"
-                        + "  Nothing else is to be done if the others serve the right data. If they do not, as more of them"
-                        + " say the same, or were given older data: keep all copies, see which state is whole, move it back from its folder and remove {} there.",
+                "This server's data is corrupt or incomplete and has been quarantined: {}.\n"
+                        + "  {}. This server rejoins without voting, syncs a full snapshot from the leader, and"
+                        + " then votes again.\n"
+                        + "  No action is needed if the other servers have the correct data. If several servers"
+                        + " log this error, or the others were given older data: keep all copies, find the"
+                        + " intact copy, move it back from its quarantine directory, and remove {} on that"
+                        + " server.",
                 reason.strip(),
-                folders.isEmpty() ? "Its files were moved aside before" : "Its files are now in " + folders,
+                folders.isEmpty() ? "Its files were moved aside earlier" : "Its files are now in " + folders,
                 quarantine.marker());
         return recovery().lost();
     }
@@ -96,8 +98,8 @@ public final class MemberRecovery {
     private RecoveredState begin() throws IOException {
         if (votes && othersRestore && options.createEmpty() && recovery().findsNothing()) {
             LOG.info(
-                    "There are no data in {}: this server votes if the voters that it hears have none either, which begins a"
-                            + " new ensemble. Otherwise it gets everything from their leader first",
+                    "No data in {}. If the reachable voters have no data either, this server votes and"
+                            + " they form a new ensemble. Otherwise it first syncs from their leader",
                     snapDirectory);
             return recovery().lost().asFresh(); // The others know which it is (hazard H19).
         }
@@ -124,7 +126,8 @@ public final class MemberRecovery {
         if (!logs.isEmpty() && Zxid.epoch(logs.get(0).zxid()) > Zxid.epoch(snapshotZxid)) {
             throw DamagedData.lost(
                     "Transactions are missing between " + found.snapshot() + " and "
-                            + logs.get(0).path() + ": no digest in the log fits the tree. A log may have been removed"
+                            + logs.get(0).path()
+                            + ": no digest in the log matches the data tree. A log file may have been deleted"
                             + (othersRestore
                                     ? ""
                                     : ". If none was, start with -Dzookeeper.digest.enabled=false until the next snapshot"),

@@ -86,8 +86,9 @@ public final class Recovery {
         io.paddock.common.Path user = UnknownAcl.findUser(tree);
         if (user != null) {
             LOG.warn(
-                    "Neither snapshot nor log has the ACL of {}, and perhaps of others: nobody may use such a znode until"
-                            + " its ACL comes from a leader, or the super user sets one",
+                    "The ACL of {}, and perhaps of other znodes, is missing from the snapshot and the log."
+                            + " Access to such a znode is denied until a leader sends its ACL or the super user sets"
+                            + " one",
                     user);
         }
     }
@@ -168,7 +169,7 @@ public final class Recovery {
                 break;
             }
             if (!snapshot.looksComplete(disk)) {
-                LOG.warn("Skipping {}: it was never finished", snapshot.path());
+                LOG.warn("Skipping {}: the snapshot is incomplete", snapshot.path());
                 skip(snapshot);
                 continue;
             }
@@ -208,8 +209,8 @@ public final class Recovery {
     private void onLostAcl(String finding) throws DamagedSnapshot {
         if (!options.trustMissingAcls()) {
             throw new DamagedSnapshot(
-                    finding + ". Apache's server can lose a list when it starts: with"
-                            + " -Dpaddock.trustMissingAcls=true such znodes are loaded, and allow nothing until the super user sets their ACL");
+                    finding + ". ZooKeeper can lose an ACL when it starts. Set -Dpaddock.trustMissingAcls=true to"
+                            + " load such znodes; access to them is denied until the super user sets their ACL");
         }
     }
 
@@ -247,8 +248,8 @@ public final class Recovery {
         strays.addAll(SnapshotFile.strays(disk, snapDirectory));
         if (!strays.isEmpty()) {
             LOG.warn(
-                    "Copies are not read and stay where they are: {} in {}. Apache's server would load them as data: keep"
-                            + " them in another directory if it is to run here",
+                    "Ignoring copies of data files: {} in {}. ZooKeeper would load them as data, so move"
+                            + " them to another directory before you run ZooKeeper here",
                     strays,
                     logDirectory.equals(snapDirectory) ? logDirectory : logDirectory + " and " + snapDirectory);
         }

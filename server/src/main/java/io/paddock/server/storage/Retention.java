@@ -187,7 +187,10 @@ public final class Retention {
             known.put(snapshot.path(), bytes);
             return true;
         } catch (IOException e) {
-            LOG.warn("{} does not count as a snapshot to keep: {}", snapshot.path(), e.getMessage());
+            LOG.warn(
+                    "{} is unusable and does not count toward autopurge.snapRetainCount: {}",
+                    snapshot.path(),
+                    e.getMessage());
             return false;
         }
     }

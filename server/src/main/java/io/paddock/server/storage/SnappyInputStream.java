@@ -25,7 +25,7 @@ final class SnappyInputStream extends InputStream {
         this.file = new DataInputStream(file);
         byte[] magic = this.file.readNBytes(SnappyFraming.MAGIC.length);
         if (!Arrays.equals(magic, SnappyFraming.MAGIC)) {
-            throw new IOException("this is no stream of Snappy chunks");
+            throw new IOException("not a Snappy stream");
         }
         this.file.readInt();
         int compatible = this.file.readInt();

@@ -57,10 +57,10 @@ final class SnappyUnpacker {
         long size = 0;
         int at = 0;
         do {
-            require(at < Math.min(end, LENGTH_BYTES_MAX), "its length has no end");
+            require(at < Math.min(end, LENGTH_BYTES_MAX), "its length field is not terminated");
             size |= (in[at] & 0x7fL) << (7 * at);
         } while (in[at++] < 0);
-        require(size <= Math.min(bytesMax, (long) GROWTH_MAX * end), "it cannot be as long as it says");
+        require(size <= Math.min(bytesMax, (long) GROWTH_MAX * end), "its declared length is too large");
         if (size + SLACK_BYTES > out.length) {
             out = new byte[(int) size + SLACK_BYTES];
         }
@@ -97,7 +97,7 @@ final class SnappyUnpacker {
             }
             done += (int) length;
         }
-        require(done == size, "it is shorter than it says");
+        require(done == size, "it is shorter than its declared length");
     }
 
     private static long low(long value, int bytes) {
@@ -127,7 +127,7 @@ final class SnappyUnpacker {
 
     private static void require(boolean condition, String otherwise) throws IOException {
         if (!condition) {
-            throw new IOException("a Snappy chunk is damaged: " + otherwise);
+            throw new IOException("a Snappy chunk is corrupt: " + otherwise);
         }
     }
 }

@@ -80,7 +80,8 @@ final class SnapshotDraft implements AutoCloseable {
     void append(byte[] bytes, int from, int length) {
         if (!givenUp && position - forces.done() > UNFORCED_BYTES_MAX) {
             givenUp = true;
-            LOG.info("The disk does not keep up with the leader: the snapshot is written when all of it has come");
+            LOG.info("The disk is slower than the leader's snapshot transfer; the snapshot will be written"
+                    + " after the transfer");
         }
         if (givenUp) {
             return;
@@ -138,7 +139,7 @@ final class SnapshotDraft implements AutoCloseable {
     private void fail(IOException cause) {
         givenUp = true;
         LOG.warn(
-                "{} cannot be written: {}. The snapshot is written anew when all of it has come",
+                "Cannot write {}: {}. The snapshot will be written again after the transfer from the" + " leader",
                 path,
                 cause.toString());
     }

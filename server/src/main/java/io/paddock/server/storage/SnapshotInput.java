@@ -142,7 +142,7 @@ final class SnapshotInput {
         need(SnapshotFormat.SEAL_BYTES);
         long found = peekInt64(0);
         if (found != computed || peekInt32(8) != 1 || buffer[position + 12] != '/') {
-            throw new DamagedSnapshot("the seal at byte " + streamPosition() + " is 0x" + Long.toHexString(found)
+            throw new DamagedSnapshot("the checksum at byte " + streamPosition() + " is 0x" + Long.toHexString(found)
                     + ", but the bytes before it have the checksum 0x" + Long.toHexString(computed));
         }
         position += SnapshotFormat.SEAL_BYTES;

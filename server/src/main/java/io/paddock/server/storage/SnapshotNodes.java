@@ -57,8 +57,7 @@ final class SnapshotNodes {
         try {
             sink.endOfNodes();
         } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot(
-                    "a znode before byte " + in.streamPosition() + " cannot be there: " + e.getMessage());
+            throw new DamagedSnapshot("a znode before byte " + in.streamPosition() + " is invalid: " + e.getMessage());
         }
         in.skip(END_BYTES);
     }
@@ -97,7 +96,7 @@ final class SnapshotNodes {
                     start + dataEnd + Long.BYTES);
         } catch (IllegalArgumentException e) {
             throw new DamagedSnapshot("the znode at byte " + in.streamPosition()
-                    + ", or one shortly before, cannot be there: " + e.getMessage());
+                    + ", or one shortly before, is invalid: " + e.getMessage());
         }
         in.skip(dataEnd + BEHIND_DATA_BYTES);
     }
@@ -112,7 +111,7 @@ final class SnapshotNodes {
         if (acls.containsKey(id)) {
             return;
         }
-        String lacks = " has the ACL " + id + ", which is not in the table";
+        String lacks = " has the ACL " + id + ", which is not in the ACL table";
         if (id <= 0) {
             throw new DamagedSnapshot("the znode at byte " + in.streamPosition() + lacks);
         }

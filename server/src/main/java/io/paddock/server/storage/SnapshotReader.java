@@ -123,11 +123,12 @@ public final class SnapshotReader {
         try {
             sink.tree.restored();
         } catch (IllegalArgumentException e) {
-            throw new DamagedSnapshot("it is no tree: " + e.getMessage());
+            throw new DamagedSnapshot("its znodes do not form a valid tree: " + e.getMessage());
         }
         if (firstLost.get() != null) {
             LOG.warn(
-                    "In the snapshot of the leader {}. Nobody may use such znodes at this server until the super user sets their ACL",
+                    "Missing ACL in the leader's snapshot: {}. This server denies access to such znodes"
+                            + " until the super user sets their ACL",
                     firstLost.get());
             onLostAcls.run();
         }
@@ -250,7 +251,8 @@ public final class SnapshotReader {
         boolean digest = left == SnapshotFormat.DIGEST_SECTION_BYTES || left == both;
         boolean last = left == SnapshotFormat.LAST_ZXID_SECTION_BYTES || left == both;
         if (left != 0 && !digest && !last) {
-            throw new DamagedSnapshot((left > both ? "more than " + both : left) + " bytes follow the first seal");
+            throw new DamagedSnapshot(
+                    (left > both ? "more than " + both : left) + " unexpected bytes follow the first checksum");
         }
         long digestZxid = 0;
         int digestVersion = 0;

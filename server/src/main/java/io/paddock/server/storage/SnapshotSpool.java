@@ -62,8 +62,8 @@ public final class SnapshotSpool {
             file.write(position, bytes);
         } catch (IOException e) {
             throw new IOException(
-                    "this server cannot write it to " + path + ": " + e.getMessage()
-                            + ". Make room on that disk, or give it a heap of three times its data",
+                    "cannot write the leader's snapshot to " + path + ": " + e.getMessage()
+                            + ". Free space on that disk, or give this server a heap of 3 times its data size",
                     e);
         }
     }
@@ -96,8 +96,7 @@ public final class SnapshotSpool {
             }
             return tree;
         } catch (IOException e) {
-            throw new IOException(
-                    "the snapshot that the leader has sent cannot be loaded from " + path + ": " + e.getMessage(), e);
+            throw new IOException("cannot load the leader's snapshot from " + path + ": " + e.getMessage(), e);
         } finally {
             discard();
         }

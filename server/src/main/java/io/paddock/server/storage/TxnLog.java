@@ -132,7 +132,7 @@ public final class TxnLog implements Closeable {
         needSound();
         if (zxid < lastZxid) {
             throw new IllegalArgumentException("transaction " + Zxid.toHex(zxid) + " was to be logged after "
-                    + Zxid.toHex(lastZxid) + ": a log never goes back");
+                    + Zxid.toHex(lastZxid) + ": zxids in the log must increase");
         }
         try {
             if (file == null || rollPending && zxid > lastZxid) {
@@ -144,7 +144,7 @@ public final class TxnLog implements Closeable {
                 write(false);
             }
         } catch (IOException e) {
-            throw fail("writing to", e);
+            throw fail("write", e);
         }
         int blocks = buffer.wholeBlocks();
         buffer.add(payload, length);
@@ -203,7 +203,7 @@ public final class TxnLog implements Closeable {
             onlyLeftOver = withoutLastBlock;
             reportIfSlow(tookNanos / 1_000_000);
         } catch (IOException e) {
-            throw fail("forcing", e);
+            throw fail("fsync", e);
         }
         if (options.forceSync() && written - marked >= ForcedMark.STRIDE_BYTES) {
             marked = written;
@@ -311,11 +311,12 @@ public final class TxnLog implements Closeable {
         try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
             if (reader.next() || reader.findRecordBehindEnd(log.zxid() - 1) != null) {
                 throw new StorageFailure(
-                        "The transaction log " + log.path() + " exists and holds records; it was to be made new for"
-                                + " transaction " + Zxid.toHex(log.zxid()) + ".\n"
+                        "The transaction log " + log.path()
+                                + " already contains records, but the server needs to create it for transaction "
+                                + Zxid.toHex(log.zxid()) + ".\n"
                                 + "  This server stopped rather than overwrite them.\n"
-                                + "  Another server may be working in this directory, or the file was copied there:"
-                                + " keep a copy of the directory, then find out where the file comes from.",
+                                + "  Another server may be using this directory, or the file was copied here. Back up"
+                                + " the directory, then find out where the file came from.",
                         null);
             }
         }
@@ -354,7 +355,9 @@ public final class TxnLog implements Closeable {
                 file.close();
             } catch (IOException e) {
                 LOG.warn(
-                        "Closing {} failed: {}. All that was acknowledged had been forced before.", path, e.toString());
+                        "Closing {} failed: {}. All acknowledged transactions were already fsynced.",
+                        path,
+                        e.toString());
             }
             file = null;
         }
@@ -368,12 +371,12 @@ public final class TxnLog implements Closeable {
 
     private StorageFailure fail(String what, IOException cause) {
         failure = new StorageFailure(
-                "The transaction log " + path + " cannot be used any more: " + what + " it failed: "
+                "The transaction log " + path + " cannot be used any more: " + what + " failed: "
                         + cause.getMessage()
                         + ".\n  Transactions up to " + Zxid.toHex(forcedZxid)
-                        + " are on disk. Later ones were not acknowledged by this server.\n"
-                        + "  This server stops. Check the disk and its free space (" + directory
-                        + "), then start it again.",
+                        + " are on disk. This server did not acknowledge later transactions.\n"
+                        + "  This server stops. Check whether the disk is full or failing (" + directory
+                        + "), then restart the server.",
                 cause);
         return failure;
     }

@@ -254,7 +254,7 @@ public final class TxnLogReader implements Closeable {
                     tear.log,
                     tear.end,
                     lastZxid,
-                    "the newer log " + where.path().getFileName() + " goes on with " + Zxid.toHex(zxid)
+                    "the newer log " + where.path().getFileName() + " continues with " + Zxid.toHex(zxid)
                             + (offset == 0 ? "" : " at byte " + offset));
         }
     }

@@ -53,12 +53,12 @@ record Console(InputStream in, TextOutput out, PrintStream err, Progress progres
             if (String.valueOf(e.getMessage()).contains("Broken pipe")) {
                 return 0; // "| head" has seen enough.
             }
-            err.println("Reading or writing failed: " + e);
+            err.println("I/O error: " + e);
             return Failure.FAILED;
         } catch (OutOfMemoryError e) {
-            err.println(
-                    "This needs more memory than the " + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MB that Java may take. Set JVMFLAGS=-Xmx8g, for example, and call it again.");
+            err.println("Out of memory: the Java heap is limited to "
+                    + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MB. Raise the limit, for example with JVMFLAGS=-Xmx8g, and run the command again.");
             return Failure.FAILED;
         }
     }

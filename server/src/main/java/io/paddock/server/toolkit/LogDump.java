@@ -82,8 +82,9 @@ final class LogDump {
                     whole ? Failure.MISUSED : Failure.FAILED,
                     whole
                             ? "Invalid magic number for " + file.getFileName()
-                            : file + " has " + bytes + " bytes, less than the header of a log: it was made and never"
-                                    + " written. If it is the newest log it can go.");
+                            : file + " has " + bytes
+                                    + " bytes, less than a log header: the file was created but never written. If it is the"
+                                    + " newest log, you can delete it.");
         }
     }
 
@@ -136,7 +137,7 @@ final class LogDump {
                     .append(payload.length)
                     .append(" bytes at byte ")
                     .append(log.offset())
-                    .append(" that are no transaction: ")
+                    .append(" are not a valid transaction: ")
                     .append(e.getMessage())
                     .append('\n');
         }
@@ -184,7 +185,9 @@ final class LogDump {
                 answer = answers.next();
             } catch (NoSuchElementException e) {
                 throw new Failure(
-                        Failure.FAILED, "\nNobody answers. -y fixes all without asking. No file was written.");
+                        Failure.FAILED,
+                        "\nNo answer on standard input. Use -y to fix all errors without asking. No file was"
+                                + " written.");
             }
             switch (Character.toUpperCase(answer.charAt(0))) {
                 case 'Y' -> {

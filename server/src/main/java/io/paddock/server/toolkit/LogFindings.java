@@ -11,15 +11,16 @@ final class LogFindings {
 
     /** The end of a log that a crash has left: no damage. */
     static String torn(Path file, InspectedLog.Finding finding) {
-        return file + " ends at byte " + finding.offset() + " in a record that was never completed (" + finding.detail()
-                + ").\n  That is how a crash leaves the newest log. A server goes on from the record before"
-                + lastGood(finding) + "; nothing that was answered is lost.";
+        return file + " ends at byte " + finding.offset() + " in an incomplete record (" + finding.detail()
+                + ").\n  This is normal for the newest log after a crash. The server recovers up to the"
+                + " previous record"
+                + lastGood(finding) + "; no acknowledged write is lost.";
     }
 
     /** @param repairable whether the transaction itself can be read */
     static String damaged(Path file, InspectedLog.Finding finding, boolean repairable) {
         StringBuilder text =
-                new StringBuilder(file + " is damaged at byte " + finding.offset() + ": " + finding.detail() + ".\n");
+                new StringBuilder(file + " is corrupt at byte " + finding.offset() + ": " + finding.detail() + ".\n");
         if (finding.lastGoodZxid() < 0) {
             text.append("  No transaction before it can be read");
         } else {
@@ -31,24 +32,27 @@ final class LogFindings {
                     .append(" follows at byte ")
                     .append(finding.behind().offset());
         }
-        text.append(".\n  If another member of the ensemble has its data: start this one with an empty directory.\n");
+        text.append(".\n  If another server of the ensemble has intact data: start this server with an"
+                + " empty data directory.\n");
         if (repairable) {
-            text.append("  If none has: -r writes a copy in which this is repaired.");
+            text.append("  Otherwise: -r writes a repaired copy.");
         } else if (finding.lastGoodZxid() >= 0) {
-            text.append("  If none has, and what follows may be lost: -c -z ")
+            text.append("  Otherwise, if losing the later transactions is acceptable: -c -z ")
                     .append(Zxid.toHex(finding.lastGoodZxid()))
-                    .append(" writes a copy that ends before it.");
+                    .append(" writes a copy that is truncated before the corruption.");
         } else {
-            text.append("  If none has: restore a backup.");
+            text.append("  Otherwise: restore a backup.");
         }
         return text.toString();
     }
 
     static String wrongChecksums(Path file, int count) {
         return file + " holds " + count + (count == 1 ? " transaction" : " transactions")
-                + " with a wrong checksum: a server does not start with it.\n"
-                + "  If another member of the ensemble has its data: start this one with an empty directory.\n"
-                + "  If none has: -r writes a copy with right checksums. Look whether the data are, too.";
+                + " with a wrong checksum: a server cannot start from this log.\n"
+                + "  If another server of the ensemble has intact data: start this server with an empty"
+                + " data directory.\n"
+                + "  Otherwise: -r writes a copy with recomputed checksums. It does not repair the data,"
+                + " so check those transactions.";
     }
 
     private static String lastGood(InspectedLog.Finding finding) {

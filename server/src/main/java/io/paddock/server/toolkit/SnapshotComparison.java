@@ -85,8 +85,7 @@ public final class SnapshotComparison {
             return Integer.parseInt(call.getOptionValue(name));
         } catch (NumberFormatException e) {
             throw new Failure(
-                    Failure.MISUSED,
-                    "--" + name + " is '" + call.getOptionValue(name) + "', and has to be a whole number.");
+                    Failure.MISUSED, "--" + name + " is '" + call.getOptionValue(name) + "'; expected an integer.");
         }
     }
 

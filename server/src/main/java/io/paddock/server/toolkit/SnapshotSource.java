@@ -38,8 +38,9 @@ final class SnapshotSource {
     }
 
     private static String damage(Path file, String detail) {
-        return "Snapshot " + file + " is damaged: " + detail + ".\n"
-                + "  A server does not use it: it starts from the one before, if the logs reach back to that one.\n"
-                + "  If they do not: take a snapshot of another member of the ensemble, or a backup.";
+        return "Snapshot " + file + " is corrupt: " + detail + ".\n"
+                + "  The server skips this snapshot and starts from the previous one, if the transaction"
+                + " logs reach back that far.\n"
+                + "  Otherwise: use a snapshot from another server of the ensemble, or restore a backup.";
     }
 }

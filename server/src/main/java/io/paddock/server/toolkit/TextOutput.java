@@ -54,6 +54,6 @@ final class TextOutput {
     @SuppressWarnings("resource") // Standard output is not ours to close.
     private static void failAgain() throws IOException {
         new FileOutputStream(FileDescriptor.out).write('\n');
-        throw new IOException("standard output has failed");
+        throw new IOException("cannot write to standard output");
     }
 }

@@ -57,7 +57,7 @@ public final class TxnLogToolkit {
             throw new Failure(Failure.FAILED, "File doesn't exist or not readable: " + file);
         }
         if (Files.isDirectory(file)) {
-            throw new Failure(Failure.FAILED, "This is a directory, and one log is needed: " + file);
+            throw new Failure(Failure.FAILED, "Expected a transaction log file, but this is a directory: " + file);
         }
         long zxid = call.hasOption('c') && call.hasOption('z') ? zxid(call.getOptionValue('z')) : -1;
         console.progress().begin("Reading " + file.getFileName(), Files.size(file));
@@ -79,7 +79,7 @@ public final class TxnLogToolkit {
             return Long.decode(text);
         } catch (NumberFormatException e) {
             throw new Failure(
-                    Failure.FAILED, "'" + text + "' is no zxid: write it as 0x100000007, or as a decimal number.");
+                    Failure.FAILED, "'" + text + "' is not a zxid: write it as 0x100000007, or as a decimal number.");
         }
     }
 }

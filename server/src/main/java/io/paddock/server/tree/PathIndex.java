@@ -147,7 +147,7 @@ final class PathIndex {
             if ((int) (slots[i] >>> 32) == tag && znodes.areTwins((int) slots[i] - 1, n)) {
                 byte[] path = new byte[znodes.pathLength(n)];
                 znodes.writePath(n, path.length, path);
-                throw new IllegalArgumentException(Path.ofUtf8(path) + " is there twice");
+                throw new IllegalArgumentException(Path.ofUtf8(path) + " occurs twice");
             }
         }
     }

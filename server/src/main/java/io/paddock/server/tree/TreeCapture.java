@@ -32,8 +32,9 @@ public final class TreeCapture implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         private Outgrown(long keptBytes) {
-            super("znodes of " + (keptBytes >> 20)
-                    + " MB were replaced meanwhile, and the heap has no room for more of them");
+            super((keptBytes >> 20)
+                    + " MB of znodes changed during the snapshot, and the heap is too full to keep more old"
+                    + " versions");
         }
     }
 

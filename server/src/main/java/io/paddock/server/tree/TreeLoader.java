@@ -132,7 +132,7 @@ public final class TreeLoader {
         fillIndex();
         Path restored = Path.ofUtf8(Arrays.copyOfRange(in, path, path + pathLength));
         if (restored.isRoot() && hasRoot) {
-            throw new IllegalArgumentException("the root is there twice");
+            throw new IllegalArgumentException("the root occurs twice");
         }
         hasRoot |= restored.isRoot();
         tree.restore(

@@ -202,7 +202,7 @@ final class TreeWriter {
         }
         long hash = index.hash(path.utf8(), 0, path.length());
         if (index.find(hash, path.utf8(), path.length()) != Znodes.NONE) {
-            throw new IllegalArgumentException(path + " is there already");
+            throw new IllegalArgumentException(path + " already exists");
         }
         load(data, acl, stat);
         return add(parent, path.utf8(), path.lastSlash(), hash);
@@ -210,7 +210,7 @@ final class TreeWriter {
 
     private int restoreRoot(byte[] data, List<Acl> acl, StatPersisted stat) {
         if (size > 1) {
-            throw new IllegalArgumentException("the root is there already");
+            throw new IllegalArgumentException("the root already exists");
         }
         byte[] bare = znodes.packed(Znodes.ROOT);
         owned.remove(Znode.owner(bare), Znodes.ROOT);

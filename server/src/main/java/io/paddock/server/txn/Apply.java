@@ -103,7 +103,7 @@ public final class Apply {
         } else if (txn instanceof Txn.Check) {
             return Outcome.done(OpCode.CHECK); // It changes nothing.
         }
-        throw new IllegalStateException("nobody applies a transaction of type " + txn.type());
+        throw new IllegalStateException("cannot apply a transaction of type " + txn.type());
     }
 
     private Outcome create(TxnHeader header, Txn.Create create) {

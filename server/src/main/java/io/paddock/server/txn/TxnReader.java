@@ -31,7 +31,8 @@ final class TxnReader {
             case CREATE_SESSION -> new Txn.CreateSession(in.int32());
             case CLOSE_SESSION -> closeSession(in);
             default ->
-                throw new MalformedRecord("the transaction has the type " + type.code() + ", which is no transaction");
+                throw new MalformedRecord(
+                        "the transaction has the type " + type.code() + ", which is not a transaction type");
         };
     }
 
@@ -87,7 +88,7 @@ final class TxnReader {
             return new Txn.CloseSession(null);
         }
         throw new MalformedRecord("the closeSession has " + in.remaining()
-                + " bytes behind its header that are neither paths nor a digest");
+                + " bytes after its header that are neither paths nor a digest");
     }
 
     private static List<Path> pathsOrNull(WireInput in) {

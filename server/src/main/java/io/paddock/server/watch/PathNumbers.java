@@ -172,7 +172,7 @@ final class PathNumbers {
             return number;
         }
         if (limit > Links.MAX_NUMBER) {
-            throw new IllegalStateException("One event loop can watch " + limit + " paths and no more");
+            throw new IllegalStateException("Too many watched paths: the limit is " + limit + " per event loop");
         }
         if (limit == places.length) {
             places = Arrays.copyOf(places, Links.larger(limit));

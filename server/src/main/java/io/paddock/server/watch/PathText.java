@@ -238,7 +238,7 @@ final class PathText {
     private int addPage(byte[] page) {
         if (freePageCount == 0 && pageLimit == LONG_PLACES >>> positionBits) {
             throw new IllegalStateException("The watched paths of one event loop fill " + pageLimit + " pages of "
-                    + pageBytes + " bytes, which is the most that can be numbered");
+                    + pageBytes + " bytes, which is the limit");
         }
         int number = freePageCount > 0 ? freePages[--freePageCount] : pageLimit++;
         if (number >= pages.length) {

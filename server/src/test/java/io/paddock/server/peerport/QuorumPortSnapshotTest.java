@@ -396,8 +396,7 @@ class QuorumPortSnapshotTest {
                 String why = links.learnerTold
                         .await(Told.Unlinked.class, told -> told.link() == link)
                         .why();
-                assertThat(why)
-                        .contains("the snapshot that it sends is not usable: the znode at byte", "cannot be there");
+                assertThat(why).contains("the snapshot that it sends is not usable: the znode at byte", "is invalid");
                 assertThat(links.learnerTold.all(Told.Packet.class)).isEmpty();
             }
         }

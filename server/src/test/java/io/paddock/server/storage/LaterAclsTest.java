@@ -71,7 +71,8 @@ class LaterAclsTest {
     void whatNoLaterTransactionCanExplainIsDamageInAFile(long id, long czxid, int aversion) {
         add("/created", 6, ZXID + 1, 0);
         add("/damaged", id, czxid, aversion);
-        assertThatThrownBy(this::readAsFile).hasMessageEndingWith("has the ACL " + id + ", which is not in the table");
+        assertThatThrownBy(this::readAsFile)
+                .hasMessageEndingWith("has the ACL " + id + ", which is not in the ACL table");
     }
 
     @Test

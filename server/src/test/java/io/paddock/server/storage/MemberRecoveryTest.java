@@ -27,7 +27,7 @@ class MemberRecoveryTest {
         assertThat(disk.list(Records.LOGS.resolve("quarantine-1")))
                 .containsExactly("currentEpoch", "log.1", "snapshot.0");
         assertThat(quarantine.reason())
-                .contains("log.1 is damaged at byte", "first one lost is 0x2")
+                .contains("log.1 is corrupt at byte", "first lost transaction is 0x2")
                 .doesNotContain("This server stopped");
     }
 
@@ -58,7 +58,7 @@ class MemberRecoveryTest {
     @Test
     void aMemberWhoseOthersAreNoQuorumRefusesAsAServerThatIsAlone() throws Exception {
         damage();
-        assertThatThrownBy(() -> run(false)).isInstanceOf(DamagedData.class).hasMessageContaining("log.1 is damaged");
+        assertThatThrownBy(() -> run(false)).isInstanceOf(DamagedData.class).hasMessageContaining("log.1 is corrupt");
         assertThat(disk.list(Records.LOGS)).contains("log.1", "snapshot.0").doesNotContain("paddock.quarantine");
         quarantine.declare("its tree is another one");
         assertThatThrownBy(() -> run(false))
@@ -131,7 +131,7 @@ class MemberRecoveryTest {
                 assertThat(state.fresh()).isTrue();
                 assertThat(disk.list(Records.LOGS)).isEmpty();
             }
-            assertThat(log.lines().get(0)).asString().startsWith("INFO There are no data in " + Records.LOGS);
+            assertThat(log.lines().get(0)).asString().startsWith("INFO No data in " + Records.LOGS);
         }
         assertThat(run(false).lastZxid())
                 .as("the others are no majority without it")
@@ -167,7 +167,7 @@ class MemberRecoveryTest {
         }
         assertThatThrownBy(() -> run(false, true))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContainingAll("A log may have been removed", "-Dzookeeper.digest.enabled=false");
+                .hasMessageContainingAll("A log file may have been deleted", "-Dzookeeper.digest.enabled=false");
         assertThat(run(false, false).lastZxid()).isEqualTo(Zxid.of(2, 3));
     }
 

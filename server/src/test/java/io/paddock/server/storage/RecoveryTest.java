@@ -238,7 +238,7 @@ class RecoveryTest {
         disk.delete(FILES.resolve("log.2"));
         assertThatThrownBy(() -> recover(disk))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("after 0x1 comes 0x3");
+                .hasMessageContaining("zxid 0x1 is followed by 0x3");
     }
 
     @Test
@@ -256,9 +256,9 @@ class RecoveryTest {
         assertThatThrownBy(() -> recover(disk))
                 .isInstanceOf(DamagedData.class)
                 .hasMessageContaining(newest.toString())
-                .hasMessageContaining("ends at 0x1")
-                .hasMessageContaining("proves that 0x3 was applied")
-                .hasMessageContaining("the first one lost is 0x2")
+                .hasMessageContaining("end at 0x1")
+                .hasMessageContaining("shows that 0x3 was applied")
+                .hasMessageContaining("the first lost transaction is 0x2")
                 .hasMessageContaining("move " + newest);
         assertThat(disk.list(FILES)).as("nothing was changed").contains("log.1", "snapshot.1", "snapshot.3");
         disk.delete(newest);
@@ -270,7 +270,7 @@ class RecoveryTest {
         disk.create(FILES.resolve("snapshot.5")).close();
         assertThatThrownBy(() -> recover(disk))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("proves that 0x5 was applied");
+                .hasMessageContaining("shows that 0x5 was applied");
         disk.delete(FILES.resolve("snapshot.5"));
         for (String name : List.of("snapshot.0", "snapshot.200000000", "snapshot.7.tmp")) {
             disk.create(FILES.resolve(name)).close();
@@ -287,7 +287,7 @@ class RecoveryTest {
         disk.delete(FILES.resolve("log.1"));
         assertThatThrownBy(() -> recover(disk))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("snapshot.0.bak, which no server names so")
+                .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
                 .hasMessageContaining("as snapshot.0.");
         assertThat(disk.list(FILES)).as("nothing was changed").containsExactly("snapshot.0.bak");
         disk.rename(FILES.resolve("snapshot.0.bak"), FILES.resolve("snapshot.before-upgrade"));
@@ -305,7 +305,7 @@ class RecoveryTest {
                     trustEmpty, true, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
             assertThatThrownBy(() -> new Recovery(disk, FILES, FILES, options).run())
                     .isInstanceOf(DamagedData.class)
-                    .hasMessageContaining("snapshot.0.bak, which no server names so")
+                    .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
                     .hasMessageContaining("as snapshot.0.");
         }
         disk.rename(FILES.resolve("snapshot.0.bak"), FILES.resolve("snapshot.0"));
@@ -321,9 +321,9 @@ class RecoveryTest {
         server.log.close();
         assertThatThrownBy(() -> recover(disk))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("log.1 is damaged at byte")
+                .hasMessageContaining("log.1 is corrupt at byte")
                 .hasMessageContaining("unknown type 77")
-                .hasMessageContaining("first one lost is 0x2");
+                .hasMessageContaining("first lost transaction is 0x2");
     }
 
     /** Bodies that no server wrote, with the right checksum: each is applied or named, and nothing else escapes. */
@@ -355,7 +355,7 @@ class RecoveryTest {
             try {
                 recover(small);
             } catch (DamagedData damage) {
-                assertThat(damage).hasMessageContaining("transaction 0x2 is right, but");
+                assertThat(damage).hasMessageContaining("transaction 0x2 is correct, but");
                 damaged++;
             }
         }

@@ -110,7 +110,7 @@ class RenamedCopyTest {
         disk.rename(FILES.resolve("snapshot.5"), FILES.resolve("snapshot.20261221"));
         assertThatThrownBy(this::recover)
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("snapshot.20261221, which no server names so")
+                .hasMessageContaining("snapshot.20261221 (not a valid snapshot file name)")
                 .hasMessageContaining("as snapshot.5.");
     }
 

@@ -180,7 +180,7 @@ class SnapshotTest {
         int quota = new String(whole, StandardCharsets.ISO_8859_1).indexOf("/zookeeper");
         whole[quota + 1] = 'y';
         assertThatThrownBy(() -> SnapshotReader.read(new ByteArrayInputStream(whole), 1, 0))
-                .hasMessageContaining("cannot be there");
+                .hasMessageContaining("is invalid");
     }
 
     @Test

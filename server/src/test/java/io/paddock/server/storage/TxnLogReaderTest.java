@@ -50,7 +50,7 @@ class TxnLogReaderTest {
             0           | 1,2,3 2,3,4                           | 1,2,3,4
             2           | 1,2,3 2,3,4                           | 3,4
             0           | 5,6 1                                 | missing
-            0           | 1,2,3,2                               | goes back
+            0           | 1,2,3,2                               | out of order
             # An error may repeat its predecessor's zxid.
             0           | 1,e1,2,e2,e2 3                        | 1,1,2,2,2,3
             # No server begins two files with one zxid: the second is a copy.
@@ -81,7 +81,7 @@ class TxnLogReaderTest {
         file(2, Records.of(2, 41));
         assertThatThrownBy(() -> Records.recover(disk, 0))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("Two histories");
+                .hasMessageContaining("two different histories");
     }
 
     @Test
@@ -95,9 +95,9 @@ class TxnLogReaderTest {
                 .hasMessageContaining(log.toString())
                 .hasMessageContaining("at byte " + third)
                 .hasMessageContaining("last good transaction before it is 0x2")
-                .hasMessageContaining("first one lost is 0x3")
+                .hasMessageContaining("first lost transaction is 0x3")
                 .hasMessageContaining("valid transaction 0x4 follows at byte " + (third + RECORD))
-                .hasMessageContaining("start this server alone on another copy");
+                .hasMessageContaining("Start a standalone server on a second copy");
     }
 
     @Test
@@ -130,8 +130,8 @@ class TxnLogReaderTest {
         write("4", "5");
         assertThatThrownBy(() -> Records.recover(disk, 0))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("log.1 is damaged at byte " + (LogFormat.HEADER_BYTES + 2 * RECORD))
-                .hasMessageContaining("the newer log log.4 goes on with 0x4");
+                .hasMessageContaining("log.1 is corrupt at byte " + (LogFormat.HEADER_BYTES + 2 * RECORD))
+                .hasMessageContaining("the newer log log.4 continues with 0x4");
     }
 
     @Test
@@ -183,7 +183,7 @@ class TxnLogReaderTest {
         }
         assertThatThrownBy(() -> Records.recover(disk, 0))
                 .isInstanceOf(DamagedData.class)
-                .hasMessageContaining("first one lost is 0x3; the valid transaction 0x5 follows");
+                .hasMessageContaining("first lost transaction is 0x3; the valid transaction 0x5 follows");
     }
 
     @Test

@@ -136,7 +136,7 @@ class TxnLogTest {
         assertThatThrownBy(() -> log.append(7, Records.of(7, 10)))
                 .isInstanceOf(StorageFailure.class)
                 .hasMessageContaining("log.7")
-                .hasMessageContaining("holds records");
+                .hasMessageContaining("already contains records");
         assertThat(Records.recover(disk, 6)).containsExactly(7L, 8L);
     }
 

@@ -24,7 +24,7 @@ class SnapshotToolsTest {
         Called look = Called.program(SnapshotToolkit::run, whole);
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out()).isEqualTo(expected);
-        assertThat(look.err()).startsWith("Snapshot " + whole + " is damaged: the seal at byte ");
+        assertThat(look.err()).startsWith("Snapshot " + whole + " is corrupt: the checksum at byte ");
     }
 
     @Test
@@ -34,7 +34,7 @@ class SnapshotToolsTest {
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out()).isEmpty();
         assertThat(look.err())
-                .startsWith("Snapshot " + cut + " is damaged: it ends after 2467 bytes, within a record.\n");
+                .startsWith("Snapshot " + cut + " is corrupt: it ends after 2467 bytes, within a record.\n");
     }
 
     @Test

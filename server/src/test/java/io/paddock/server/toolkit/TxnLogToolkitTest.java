@@ -50,7 +50,7 @@ class TxnLogToolkitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"abort, 0, Recovery aborted.", "'', 1, Nobody answers."})
+    @CsvSource({"abort, 0, Recovery aborted.", "'', 1, No answer on standard input."})
     void aRepairThatIsBrokenOffLeavesNoFile(String answer, int exitCode, String message) throws IOException {
         Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
         Called repair = Called.withAnswers(answer, TxnLogToolkit::run, "-r", log);
@@ -114,7 +114,7 @@ class TxnLogToolkitTest {
         assertThat(look.exitCode()).isEqualTo(1);
         assertThat(look.out())
                 .contains(
-                        "\nCRC ERROR - 48 bytes at byte 16 that are no transaction: the transaction has the unknown type 99\n")
+                        "\nCRC ERROR - 48 bytes at byte 16 are not a valid transaction: the transaction has the unknown type 99\n")
                 .endsWith("\nEOF reached after 52 txns.\n");
     }
 

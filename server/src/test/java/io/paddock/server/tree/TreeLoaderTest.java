@@ -94,7 +94,7 @@ class TreeLoaderTest {
         }
         assertThatThrownBy(loader::end)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("/a is there twice");
+                .hasMessageContaining("/a occurs twice");
     }
 
     @Test
@@ -104,7 +104,7 @@ class TreeLoaderTest {
         TreeLoader twice = new TreeLoader(Tree.empty(2), 5);
         load(twice, Path.ROOT, null, null, STAT);
         assertThatThrownBy(() -> load(twice, Path.ROOT, null, null, STAT))
-                .hasMessageContaining("the root is there twice");
+                .hasMessageContaining("the root occurs twice");
     }
 
     @Test

@@ -48,7 +48,7 @@ class QuarantineTest {
                 }
             }
             assertThat(ensemble.server(follower).log())
-                    .contains("The data of this server cannot be trusted", "is damaged at byte")
+                    .contains("This server's data is corrupt or incomplete", "is corrupt at byte")
                     .contains("Its files are now in");
             assertThat(files(data.resolve("quarantine-1"), "log.")).isNotEmpty();
             assertThat(data.resolve("paddock.quarantine")).doesNotExist();

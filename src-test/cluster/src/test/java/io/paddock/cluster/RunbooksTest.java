@@ -76,7 +76,7 @@ class RunbooksTest {
 
         create("/third");
         expectEverywhere("/first", "/second", "/third");
-        assertThat(ensemble.server(cleaned).log()).contains("A log may have been removed");
+        assertThat(ensemble.server(cleaned).log()).contains("A log file may have been deleted");
     }
 
     private void create(String path) throws Exception {

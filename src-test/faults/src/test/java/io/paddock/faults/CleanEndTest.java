@@ -50,7 +50,7 @@ class CleanEndTest {
             workload.resume();
             assertThat(server.log())
                     .contains("Stopping", "Stopped")
-                    .doesNotContain("ERROR", "Exception", "\tat ", "never completed", ": removed");
+                    .doesNotContain("ERROR", "Exception", "\tat ", "incomplete record", ": removed");
         }
     }
 

@@ -118,14 +118,17 @@ class DamagedDataTest {
             Printed printed = Printed.by(server);
             assertThat(printed.errors()).as(printed.text()).hasSize(2);
             assertThat(printed.errors().get(0))
-                    .contains(data.resolve("version-2").toString(), "This server stopped", "keep a copy");
+                    .contains(
+                            data.resolve("version-2").toString(),
+                            "This server stopped",
+                            "back up every server's data directory");
             assertThat(printed.errors().get(1)).contains("Exiting JVM with code 1");
             printed.hasNoStackTrace();
             Matcher place = PLACE.matcher(fixture.expect().path("reason").asText());
             if (place.find()) {
                 assertThat(printed.errors().get(0))
-                        .contains(place.group(1) + " is damaged at byte " + place.group(2))
-                        .contains("last good transaction", "first one lost");
+                        .contains(place.group(1) + " is corrupt at byte " + place.group(2))
+                        .contains("last good transaction", "first lost transaction");
             }
         }
         assertThat(contents(data)).as("nothing is changed").isEqualTo(before);

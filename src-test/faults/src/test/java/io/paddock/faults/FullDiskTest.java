@@ -117,7 +117,7 @@ class FullDiskTest {
                 eventually(
                         SOON,
                         () -> assertThat(server.log())
-                                .contains("could not be written: No space left on device. Nothing is lost"));
+                                .contains("Cannot write snapshot 0x", ": No space left on device. No data is lost"));
                 workload.awaitAcknowledged(200);
                 try (Stream<Path> files = Files.list(disk.directory().resolve("data/version-2"))) {
                     assertThat(files.map(file -> file.getFileName().toString()))
@@ -170,7 +170,7 @@ class FullDiskTest {
         assertThat(printed.errors()).as(printed.text()).hasSize(2);
         assertThat(printed.errors().get(0))
                 .contains("Severe unrecoverable error, from thread : paddock-log: The transaction log ")
-                .contains("log.1", reason, "are on disk", "free space", "start it again");
+                .contains("log.1", reason, "are on disk", "disk is full", "restart the server");
         assertThat(printed.errors().get(1)).contains("Exiting JVM with code 1");
     }
 

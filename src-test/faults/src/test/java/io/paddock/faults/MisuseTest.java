@@ -53,7 +53,7 @@ class MisuseTest {
             Printed printed = ends(second, UNABLE_TO_ACCESS_DATADIR);
             assertThat(printed.errors().get(0))
                     .contains("is in use by another server (process " + first.pid() + ")")
-                    .contains("stop the other one, or give this one a dataDir of its own");
+                    .contains("Stop the other server, or give this server its own dataDir");
             try (OtherClient client = OtherClient.of(first.port())) {
                 client.isServed();
             }

@@ -76,7 +76,7 @@ class AccidentsOfApacheTest {
                         .property("paddock.trustMissingAcls", "true")
                         .start();
                 Client client = Client.open(trusting.connectString())) {
-            assertThat(trusting.log()).contains("has the ACL of /a");
+            assertThat(trusting.log()).contains("The ACL of /a,");
             assertThatThrownBy(() -> client.blocking().await(client.getData("/a")))
                     .hasMessageContaining("/a");
             assertThat(client.blocking().await(client.getAcl("/b")).acl())

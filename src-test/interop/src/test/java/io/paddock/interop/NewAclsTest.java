@@ -40,7 +40,7 @@ class NewAclsTest {
                     client,
                     i -> client.getAcl("/" + i)
                             .thenAccept(found -> assertThat(found.acl()).isEqualTo(listOf("set", i))));
-            assertThat(next.log()).doesNotContain("which is not in the table", "nobody may use");
+            assertThat(next.log()).doesNotContain("which is not in the ACL table", "Access to such a znode is denied");
         }
     }
 

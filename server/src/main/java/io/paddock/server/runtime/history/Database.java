@@ -180,16 +180,16 @@ public final class Database {
         PurgeConfig purge = config.purge();
         if (purges()) {
             LOG.info(
-                    "Old snapshots and logs are removed every {}, the {} newest snapshots stay{}."
-                            + " autopurge.purgeInterval and autopurge.snapRetainCount change that, 0 hours keep all",
+                    "Autopurge runs every {} and keeps the {} newest snapshots{}. Change this with"
+                            + " autopurge.purgeInterval (0 disables it) and autopurge.snapRetainCount",
                     purge.intervalText(),
                     purge.retainSnapshots(),
-                    purge.asked() ? " as configured" : ": all data here are of this server");
+                    purge.asked() ? " as configured" : " by default, because this server wrote all the data here");
             snapshotThread.startPurging(purge.interval());
         } else if (purge.isOn()) {
             LOG.info(
-                    "All old snapshots and logs stay: {} has data of another server, and autopurge.purgeInterval is not"
-                            + " set. Set it to a number of hours to have them removed but for the newest",
+                    "Autopurge is off: {} contains data from another server, and autopurge.purgeInterval"
+                            + " is not set. Set it to a number of hours to purge old snapshots and logs",
                     directories.logs());
         }
     }
@@ -237,8 +237,8 @@ public final class Database {
             lock.close();
         } else if (lock != null) {
             LOG.warn(
-                    "The disk of {} still writes what it was given: the directories stay locked until this process"
-                            + " ends",
+                    "Disk writes to {} are still in progress; the data directories stay locked until this"
+                            + " process exits",
                     directories.logs());
         }
     }

@@ -57,11 +57,11 @@ final class DatabaseLoader {
                     .run();
         } catch (IOException e) {
             throw new StorageFailure(
-                    "The data in " + directories.snapshots() + " and " + directories.logs()
-                            + " could not be read, or not be made ready for writing: " + e.getMessage()
+                    "Cannot load the data in " + directories.snapshots() + " and " + directories.logs()
+                            + ", or prepare it for writing: " + e.getMessage()
                             + ".\n"
                             + "  This server has acknowledged nothing since its start. Check the disk, its free space"
-                            + " and the permissions of the files, then start it again.",
+                            + " and the file permissions, then restart the server.",
                     e);
         }
     }
@@ -75,12 +75,12 @@ final class DatabaseLoader {
             snapshots.write(capture);
         } catch (IOException e) {
             throw new StorageFailure(
-                    "Ephemerals of dead sessions were removed, and the snapshot that keeps this could not be written"
-                            + " to "
+                    "Cannot write the snapshot that records the removal of expired sessions' ephemeral"
+                            + " znodes to "
                             + directories.snapshots() + ": " + e.getMessage()
                             + ".\n"
-                            + "  This server has acknowledged nothing since its start. Check the disk and its free"
-                            + " space, then start it again.",
+                            + "  This server has acknowledged nothing since its start. Check whether the disk is"
+                            + " full or failing, then restart the server.",
                     e);
         }
     }

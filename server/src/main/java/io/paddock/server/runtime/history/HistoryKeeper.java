@@ -109,11 +109,12 @@ public final class HistoryKeeper {
             return epochs.load(lastZxid);
         } catch (IOException e) {
             throw new StorageFailure(
-                    "The epochs of this member could not be read, or not be written: " + e.getMessage()
+                    "Cannot read or write the epoch files: " + e.getMessage()
                             + ".\n"
-                            + "  It has promised and acknowledged nothing since its start. Check the disk, its free"
+                            + "  This server has acknowledged no epoch and no transaction since its start. Check the"
+                            + " disk, its free"
                             + " space and the permissions of the files acceptedEpoch and currentEpoch in "
-                            + directories.snapshots() + ", then start it again.",
+                            + directories.snapshots() + ", then restart the server.",
                     e);
         }
     }
@@ -125,8 +126,8 @@ public final class HistoryKeeper {
     public String distrust(long zxid, String reason) {
         return declare(
                 () -> quarantine.declareDiverged(zxid, reason),
-                "The next start looks whether its disk is right. If not, it moves its data aside and gets"
-                        + " everything from the leader.");
+                "At the next start, this server verifies its data on disk. If that data is wrong too,"
+                        + " the server quarantines it and syncs from the leader.");
     }
 
     /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
@@ -134,13 +135,15 @@ public final class HistoryKeeper {
         if (!config.ensemble().ensemble().decidesWithout(config.serverId())) {
             return declare(
                     () -> quarantine.declare(reason),
-                    "To get the data of the others, move those of this server away and start it again. If it has the"
-                            + " right ones, stop the others, and remove " + quarantine.marker() + " before it starts.");
+                    "To use the other servers' data, move this server's data aside and restart it. If this"
+                            + " server has the correct data, stop the other servers and remove " + quarantine.marker()
+                            + " before you restart it.");
         }
         return declare(
                 () -> quarantine.declare(reason),
-                "The next start moves the data of this server aside and gets those of the others. If this server has the"
-                        + " right ones, stop the others, and remove " + quarantine.marker() + " before it starts.");
+                "At the next start, this server quarantines its data and syncs from the other servers."
+                        + " If this server has the correct data, stop the other servers and remove "
+                        + quarantine.marker() + " before you restart it.");
     }
 
     private String declare(Declaration declaration, String consequence) {
@@ -148,8 +151,9 @@ public final class HistoryKeeper {
             declaration.run();
             return consequence;
         } catch (IOException e) {
-            return "This could not be written to " + quarantine.marker() + " (" + e.getMessage()
-                    + "): keep its data directory as evidence, and start it on an empty one.";
+            return "Cannot write the quarantine marker " + quarantine.marker() + " (" + e.getMessage()
+                    + "). Keep this server's data directory for analysis, and restart the server with an"
+                    + " empty one.";
         }
     }
 
@@ -238,7 +242,7 @@ public final class HistoryKeeper {
     private void replace(TreeCapture capture, Supplier<Path> draft, Runnable moved, long zxid) throws IOException {
         if (withoutData && zxid != 0) {
             // What is there if the power fails now is no proof of what was there before.
-            quarantine.declare("it began without data, and was not given all of it");
+            quarantine.declare("it started without data, and its first sync from the leader did not finish");
             quarantined = true;
         }
         withoutData = false;

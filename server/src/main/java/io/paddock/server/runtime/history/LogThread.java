@@ -246,10 +246,10 @@ public final class LogThread implements Runnable {
             log = task.run(log);
         } catch (IOException e) {
             throw new StorageFailure(
-                    "What a leader asked for could not be done to the files of this server: " + e.getMessage()
+                    "Cannot update this server's data files as the leader requested: " + e.getMessage()
                             + ".\n"
-                            + "  It has acknowledged nothing of that. Check the disk, its free space and the"
-                            + " permissions of the files, then start it again.",
+                            + "  This server has not acknowledged the update. Check the disk, its free space and the"
+                            + " file permissions, then restart the server.",
                     e);
         }
     }

@@ -154,7 +154,7 @@ public final class SnapshotThread {
                 .thenApplyAsync(image -> write(image, history, awaited), executor)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        LOG.error("The snapshot thread met an error of its own", failure);
+                        LOG.error("Unexpected error in the snapshot thread", failure);
                     }
                     CompletableFuture<DataAccess.Taken> waiting = takeNext();
                     taken.complete(done);
@@ -177,7 +177,7 @@ public final class SnapshotThread {
     /** Null if there is none; the log says why. */
     private DataAccess.Taken write(TreeCapture image, long history, boolean awaited) {
         if (image == null) {
-            LOG.info("The snapshot that was asked for is not written: this server has ceased to serve");
+            LOG.info("Skipping the requested snapshot: this server has stopped serving");
             return null;
         }
         long startNanos = System.nanoTime();
@@ -186,7 +186,8 @@ public final class SnapshotThread {
             synchronized (files) {
                 if (!changes.isStill(history)) {
                     LOG.info(
-                            "No snapshot {}: the history was cut or replaced meanwhile. The next one is taken when the log"
+                            "Skipping snapshot {}: the log was truncated or replaced in the meantime. The next one"
+                                    + " is taken when the log"
                                     + " has grown.",
                             Zxid.toHex(image.zxid()));
                     return null;
@@ -206,15 +207,17 @@ public final class SnapshotThread {
             return new DataAccess.Taken(file, image.zxid());
         } catch (TreeCapture.Outgrown e) {
             LOG.warn(
-                    "The snapshot {} is given up: {}. Nothing is lost, the log holds everything; it is tried again when the"
-                            + " log has grown. Give this server a heap of twice its data (ZK_SERVER_HEAP).",
+                    "Snapshot {} was aborted: {}. No data is lost, because the transaction log is"
+                            + " complete. The server retries when the log has grown. Give this server a heap of"
+                            + " twice its data size (ZK_SERVER_HEAP).",
                     Zxid.toHex(image.zxid()),
                     e.getMessage());
             return null;
         } catch (IOException e) {
             LOG.warn(
-                    "The snapshot 0x{} could not be written: {}. Nothing is lost, the log holds everything; it is"
-                            + " tried again when the log has grown. Make room or repair the disk of the data directory.",
+                    "Cannot write snapshot 0x{}: {}. No data is lost, because the transaction log is"
+                            + " complete. The server retries when the log has grown. Check whether the disk of"
+                            + " dataDir is full or failing.",
                     Long.toHexString(image.zxid()),
                     e.getMessage());
             return null;
@@ -231,7 +234,7 @@ public final class SnapshotThread {
             }
         } catch (IOException | RuntimeException e) {
             if (changes.isStill(history)) {
-                LOG.warn("Old snapshots and logs could not be removed: {}", e.getMessage());
+                LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
                 return;
             }
         }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KeptHistoryTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final String STAYS = "All old snapshots and logs stay";
-    private static final String GOES = "Old snapshots and logs are removed every";
+    private static final String STAYS = "Autopurge is off";
+    private static final String GOES = "Autopurge runs every";
 
     @TempDir
     private Path directory;
@@ -85,7 +85,7 @@ class KeptHistoryTest {
                 .start()) {
             eventually(LIMIT, () -> assertThat(files()).doesNotContain("snapshot.0", "log.1"));
             assertThat(files()).containsAll(copies);
-            assertThat(server.log()).contains("Copies are not read and stay where they are");
+            assertThat(server.log()).contains("Ignoring copies of data files");
             try (RawClient client = RawClient.session(server.port())) {
                 assertThat(client.call(Op.GET_DATA, Requests.read("/n-0000000005", false))
                                 .err())

@@ -135,7 +135,7 @@ class ToolkitScriptsTest {
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.out()).contains(" zxid 0x6 create /n04,").doesNotContain("EOF");
         assertThat(outcome.err())
-                .startsWith(log + " is damaged at byte 617: Unreasonable length = 2130706527.\n")
+                .startsWith(log + " is corrupt at byte 617: Unreasonable length = 2130706527.\n")
                 .contains("The last good transaction before it is 0x6")
                 .doesNotContain("Exception");
     }
