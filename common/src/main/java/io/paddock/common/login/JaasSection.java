@@ -36,7 +36,7 @@ public final class JaasSection {
     public static JaasSection find(String name) throws LoginException {
         AppConfigurationEntry[] found;
         try {
-            found = Configuration.getConfiguration().getAppConfigurationEntry(name);
+            found = modulesOf(name);
         } catch (SecurityException | IllegalArgumentException unusable) {
             if (file() == null) {
                 return null; // None is named, and Java has found none by itself.
@@ -56,6 +56,24 @@ public final class JaasSection {
         }
         String where = file() == null ? "section " + name : "section " + name + " of " + file();
         return new JaasSection(name, where, modules);
+    }
+
+    /** The JVM's configuration goes first, because an application may have installed its own. */
+    private static AppConfigurationEntry[] modulesOf(String section) throws LoginException {
+        SecurityException unusable = null;
+        try {
+            AppConfigurationEntry[] found = Configuration.getConfiguration().getAppConfigurationEntry(section);
+            if (found != null) {
+                return found;
+            }
+        } catch (SecurityException e) {
+            unusable = e;
+        }
+        Configuration reencoded = ReencodedJaasFile.read(file());
+        if (reencoded == null && unusable != null) {
+            throw unusable;
+        }
+        return reencoded == null ? null : reencoded.getAppConfigurationEntry(section);
     }
 
     /** A section of one user, for whom no file is needed. */
