@@ -5,6 +5,7 @@ import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.Date;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.security.auth.RefreshFailedException;
 import javax.security.auth.Subject;
@@ -43,16 +44,33 @@ public final class JaasLogin {
         return new JaasLogin(section, login(section));
     }
 
+    /**
+     * Like {@link #open}, but a keytab without the principal's key is reported instead of thrown. Java reads the keytab again
+     * for each authentication that it accepts, so the key may arrive later.
+     */
+    public static JaasLogin openToAccept(JaasSection section, Consumer<String> missingKey) throws LoginException {
+        Subject subject = runModules(section);
+        if (hasOnlyEmptyTables(subject)) {
+            missingKey.accept(section.missingKey());
+        }
+        return new JaasLogin(section, subject);
+    }
+
     private static Subject login(JaasSection section) throws LoginException {
+        Subject subject = runModules(section);
+        if (hasOnlyEmptyTables(subject)) {
+            throw noLogin(section, section.missingKey());
+        }
+        return subject;
+    }
+
+    private static Subject runModules(JaasSection section) throws LoginException {
         Subject subject = new Subject();
         try {
             new LoginContext(section.name(), subject, null, section.configuration()).login();
         } catch (LoginException | SecurityException refused) {
             String why = String.valueOf(refused.getMessage());
             throw noLogin(section, WOULD_ASK.matcher(why).lookingAt() ? section.missingKey() : why);
-        }
-        if (hasOnlyEmptyTables(subject)) {
-            throw noLogin(section, section.missingKey());
         }
         return subject;
     }

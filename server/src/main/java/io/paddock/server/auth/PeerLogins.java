@@ -45,7 +45,8 @@ public final class PeerLogins {
     }
 
     /**
-     * As the JAAS file of this JVM says. Throws {@link UnusableLogin} if that cannot work.
+     * As the JAAS file of this JVM says. Throws {@link UnusableLogin} if a section is missing or its JAAS login fails, as ZooKeeper
+     * does. Other mistakes are logged and make each authentication fail.
      *
      * @param hosts of the members, as the configuration writes them: the principals of others must be of one of these
      */
@@ -68,31 +69,34 @@ public final class PeerLogins {
 
     private static PeerLogins tryOpen(PeerSaslConfig config, long renewalPauseMs, Supplier<Collection<String>> hosts)
             throws LoginException {
-        JaasLogin accepting = JaasLogin.open(section(config.othersSection(), "quorum.auth.server.saslLoginContext"));
-        JaasSection section = accepting.section();
+        JaasSection section = section(config.othersSection(), "quorum.auth.server.saslLoginContext");
+        JaasLogin accepting = JaasLogin.openToAccept(section, PeerLogins::logCannotAccept);
         if (!accepting.isKerberos() && section.users().isEmpty()) {
-            throw new LoginException("There is no server that could log in by " + section.where()
-                    + ": it needs a Krb5LoginModule, or a DigestLoginModule with options user_<name>=\"<password>\"");
+            logCannotAccept(ClientSaslSetup.noUsers(section));
         }
         SaslAcceptor others = new SaslAcceptor(
                 accepting, PROTOCOL, DIGEST_REALM, section.users(), members(accepting, hosts, config.officialHosts()));
         JaasLogin own = config.logsIn()
                 ? JaasLogin.open(section(config.ownSection(), "quorum.auth.learner.saslLoginContext"))
                 : null;
-        if (own != null && !own.isKerberos() && config.fipsMode()) {
-            throw new LoginException("Servers are to log in by " + own.section().where() + " with DIGEST-MD5, which"
-                    + " fips-mode=true forbids: no ensemble would form. Set fips-mode=false, or log in with Kerberos");
-        }
         PeerLogins logins = new PeerLogins(config, renewalPauseMs, own, others);
         try {
-            others.begin(); // What would fail for every server fails now.
+            others.begin(); // Reports now what would fail for every server.
+        } catch (SaslException unusable) {
+            logCannotAccept(SaslFailure.reason(unusable));
+        }
+        try {
             if (own != null) {
                 logins.dial("localhost");
             }
         } catch (SaslException unusable) {
-            throw new LoginException("Servers cannot log in to each other: " + SaslFailure.reason(unusable));
+            LOG.error("This server cannot authenticate to other servers: {}", SaslFailure.reason(unusable));
         }
         return logins;
+    }
+
+    private static void logCannotAccept(String reason) {
+        LOG.error("Other servers cannot authenticate to this server: {}", reason);
     }
 
     private static JaasSection section(String name, String key) throws LoginException {
@@ -150,6 +154,10 @@ public final class PeerLogins {
 
     /** A conversation with the server at this host, which this one has connected to. */
     public SaslInitiator dial(String host) throws SaslException {
+        if (config.fipsMode() && !own.isKerberos()) {
+            throw new SaslException("fips-mode=true forbids DIGEST-MD5, which "
+                    + own.section().where() + " uses. Set fips-mode=false, or use Kerberos");
+        }
         keepFresh();
         String principal = config.servicePrincipal();
         String of = principal.endsWith("/" + HOST)

@@ -17,16 +17,22 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
     private static final String ALTERNATIVE = "SAN";
     private static final int KIND_MAX = 8;
 
-    /** Null if it is the subject. */
-    static AlternativeNameConfig read(Settings settings) {
+    /**
+     * Returns null if the subject identifies a client. With TLS a mistake refuses the start: clients may share a subject, so
+     * falling back to it would give them each other's permissions.
+     */
+    static AlternativeNameConfig read(Settings settings, boolean clientTls) {
+        Problem.Severity severity = clientTls ? Problem.Severity.INVALID : Problem.Severity.WARN;
         String type = settings.text(Keys.CERTIFICATE_ID);
         int kind = settings.int32(Keys.CERTIFICATE_NAME_KIND);
-        Pattern chosen = pattern(settings, Keys.CERTIFICATE_NAME_CHOSEN);
-        Pattern part = pattern(settings, Keys.CERTIFICATE_NAME_PART);
+        boolean used = type.equalsIgnoreCase(ALTERNATIVE);
+        Pattern chosen = pattern(settings, Keys.CERTIFICATE_NAME_CHOSEN, used && clientTls);
+        Pattern part = pattern(settings, Keys.CERTIFICATE_NAME_PART, used && clientTls);
         int group = settings.int32(Keys.CERTIFICATE_NAME_GROUP);
-        if (!type.equalsIgnoreCase(ALTERNATIVE)) {
+        if (!used) {
             if (!type.equalsIgnoreCase(SUBJECT)) {
-                settings.refuse(
+                settings.report(
+                        severity,
                         settings.find(Keys.CERTIFICATE_ID),
                         "A certificate has no " + type + " by which a client is known",
                         SUBJECT + " for its subject, or " + ALTERNATIVE + " for an alternative name");
@@ -34,13 +40,15 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
             return null;
         }
         if (kind < 0 || kind > KIND_MAX) {
-            settings.refuse(
+            settings.report(
+                    severity,
                     settings.find(Keys.CERTIFICATE_ID),
                     "It is not said which kind of alternative name a client is known by",
                     Keys.CERTIFICATE_NAME_KIND.name() + "=1 for mail, 2 for a host, 6 for a URI");
         }
         if (group < 0 || group > part.matcher("").groupCount()) {
-            settings.refuse(
+            settings.report(
+                    severity,
                     settings.find(Keys.CERTIFICATE_NAME_GROUP),
                     Keys.CERTIFICATE_NAME_PART.name() + " has no group " + group,
                     "0 for all that it finds, or the number of a group in it");
@@ -48,11 +56,15 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
         return new AlternativeNameConfig(kind, chosen, part, group);
     }
 
-    private static Pattern pattern(Settings settings, Key key) {
+    private static Pattern pattern(Settings settings, Key key, boolean used) {
         try {
             return Pattern.compile(settings.text(key));
         } catch (PatternSyntaxException wrong) {
-            settings.refuse(settings.find(key), "This is no regular expression: " + wrong.getDescription(), ".*");
+            settings.report(
+                    used ? Problem.Severity.INVALID : Problem.Severity.WARN,
+                    settings.find(key),
+                    "This is not a valid regular expression: " + wrong.getDescription(),
+                    "a pattern such as .*");
             return Pattern.compile(key.fallback());
         }
     }

@@ -112,8 +112,8 @@ public record EnsembleConfig(
                         : ensemble,
                 settings.flag(Keys.STANDALONE_ENABLED) ? 2 : 1,
                 files,
-                limit(settings, Keys.INIT_LIMIT),
-                limit(settings, Keys.SYNC_LIMIT),
+                limit(settings, Keys.INIT_LIMIT, 10),
+                limit(settings, Keys.SYNC_LIMIT, 5),
                 settings.flag(Keys.QUORUM_LISTEN_ON_ALL),
                 settings.int32(Keys.CNX_TIMEOUT),
                 settings.int32(Keys.QUORUM_CNXN_TIMEOUT),
@@ -205,9 +205,15 @@ public record EnsembleConfig(
         return EnsembleText.write(ensemble);
     }
 
-    private static int limit(Settings settings, Key key) {
+    private static int limit(Settings settings, Key key, int sampleTicks) {
         int ticks = settings.int32(key);
-        if (ticks <= 0) {
+        if (ticks < 0) {
+            settings.warn(
+                    settings.find(key),
+                    key.name() + " is negative; using " + sampleTicks,
+                    "a number of ticks, 1 or more");
+            return sampleTicks;
+        } else if (ticks == 0) {
             settings.refuse(settings.find(key), key.name() + " is not set", "a number of ticks, 1 or more");
             return 1;
         }

@@ -47,7 +47,8 @@ record Key(
         return name.hashCode();
     }
 
+    /** ZooKeeper hands the options of a metrics provider to that provider without looking at them. */
     boolean isStrict() {
-        return scope == Scope.FILE;
+        return scope == Scope.FILE && !name.startsWith(Keys.METRICS_PROVIDER);
     }
 }

@@ -32,9 +32,12 @@ public record ListenConfig(
                     "a port such as 2181: without one nobody can connect");
         }
         int ioThreads = settings.int32(Keys.IO_THREADS);
-        if (settings.isSet(Keys.IO_THREADS) && ioThreads < 1) {
-            Setting at = settings.find(Keys.IO_THREADS);
-            settings.report(Problem.Severity.UNSTARTABLE, at, "numSelectorThreads must be at least 1", null);
+        if (ioThreads < 0
+                || (settings.isSet(Keys.IO_THREADS)
+                        && settings.text(Keys.IO_THREADS).equals("0"))) {
+            settings.warn(
+                    settings.find(Keys.IO_THREADS), "numSelectorThreads must be at least 1; using the default", null);
+            ioThreads = 0;
         }
         return new ListenConfig(
                 plain, secure, settings.int32(Keys.LISTEN_BACKLOG), ioThreads, settings.flag(Keys.TCP_KEEP_ALIVE));

@@ -36,7 +36,7 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
                         .count();
         boolean distributed = complete ? judge(settings, lines) : lines.size() > 1;
         Path idFile = idFile(settings);
-        boolean hasId = idFile != null && Files.exists(idFile);
+        boolean hasId = idFile != null && Files.isRegularFile(idFile);
         OptionalLong readId = hasId ? serverId(settings, idFile) : OptionalLong.empty();
         long serverId = readId.orElse(0);
         Ensemble ensemble = null;
@@ -189,9 +189,8 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
     }
 
     private static Path idFile(Settings settings) {
-        Setting dataDir = settings.find(Keys.DATA_DIR);
-        boolean usable = dataDir != null && dataDir.value().chars().noneMatch(Character::isISOControl);
-        return usable ? Path.of(dataDir.value(), "myid") : null;
+        Path dataDir = StorageConfig.directory(settings, Keys.DATA_DIR);
+        return dataDir == null ? null : dataDir.resolve("myid");
     }
 
     /** Empty if there is no number, which is then reported. */

@@ -30,12 +30,27 @@ public record MetricsConfig(Provider provider, String httpHost, int httpPort, bo
     }
 
     static MetricsConfig read(Settings settings) {
+        Provider provider = provider(settings);
         return new MetricsConfig(
-                provider(settings),
+                provider,
                 settings.text(Keys.METRICS_HOST),
-                settings.int32(Keys.METRICS_PORT),
+                provider == Provider.PROMETHEUS ? checkedPort(settings) : settings.int32(Keys.METRICS_PORT),
                 settings.flag(Keys.METRICS_JVM),
                 settings.flag(Keys.METRICS_TOTALS));
+    }
+
+    private static int checkedPort(Settings settings) {
+        Setting at = settings.find(Keys.METRICS_PORT);
+        try {
+            int port = Integer.parseInt(settings.text(Keys.METRICS_PORT));
+            if (port >= 0 && port <= ListenConfig.PORT_MAX) {
+                return port;
+            }
+            settings.refuse(at, "port out of range:" + port, "0 to " + ListenConfig.PORT_MAX);
+        } catch (NumberFormatException notANumber) {
+            settings.refuse(at, notANumber.getMessage(), "a whole number");
+        }
+        return 0;
     }
 
     private static Provider provider(Settings settings) {
@@ -45,9 +60,10 @@ public record MetricsConfig(Provider provider, String httpHost, int httpPort, bo
                 return provider;
             }
         }
-        settings.refuse(
+        settings.report(
+                Problem.Severity.ERROR,
                 settings.find(Keys.METRICS_CLASS),
-                "metrics provider class was not found",
+                "Custom metrics providers are not supported; using the default provider",
                 "the class name of ZooKeeper's default, Prometheus or null provider");
         return Provider.DEFAULT;
     }

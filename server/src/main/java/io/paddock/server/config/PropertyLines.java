@@ -84,7 +84,7 @@ final class PropertyLines {
     private void checkMeaning(Setting setting, String entry, int firstLine) {
         if (entry.indexOf('\0') >= 0) {
             String text = "This line has NUL characters: the file is damaged, or no text";
-            problems.add(new Problem(Problem.Severity.INVALID, setting, text, null));
+            problems.add(new Problem(Problem.Severity.ERROR, setting, text, null));
         }
         if (DROPPED_BACKSLASH.matcher(entry).lookingAt()) {
             String text = "A single backslash is dropped here";

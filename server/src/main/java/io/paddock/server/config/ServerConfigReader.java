@@ -144,15 +144,20 @@ public final class ServerConfigReader {
         String server = "org.apache.zookeeper.server.";
         List<String> factories = List.of(server + "NIOServerCnxnFactory", server + "NettyServerCnxnFactory");
         List<String> watches = List.of(server + "watch.WatchManager", server + "watch.WatchManagerOptimized");
-        checkClassName(settings, Keys.SERVER_CNXN_FACTORY, factories);
-        checkClassName(settings, Keys.WATCH_MANAGER, watches);
-    }
-
-    private static void checkClassName(Settings settings, Key key, List<String> known) {
-        String name = settings.text(key);
-        if (!known.contains(name)) {
-            String expected = String.join(" or ", known);
-            settings.report(Severity.UNSTARTABLE, settings.find(key), "Couldn't instantiate " + name, expected);
+        String factory = settings.text(Keys.SERVER_CNXN_FACTORY);
+        if (!factories.contains(factory)) {
+            // A custom factory may encrypt connections or filter clients. Serving without it would open access.
+            settings.report(
+                    Severity.UNSTARTABLE,
+                    settings.find(Keys.SERVER_CNXN_FACTORY),
+                    "Couldn't instantiate " + factory,
+                    String.join(" or ", factories) + "; custom factories are not supported");
+        }
+        if (!watches.contains(settings.text(Keys.WATCH_MANAGER))) {
+            settings.warn(
+                    settings.find(Keys.WATCH_MANAGER),
+                    "Custom watch managers are not supported; using the built-in watch manager",
+                    null);
         }
     }
 

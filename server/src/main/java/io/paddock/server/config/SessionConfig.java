@@ -14,7 +14,11 @@ public record SessionConfig(
 
     static SessionConfig read(Settings settings) {
         int tickMs = settings.int32(Keys.TICK_TIME);
-        if (tickMs <= 0) {
+        if (tickMs < 0) {
+            tickMs = Integer.parseInt(Keys.TICK_TIME.fallback());
+            settings.warn(
+                    settings.find(Keys.TICK_TIME), "tickTime is negative; using " + tickMs, "milliseconds, 1 or more");
+        } else if (tickMs == 0) {
             settings.refuse(settings.find(Keys.TICK_TIME), "tickTime is not set", "milliseconds, 1 or more");
         }
         int min = settings.int32(Keys.MIN_SESSION_TIMEOUT);

@@ -129,7 +129,11 @@ final class Settings {
             try {
                 return Double.parseDouble(at.value());
             } catch (NumberFormatException notANumber) {
-                report(Severity.UNSTARTABLE, at, "For input string: \"" + at.value() + "\"", "a real number");
+                if (at.key().endsWith(key.name())) {
+                    report(Severity.UNSTARTABLE, at, "For input string: \"" + at.value() + "\"", "a real number");
+                } else { // ZooKeeper does not read the aliases.
+                    warn(at, "This is not a number; using the default " + key.fallback(), "a real number");
+                }
             }
         }
         return Double.parseDouble(key.fallback());

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -226,19 +227,21 @@ public record StorageConfig(
     }
 
     /** The directory of this key, null if there is none. */
-    private static Path directory(Settings settings, Key key) {
+    static Path directory(Settings settings, Key key) {
         Setting at = settings.find(key);
         if (at == null || at.value().isEmpty()) {
             return null;
         }
-        String printable = at.value().replaceAll("\\p{Cntrl}", "?");
-        Path path = Path.of(printable);
-        if (!printable.equals(at.value())) {
+        Path path;
+        try {
+            path = Path.of(at.value());
+        } catch (InvalidPathException e) {
             settings.refuse(
-                    new Setting(at.key(), printable, at.source(), at.line()),
-                    "This path contains a control character",
-                    "a path; a backslash has to be written twice in this file");
-            return path;
+                    at, "This is not a valid path: " + e.getReason(), "a path that the server's locale can encode");
+            return Path.of("");
+        }
+        if (at.value().chars().anyMatch(Character::isISOControl)) {
+            settings.warn(at, "This path contains a control character", "each backslash written twice");
         }
         if (!path.isAbsolute()) {
             settings.warn(at, "The path is relative: it depends on where the server is started", "an absolute path");

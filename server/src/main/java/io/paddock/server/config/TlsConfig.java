@@ -79,7 +79,7 @@ public record TlsConfig(
         return new TlsConfig(
                 clients,
                 clientUnification && clients != null,
-                AlternativeNameConfig.read(settings),
+                AlternativeNameConfig.read(settings, clients != null),
                 servers,
                 serversDial,
                 serverUnification,

@@ -47,11 +47,13 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        prepareNetwork();
         exitWith(run(args));
     }
 
     /** As {@link #main}, with the arguments of ZooKeeper's standalone server: see {@link StandaloneArguments}. */
     public static void standalone(String[] args) {
+        prepareNetwork();
         exitWith(args.length == 1 ? run(args) : runWithoutFile(args));
     }
 
@@ -63,7 +65,6 @@ public final class Main {
     }
 
     private static ExitCode runWithoutFile(String[] args) {
-        prepareNetwork();
         try {
             return run(StandaloneArguments.read(args, System.getProperties()));
         } catch (IllegalArgumentException e) {
@@ -75,7 +76,6 @@ public final class Main {
 
     /** Null if the server runs. */
     private static ExitCode run(String[] args) {
-        prepareNetwork();
         ConfigResult result;
         if (args.length == 1) {
             LOG.info("Reading configuration from: {}", args[0]);
@@ -83,6 +83,8 @@ public final class Main {
         } else if (args.length == 2 && args[0].equals("--embedded")) {
             LOG.info("No configuration file: running on the embedded default, data in {}", args[1]);
             result = ServerConfigReader.embedded(Path.of(args[1]), System.getProperties());
+        } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
+            return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
         } else {
             System.err.println(USAGE);
             return ExitCode.INVALID_INVOCATION;

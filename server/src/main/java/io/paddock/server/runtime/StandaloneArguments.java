@@ -34,7 +34,7 @@ final class StandaloneArguments {
                 "command line", KEYS, List.of(args[0], args[1], tickTime, connections), systemProperties);
     }
 
-    private static boolean isNumber(String text) {
+    static boolean isNumber(String text) {
         try {
             Integer.parseInt(text);
             return true;

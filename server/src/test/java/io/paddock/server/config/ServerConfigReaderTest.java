@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -45,12 +46,11 @@ class ServerConfigReaderTest {
             dataDir=/d;electionAlg=1                         | 2 | Invalid electionAlg value. Only 3 is supported.
             dataDir=/d;peerType=leader                       | 2 | Unrecognised peertype: leader
             dataDir=/d;quorum.auth.learnerRequireSasl=true   | 2 | quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.learnerRequireSasl
-            dataDir=/d;metricsProvider.className=a.B         | 2 | metrics provider class was not found
+            dataDir=/d;metricsProvider.httpPort=x;metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider | 2 | For input string: "x"
+            dataDir=/d;metricsProvider.httpPort=65536;metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider | 2 | port out of range:65536
             dataDir=/d;server.realm=EXAMPLE                  | 2 | For input string: "realm"
             dataDir=/d;enforce.auth.enabled=true             | 2 | zookeeper.enforce.auth.enabled is true zookeeper.enforce.auth.schemes must be  configured.
-            dataDir=/d;ssl.x509.clientCertIdType=mail        | 2 | A certificate has no mail by which a client is known
-            dataDir=/d;ssl.x509.clientCertIdType=SAN         | 2 | It is not said which kind of alternative name a client is known by
-            dataDir=C:\\temp\\zk                             | 1 | This path contains a control character
+            dataDir=/a\\u0000b                               | 1 | This is not a valid path: Nul character not allowed
             """)
     void anInvalidValueIsRefusedInTheKnownWords(String entries, int line, String text) throws IOException {
         ConfigResult result = read(entries.replace(';', '\n'));
@@ -64,9 +64,7 @@ class ServerConfigReaderTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            nio.numSelectorThreads=0                       | numSelectorThreads must be at least 1
             serverCnxnFactory=a.B                          | Couldn't instantiate a.B
-            watchManagerName=a.B                           | Couldn't instantiate a.B
             connection_throttle_drop_increase=often        | For input string: "often"
             DigestAuthenticationProvider.digestAlg=ROT13   | This Java has no digest algorithm ROT13
             """)
@@ -114,6 +112,17 @@ class ServerConfigReaderTest {
             emulate353TTLNodes=true           | WARN  | TTL nodes are marked as 3.5.4 and later mark them, whatever this says
             metricsProvider.httpport=7        | WARN  | Nothing reads this key; did you mean metricsProvider.httpPort?
             client.portUnification=true       | WARN  | Without ssl.keyStore.location only plaintext connections are accepted
+            nio.numSelectorThreads=0          | WARN  | numSelectorThreads must be at least 1; using the default
+            nio.numSelectorThreads=many       | WARN  | This is not a whole number in range; the default 0 is used
+            watchManagerName=a.B              | WARN  | Custom watch managers are not supported; using the built-in watch manager
+            metricsProvider.className=a.B     | ERROR | Custom metrics providers are not supported; using the default provider
+            metricsProvider.httpPort=x        | WARN  | This is not a whole number in range; the default 7000 is used
+            metricsProvider.exportJvmInfo=no  | WARN  | Only the word true counts as true; this is false
+            connectionDropIncrease=often      | WARN  | This is not a number; using the default 0.02
+            dataLogDir=/a\\tb                 | WARN  | This path contains a control character
+            ssl.x509.clientCertIdType=mail    | WARN  | A certificate has no mail by which a client is known
+            ssl.x509.clientCertIdType=SAN     | WARN  | It is not said which kind of alternative name a client is known by
+            tickTime=-1                       | WARN  | tickTime is negative; using 3000
             audit.impl.class=a.B              | ERROR | Other audit loggers cannot be loaded; audit events go to the logger org.apache.zookeeper.audit.Slf4jAuditLogger
             """)
     void aDoubtfulEntryIsAcceptedAndReportedOnce(String entry, Severity severity, String text) throws IOException {
@@ -310,6 +319,54 @@ class ServerConfigReaderTest {
         read(SMALLEST + "snapCount=10\nmy.own=thing\nmetricsProvider.x=y\ntickTime=4\n");
         assertThat(systemProperties)
                 .containsOnly(entry("zookeeper.snapCount", "10"), entry("zookeeper.my.own", "thing"));
+    }
+
+    /** Docker creates a directory when the file of a bind mount is missing. */
+    @Test
+    void aStandaloneServerIgnoresADirectoryNamedMyid() throws IOException {
+        Files.createDirectory(directory.resolve("myid"));
+        assertThat(accepted("dataDir=" + directory + "\nclientPort=2181\n").serverId())
+                .isZero();
+    }
+
+    @Test
+    void nulCharactersAreReportedAndTheServerStarts() throws IOException {
+        assertThat(accepted(SMALLEST + "tickTime=1234\0\n\0\0\0").sessions().tickMs())
+                .isEqualTo(1234);
+    }
+
+    @Test
+    void aDataDirectoryWithAControlCharacterIsUsedAsWritten() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("a\tb")).resolve("myid"), "7");
+        ServerConfig config = accepted("dataDir=" + directory + "/a\\tb\nclientPort=2181\n");
+        assertThat(config.storage().dataDir()).isEqualTo(directory.resolve("a\tb"));
+        assertThat(config.serverId()).isEqualTo(7);
+    }
+
+    @Test
+    void patternsForAlternativeNamesAreIgnoredWhileTheSubjectIdentifiesClients() throws IOException {
+        assertThat(accepted(SMALLEST + "ssl.x509.clientCertIdSanMatchRegex=(")
+                        .tls()
+                        .clientName())
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mail", "SAN"})
+    void anUnusableCertificateIdIsRefusedOnlyWhenClientsUseTls(String type) {
+        List<Problem> problems = new ArrayList<>();
+        List<Setting> entries = List.of(new Setting("ssl.x509.clientCertIdType", type, "zoo.cfg", 1));
+        AlternativeNameConfig.read(new Settings("zoo.cfg", entries, systemProperties, problems), true);
+        assertThat(problems).extracting(Problem::severity).containsExactly(Severity.INVALID);
+    }
+
+    @Test
+    void negativeLimitsAreReplacedByThoseOfTheSampleConfiguration() throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        EnsembleConfig ensemble = accepted(
+                        "dataDir=" + directory + "\ninitLimit=-1\nsyncLimit=-1\nserver.1=a:1:2\nserver.2=b:1:2")
+                .ensemble();
+        assertThat(List.of(ensemble.initLimit(), ensemble.syncLimit())).containsExactly(10, 5);
     }
 
     @Test

@@ -33,6 +33,7 @@ class PeerLoginTest {
             QuorumServer { org.apache.zookeeper.server.auth.DigestLoginModule required user_peer="right"; };
             Right { org.apache.zookeeper.server.auth.DigestLoginModule required username="peer" password="right"; };
             Wrong { org.apache.zookeeper.server.auth.DigestLoginModule required username="peer" password="wrong"; };
+            Empty { org.apache.zookeeper.server.auth.DigestLoginModule required; };
             """;
 
     @TempDir
@@ -104,6 +105,20 @@ class PeerLoginTest {
         learner.send(link, new QuorumPacket(11, 0, info, null));
         learner.flush();
         three.await(Told.Linked.class, linked -> linked.dialled() == EnsembleRole.INBOUND);
+    }
+
+    @ParameterizedTest(name = "learner {0}, server {1}, fips-mode={2}")
+    @CsvSource({"Right, Empty, false", "Empty, QuorumServer, false", "Right, QuorumServer, true"})
+    void aSetupThatCannotAuthenticateStartsAndMakesNoLink(String learnerSection, String serverSection, boolean fips) {
+        PeerSaslConfig config =
+                new PeerSaslConfig(true, true, learnerSection, serverSection, "zkquorum/localhost", false, fips);
+        PeerLogins logins = PeerLogins.open(config, 60_000, List.of(TestPeers.LOOPBACK));
+        peers.logins(1, logins).logins(3, logins);
+        PeerPort learner = peers.started(1, one);
+        peers.started(3, three).listen(true);
+        learner.dial(3);
+        one.await(Told.DialFailed.class, failed -> true);
+        assertThat(three.all(Told.Linked.class)).isEmpty();
     }
 
     @Test

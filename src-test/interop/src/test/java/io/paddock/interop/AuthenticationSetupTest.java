@@ -3,6 +3,9 @@ package io.paddock.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Op;
+import io.paddock.testsupport.RawClient;
+import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
@@ -41,10 +44,15 @@ class AuthenticationSetupTest {
     }
 
     @Test
-    void aProviderThatCannotBeLoadedIsNamedOnceAndTheServerServes() throws IOException {
+    void aProviderThatCannotBeLoadedIsNamedOnceAndItsSchemeAdmitsNoClient() throws IOException {
         try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory)
-                .config("authProvider.1", "com.example.Tokens")
-                .start()) {
+                        .config("authProvider.1", "com.example.Tokens")
+                        .config("enforce.auth.enabled", "true")
+                        .config("enforce.auth.schemes", "tokens")
+                        .start();
+                RawClient client = RawClient.session(server.port())) {
+            assertThat(client.call(Op.EXISTS, Requests.read("/", false)).err()).isEqualTo(-124);
+            assertThat(server.log()).contains("Authentication scheme tokens is not available");
             assertThat(server.log().lines().filter(line -> line.contains("Problems loading com.example.Tokens")))
                     .hasSize(1)
                     .allMatch(line -> line.contains(" WARN "));

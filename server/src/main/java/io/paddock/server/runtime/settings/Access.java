@@ -41,7 +41,17 @@ public record Access(
         }
         AuthPackets packets = new AuthPackets(options);
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();
-        ClientLogins logins = missingSchemes.isEmpty() ? ClientLogins.open(sasl, options) : ClientLogins.NONE;
+        ClientLogins logins = missingSchemes.contains("sasl") ? ClientLogins.NONE : ClientLogins.open(sasl, options);
+        if (!AuthOptions.unknownProviders(config).isEmpty()) {
+            // ZooKeeper would start if one of those providers has the scheme.
+            for (String scheme : missingSchemes) {
+                LOG.error(
+                        "Authentication scheme {} is not available, so clients that use it are rejected. Use a built-in"
+                                + " scheme in enforce.auth.schemes",
+                        scheme);
+            }
+            missingSchemes = List.of();
+        }
         LongAdder failures = new LongAdder();
         return new Access(
                 new AccessRules(options),

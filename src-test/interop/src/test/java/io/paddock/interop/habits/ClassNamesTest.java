@@ -90,11 +90,12 @@ class ClassNamesTest {
         assertThat(nobody.err()).contains(closed);
     }
 
-    @Test
-    void aStandaloneServerTakesPortFolderTickAndConnections() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {SERVER, Installation.SERVER_CLASS})
+    void aStandaloneServerTakesPortFolderTickAndConnections(String program) throws Exception {
         int port = FreePorts.one();
         Path data = directory.resolve("data");
-        Process server = begin(Installation.paddock(), SERVER, Integer.toString(port), data.toString(), "2500", "7");
+        Process server = begin(Installation.paddock(), program, Integer.toString(port), data.toString(), "2500", "7");
         try {
             eventually(LIMIT, () -> assertThat(FourLetterWord.ask(port, "srvr")).contains("Mode: standalone"));
             assertThat(FourLetterWord.ask(port, "conf"))
