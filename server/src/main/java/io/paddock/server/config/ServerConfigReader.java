@@ -118,7 +118,7 @@ public final class ServerConfigReader {
         checkClassNames(settings);
         Members members = Members.read(settings);
         AccessConfig access = AccessConfig.read(settings);
-        return new ServerConfig(
+        ServerConfig config = new ServerConfig(
                 text,
                 members.serverId(),
                 ListenConfig.read(settings, members.own()),
@@ -137,6 +137,8 @@ public final class ServerConfigReader {
                 PauseConfig.read(settings),
                 AuditConfig.read(settings),
                 EnsembleConfig.read(settings, members.ensemble(), members.serverId()));
+        PortConflicts.report(settings, config, members.own());
+        return config;
     }
 
     /** Classes of the original that name an engine: every one of them means ours. */

@@ -202,7 +202,8 @@ final class Settings {
         }
     }
 
-    private Setting property(String name) {
+    /** A system property by its full name, or null. */
+    Setting property(String name) {
         String value = systemProperties.getProperty(name);
         return value == null ? null : Setting.property(name, value);
     }

@@ -3,6 +3,7 @@ package io.paddock.server.peerport;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.paddock.server.config.BindFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -131,10 +132,11 @@ final class ElectionListeners {
     private Channel bind(Endpoint endpoint, InetSocketAddress address) throws IOException, InterruptedException {
         ChannelFuture binding = acceptor.get().bind(address).await();
         if (!binding.isSuccess()) {
+            String key = "server." + options.sid() + ", or the myid file if that process is server " + options.sid();
             throw new IOException(
-                    binding.cause().getMessage() + ". If the election port " + endpoint
-                            + " is in use, end the other process or set another port in server." + options.sid()
-                            + "; if it is server " + options.sid() + ", correct the number in the myid of this one.",
+                    "Cannot bind the election port " + endpoint + ": "
+                            + BindFailure.explain(
+                                    address, binding.cause(), key, BindFailure.changeServerLine(options.sid())),
                     binding.cause());
         }
         return announced(binding.channel());

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.paddock.server.config.BindFailure;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,12 +140,12 @@ final class Listening {
                 .option(ChannelOption.AUTO_READ, false)
                 .bind(address);
         if (binding.cause() != null) { // Without a free descriptor it would tell its listeners on a thread of Netty's.
-            onBindFailed(endpoint, tries, began, Sockets.reason(binding.cause()));
+            onBindFailed(endpoint, tries, began, explain(address, binding.cause()));
             return;
         }
         binding.addListener(done -> {
             if (!done.isSuccess()) {
-                onBindFailed(endpoint, tries, began, done.cause().getMessage());
+                onBindFailed(endpoint, tries, began, explain(address, done.cause()));
             } else if (isWanted(began)) {
                 bound.add(binding.channel());
                 if (state == State.OPEN) {
@@ -154,6 +155,11 @@ final class Listening {
                 binding.channel().close();
             }
         });
+    }
+
+    private String explain(InetSocketAddress address, Throwable cause) {
+        return BindFailure.explain(
+                address, cause, port.key().apply(members.own()), BindFailure.changeServerLine(options.sid()));
     }
 
     private void accept(Channel channel) {
@@ -167,13 +173,11 @@ final class Listening {
         }
         if (tries == REBINDS_QUIET) {
             LOG.error(
-                    "The {} {} cannot be had: {}. While it is so no server can follow this one{}. End what uses"
-                            + " the port, or set another one in {}.",
+                    "Cannot bind the {} {}: {}. Until then no server can follow this one{}.",
                     port,
                     endpoint,
                     why,
-                    bound.isEmpty() ? "" : " by that address",
-                    port.key().apply(members.own()));
+                    bound.isEmpty() ? "" : " on that address");
         }
         schedule(() -> bind(endpoint, tries + 1, began), tries < REBINDS_QUIET ? REBIND_MS : REBIND_MS_LATER);
     }

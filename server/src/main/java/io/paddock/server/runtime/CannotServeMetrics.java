@@ -1,17 +1,24 @@
 package io.paddock.server.runtime;
 
+import io.paddock.server.config.BindFailure;
+import io.paddock.server.config.MetricsConfig;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 
 /** The port for metrics cannot be had. */
 public final class CannotServeMetrics extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    CannotServeMetrics(String provider, IOException cause) {
+    CannotServeMetrics(MetricsConfig config, IOException cause) {
         super(
-                "Cannot boot MetricsProvider " + provider + ": " + cause.getMessage()
-                        + ". Set another metricsProvider.httpPort or metricsProvider.httpHost, or end what uses the"
-                        + " port",
+                "Cannot boot MetricsProvider " + config.provider().className() + " on " + config.httpHost() + ":"
+                        + config.httpPort() + ": "
+                        + BindFailure.explain(
+                                new InetSocketAddress(config.httpHost(), config.httpPort()),
+                                cause,
+                                "metricsProvider.httpPort",
+                                BindFailure.changeAddress("metricsProvider.httpHost")),
                 cause);
     }
 }

@@ -132,7 +132,7 @@ public final class PaddockServer {
         try {
             monitoring.serveMetrics();
         } catch (IOException e) {
-            throw new CannotServeMetrics(config.metrics().provider().className(), e);
+            throw new CannotServeMetrics(config.metrics(), e);
         }
     }
 

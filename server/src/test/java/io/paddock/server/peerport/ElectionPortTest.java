@@ -109,8 +109,8 @@ class ElectionPortTest {
             PeerPort port = peers.prepared(1, told);
             assertThatThrownBy(port::start)
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("If the election port 127.0.0.1:" + taken.getLocalPort() + " is in use")
-                    .hasMessageContaining("set another port in server.1");
+                    .hasMessageContaining("Cannot bind the election port 127.0.0.1:" + taken.getLocalPort())
+                    .hasMessageContaining("in use. Stop the process that uses the port, or change server.1");
         }
     }
 

@@ -229,7 +229,7 @@ class QuorumPortTest {
             try (ServerSocket taken =
                     new ServerSocket(links.peers.quorumPort(3), 1, InetAddress.getByName(TestPeers.LOOPBACK))) {
                 leader.listen(true);
-                String problem = "The quorum port 127.0.0.1:" + taken.getLocalPort() + " cannot be had";
+                String problem = "Cannot bind the quorum port 127.0.0.1:" + taken.getLocalPort();
                 Eventually.holds(() -> assertThat(lines.lines())
                         .anySatisfy(line -> assertThat(line).startsWith("ERROR").contains(problem)));
             }

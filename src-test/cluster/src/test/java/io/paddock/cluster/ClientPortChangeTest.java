@@ -65,7 +65,7 @@ class ClientPortChangeTest {
                 eventually(
                         LIMIT,
                         () -> assertThat(ensemble.server(sid).log())
-                                .contains(taken.getLocalPort() + ", as the members say, but"));
+                                .contains(taken.getLocalPort() + " of the new ensemble configuration"));
                 expectServed(two, null);
                 expectServed(one, tls);
 

@@ -30,7 +30,7 @@ class MisuseTest {
             Printed printed = ends(second, UNEXPECTED_ERROR);
             assertThat(printed.errors().get(0))
                     .contains("Unexpected exception, exiting abnormally", "in use", Integer.toString(first.port()))
-                    .contains("end the other process or set another clientPort");
+                    .contains("Stop the process that uses the port, or change clientPort");
             assertThat(first.isAlive()).isTrue();
         }
     }

@@ -223,7 +223,7 @@ class AdminServerTest {
             assertThat(log.lines().filter(line -> line.contains("WARN") || line.contains("ERROR")))
                     .singleElement()
                     .asString()
-                    .contains("port " + port + ": somebody else has the port");
+                    .contains("port " + port + ": ", "Address already in use", "change admin.serverPort");
             RawClient.session(second.port()).close();
         }
     }

@@ -20,12 +20,12 @@ import io.netty.handler.timeout.WriteTimeoutHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.config.AdminConfig;
+import io.paddock.server.config.BindFailure;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -181,19 +181,14 @@ public final class AdminPort {
 
     private void tellFailed(Throwable cause) {
         LOG.warn(
-                "The AdminServer is not started on address {}, port {}: {}. Set another admin.serverAddress or"
-                        + " admin.serverPort, or admin.enableServer=false",
+                "The AdminServer is not started on address {}, port {}: {}. To run without it, set admin.enableServer=false",
                 config.httpHost(),
                 config.httpPort(),
-                reason(cause));
-    }
-
-    private static String reason(Throwable cause) {
-        if (cause instanceof UnresolvedAddressException) {
-            return "there is no such host name or address"; // It has no message.
-        }
-        String cannot = String.valueOf(cause.getMessage());
-        return cannot.contains("Address already in use") ? "somebody else has the port" : cannot;
+                BindFailure.explain(
+                        new InetSocketAddress(config.httpHost(), config.httpPort()),
+                        cause,
+                        "admin.serverPort",
+                        BindFailure.changeAddress("admin.serverAddress")));
     }
 
     public void close() throws InterruptedException {

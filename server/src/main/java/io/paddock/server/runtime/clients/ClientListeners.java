@@ -2,6 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientTls;
+import io.paddock.server.config.BindFailure;
 import io.paddock.server.config.ListenConfig;
 import io.paddock.server.runtime.settings.ServerTls;
 import java.io.IOException;
@@ -69,9 +70,8 @@ public final class ClientListeners {
                     listener.bound = port.bind(listener.wanted, listener.tls);
                 } catch (IOException e) {
                     throw new IOException(
-                            e.getMessage() + ". If the client port " + listener.wanted
-                                    + " is in use, end the other process or set another " + listener.key + " or "
-                                    + listener.key + "Address.",
+                            "Cannot bind the client port " + listener.wanted + ": "
+                                    + explain(listener, listener.wanted, e),
                             e);
                 }
                 LOG.info(
@@ -83,6 +83,12 @@ public final class ClientListeners {
         if (plain.wanted == null) {
             LOG.info("clientPort is not set");
         }
+    }
+
+    private static String explain(Listener listener, InetSocketAddress address, IOException cause) {
+        String line = " (or the client address in this server's server.N line)";
+        return BindFailure.explain(
+                address, cause, listener.key + line, BindFailure.changeAddress(listener.key + "Address" + line));
     }
 
     /** Each function is given where its clients are wanted so far, and answers where from now on; null is nowhere. */
@@ -117,9 +123,9 @@ public final class ClientListeners {
                 made.forEach(undone -> unbind(undone.to));
                 inTheWay.forEach(this::reopen);
                 LOG.error(
-                        "Clients are to connect to {}, as the members say, but: {}. They go on at {}",
+                        "Cannot bind the client port {} of the new ensemble configuration: {}. Clients still connect to {}",
                         move.to,
-                        e.getMessage(),
+                        explain(move.listener, move.to, e),
                         plain.bound == null ? secure.bound : plain.bound);
                 return false;
             }

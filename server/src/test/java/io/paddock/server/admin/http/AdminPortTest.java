@@ -227,7 +227,7 @@ class AdminPortTest {
                     .singleElement()
                     .asString()
                     .startsWith("WARN ")
-                    .contains("1::2::3", "there is no such host name or address");
+                    .contains("DNS lookup of 1::2::3 failed");
         }
     }
 

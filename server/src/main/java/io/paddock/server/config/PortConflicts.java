@@ -1,0 +1,143 @@
+package io.paddock.server.config;
+
+import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.ensemble.Peer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds two settings of one server that use the same port. The failed bind alone would blame another process. A conflict refuses
+ * the start only if the server cannot start without both ports.
+ */
+final class PortConflicts {
+
+    private static final String ALL_INTERFACES = "0.0.0.0";
+    private static final String JMX = "com.sun.management.jmxremote.";
+
+    private enum Use {
+        /** The server exits if it cannot bind the port. */
+        REQUIRED,
+        OPTIONAL,
+        /** The quorum port or the observer master port. A server has at most one of them open at a time. */
+        LEARNERS
+    }
+
+    /** One port that the server binds. {@code at} is null for a default. */
+    private record Listener(String name, Setting at, String host, int port, Use use) {}
+
+    private final Settings settings;
+    private final List<Listener> listeners = new ArrayList<>();
+
+    private PortConflicts(Settings settings) {
+        this.settings = settings;
+    }
+
+    static void report(Settings settings, ServerConfig config, OwnPorts own) {
+        PortConflicts ports = new PortConflicts(settings);
+        ports.addClientPort(config.listen().clientAddress(), Keys.CLIENT_PORT, "the client port", own);
+        ports.addClientPort(config.listen().secureAddress(), Keys.SECURE_CLIENT_PORT, "the secure client port", own);
+        if (config.ensemble() != null && own.at() != null) {
+            ports.addPeerPorts(config.ensemble(), config.serverId(), own.at());
+        }
+        if (config.admin().httpEnabled()) {
+            ports.add(Keys.ADMIN_PORT, config.admin().httpHost(), config.admin().httpPort(), Use.OPTIONAL);
+        }
+        if (config.metrics().provider() == MetricsConfig.Provider.PROMETHEUS) {
+            ports.add(
+                    Keys.METRICS_PORT,
+                    config.metrics().httpHost(),
+                    config.metrics().httpPort(),
+                    Use.REQUIRED);
+        }
+        ports.addJmxPort("port");
+        ports.addJmxPort("rmi.port");
+        ports.reportPairs();
+    }
+
+    private void add(Key key, String host, int port, Use use) {
+        listeners.add(new Listener(key.name(), settings.find(key), host, port, use));
+    }
+
+    private void addClientPort(InetSocketAddress address, Key key, String nameInLine, OwnPorts own) {
+        if (address == null) {
+            return;
+        }
+        String host = address.getAddress().getHostAddress();
+        if (settings.isSet(key)) {
+            add(key, host, address.getPort(), Use.REQUIRED);
+        } else {
+            String name = nameInLine + " in " + own.at().key();
+            listeners.add(new Listener(name, own.at(), host, address.getPort(), Use.REQUIRED));
+        }
+    }
+
+    private void addPeerPorts(EnsembleConfig ensemble, long sid, Setting line) {
+        Peer self = ensemble.ensemble().peer(sid);
+        if (self == null) {
+            return;
+        }
+        Use election = self.addresses().size() == 1 ? Use.REQUIRED : Use.OPTIONAL;
+        for (Peer.Address address : self.addresses()) {
+            String host = ensemble.listenOnAllAddresses() ? ALL_INTERFACES : address.host();
+            listeners.add(
+                    new Listener("the quorum port in " + line.key(), line, host, address.quorumPort(), Use.LEARNERS));
+            listeners.add(
+                    new Listener("the election port in " + line.key(), line, host, address.electionPort(), election));
+            add(Keys.OBSERVER_MASTER_PORT, host, ensemble.observers().masterPort(), Use.LEARNERS);
+        }
+    }
+
+    private void addJmxPort(String property) {
+        Setting port = settings.property(JMX + property);
+        Setting host = settings.property(JMX + "host");
+        if (port != null && port.value().matches("[0-9]{1,5}")) {
+            listeners.add(new Listener(
+                    port.key(),
+                    port,
+                    host == null ? ALL_INTERFACES : host.value(),
+                    Integer.parseInt(port.value()),
+                    Use.REQUIRED));
+        }
+    }
+
+    private void reportPairs() {
+        for (int i = 0; i < listeners.size(); i++) {
+            Listener first = listeners.get(i);
+            for (Listener second : listeners.subList(i + 1, listeners.size())) {
+                if (conflict(first, second)) {
+                    settings.report(
+                            first.use == Use.REQUIRED && second.use == Use.REQUIRED
+                                    ? Severity.UNSTARTABLE
+                                    : Severity.ERROR,
+                            second.at == null ? first.at : second.at,
+                            "Port conflict: " + first.name + " and " + second.name + " both use port " + first.port,
+                            "a different port for each");
+                }
+            }
+        }
+    }
+
+    private static boolean conflict(Listener first, Listener second) {
+        boolean mayShare = first.name.equals(second.name)
+                || (first.use == Use.LEARNERS && second.use == Use.LEARNERS)
+                || (first.name.startsWith(JMX) && second.name.startsWith(JMX));
+        return first.port == second.port && first.port != 0 && !mayShare && overlap(first.host, second.host);
+    }
+
+    /** Called only for equal ports, so a correct configuration costs no DNS lookup. */
+    private static boolean overlap(String firstHost, String secondHost) {
+        try {
+            InetAddress first = InetAddress.getByName(firstHost);
+            if (first.isAnyLocalAddress() || firstHost.equals(secondHost)) {
+                return true;
+            }
+            InetAddress second = InetAddress.getByName(secondHost);
+            return second.isAnyLocalAddress() || first.equals(second);
+        } catch (UnknownHostException e) {
+            return firstHost.equals(secondHost) || secondHost.equals(ALL_INTERFACES);
+        }
+    }
+}
