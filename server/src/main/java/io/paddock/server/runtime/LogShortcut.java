@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.util.Collections;
 import java.util.Set;
 import java.util.zip.CRC32;
+import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -21,8 +22,8 @@ final class LogShortcut {
 
     private LogShortcut() {}
 
-    /** To be called before the first logger is asked for. */
-    static void tryTake() {
+    /** To be called before the first logger is asked for. Returns true if it has set up the shipped configuration. */
+    static boolean tryTake() {
         if (applies(
                 LogShortcut.class.getClassLoader(),
                 System.getProperties().stringPropertyNames(),
@@ -34,7 +35,14 @@ final class LogShortcut {
             // An agent may bring an SLF4J of its own.
             System.clearProperty(PROVIDER);
             System.clearProperty(VERBOSITY);
+            return true;
         }
+        return false;
+    }
+
+    /** Compares the name, because an operator may have replaced Logback with another library. */
+    static boolean isLogback(ILoggerFactory loggers) {
+        return loggers.getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
     }
 
     static boolean applies(ClassLoader loader, Set<String> properties, Set<String> environment) {

@@ -31,7 +31,9 @@ public final class Main {
 
     static {
         NameMemory.shorten(); // Before the log, which may look up the name of this machine.
-        LogShortcut.tryTake();
+        if (!LogShortcut.tryTake() && LogShortcut.isLogback(LoggerFactory.getILoggerFactory())) {
+            ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
+        }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -188,13 +190,17 @@ public final class Main {
 
     /** Nothing is acknowledged any more. The process ends at once: a supervisor starts it again from what is on disk. */
     private static void onFatal(String thread, Throwable cause) {
-        if (cause instanceof StorageFailure failure) {
-            LOG.error("Severe unrecoverable error, from thread : {}: {}", thread, failure.getMessage());
-        } else {
-            LOG.error("Severe unrecoverable error, from thread : {}. This is a defect of the server.", thread, cause);
+        try {
+            if (cause instanceof StorageFailure failure) {
+                LOG.error("Severe unrecoverable error, from thread : {}: {}", thread, failure.getMessage());
+            } else {
+                LOG.error(
+                        "Severe unrecoverable error, from thread : {}. This is a defect of the server.", thread, cause);
+            }
+            LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
+        } finally {
+            Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.value()); // With a full heap, logging can fail too.
         }
-        LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
-        Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.value());
     }
 
     private static void exit(ExitCode code) {

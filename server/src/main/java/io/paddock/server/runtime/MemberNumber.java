@@ -22,7 +22,7 @@ final class MemberNumber extends LogbackMDCAdapter {
 
     /** Does nothing if somebody has put another logging library in the place of ours. */
     static void show(long serverId, ILoggerFactory loggers) {
-        if (loggers.getClass().getName().equals("ch.qos.logback.classic.LoggerContext")) {
+        if (LogShortcut.isLogback(loggers)) {
             ((LoggerContext) loggers).setMDCAdapter(new MemberNumber(serverId));
         }
     }
