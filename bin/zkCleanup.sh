@@ -16,5 +16,5 @@ find_data
 use_jars
 make_log_folder "$JVMFLAGS"
 set -f # The flags are words, not patterns.
-exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS \
+exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS \
   org.apache.zookeeper.server.PurgeTxnLog "$data_log_dir" "$data_dir" "$@"

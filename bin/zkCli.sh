@@ -42,4 +42,4 @@ set -f # The flags are words, not patterns.
 # Made for a short life: the flight recorder events of Netty alone would take a tenth of a second.
 exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dpaddock.shell.terminals=$terminals" -XX:TieredStopAtLevel=1 $collector -XX:-UsePerfData \
   -XX:CompileThresholdScaling=10 -Dio.netty.jfr.enabled=false -Djdk.console=java.base \
-  $native_access "${archive_flags[@]}" -cp "$CLASSPATH" $CLIENT_JVMFLAGS $JVMFLAGS io.paddock.client.cli.Main "$@"
+  "${quiet_logback[@]}" $native_access "${archive_flags[@]}" -cp "$CLASSPATH" $CLIENT_JVMFLAGS $JVMFLAGS io.paddock.client.cli.Main "$@"

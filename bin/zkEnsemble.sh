@@ -71,7 +71,7 @@ done
 write_configuration() {
   local home=$directory/server$1 other
   [ ! -f "$home/zoo.cfg" ] || return 0
-  mkdir -p "$home/data" || exit 1
+  mkdir -p -m 700 "$home/data" || exit 1
   echo "$1" >"$home/data/myid" || exit 1
   {
     echo "tickTime=2000"

@@ -115,6 +115,10 @@ if [[ $java_version =~ ^\"([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 24 ]; then
   native_access=--enable-native-access=ALL-UNNAMED
 fi
 
+# For every program but the server. Logback prints its status to standard output if logback.xml has debug="true" or causes a
+# warning, and scripts parse that output. JVMFLAGS=-Dlogback.debug=true shows the status again.
+quiet_logback=(-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener -Dlogback.debug=false)
+
 ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-1000}
 ZK_CLIENT_HEAP=${ZK_CLIENT_HEAP:-256}
 export SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP}m $SERVER_JVMFLAGS"
@@ -154,6 +158,12 @@ use_jars() {
   make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal
   find_class_archive shell
   make_class_archive io.paddock.client.cli.Rehearsal
+}
+
+# make_private_folder FOLDER...: creates those that are missing, for the owner only, because they will hold znode data.
+# Parents get the usual mode, and a folder that exists keeps its mode.
+make_private_folder() {
+  [ $# -eq 0 ] || mkdir -p -m 700 "$@"
 }
 
 # make_log_folder FLAGS: if they name it. Java does not start when it cannot write a log that it is asked for.
@@ -257,7 +267,7 @@ client_of_member() {
 # ask_server WORD: the answer of the server to a four-letter word.
 ask_server() (
   set -f # The flags are words, not patterns.
-  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" \
+  exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" \
     $CLIENT_JVMFLAGS $JVMFLAGS io.paddock.client.FourLetterWord "$address" "$port" "$1" "$ssl"
 )
 
@@ -276,7 +286,7 @@ run_tool() {
   esac
   set -f # The flags are words, not patterns.
   exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dpaddock.toolkit.terminals=$terminals" \
-    -Dzookeeper.console.threshold=ERROR $collector -XX:-UsePerfData \
+    -Dzookeeper.console.threshold=ERROR "${quiet_logback[@]}" $collector -XX:-UsePerfData \
     -cp "$CLASSPATH" $JVMFLAGS "$@"
 }
 

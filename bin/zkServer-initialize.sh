@@ -84,7 +84,7 @@ empty() {
 
 rm -rf "$data_dir/myid" && empty "$data_dir/version-2" \
   && { [ "$data_log_dir" = "$data_dir" ] || empty "$data_log_dir/version-2"; } \
-  && mkdir -p "$data_dir/version-2" "$data_log_dir/version-2" || exit 1
+  && make_private_folder "$data_dir" "$data_log_dir" "$data_dir/version-2" "$data_log_dir/version-2" || exit 1
 if [ -n "$myid" ]; then
   echo "Using myid of $myid"
   echo "$myid" >"$data_dir/myid" || exit 1

@@ -139,10 +139,11 @@ find_command() {
   local name=zookeeper-$USER-server-$HOSTNAME
   out_file=$ZOO_LOG_DIR/$name.out
   log_file=${ZOO_LOG_FILE:-$name.log}
+  # Process 1 of a container ignores its own kill -9, so the JVM is also told to exit. It creates heap dumps with mode 600.
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file"
-    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" $native_access "${archive_flags[@]}"
-    "${heap_flags[@]}" "${sampling_flags[@]}"
+    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" -XX:+ExitOnOutOfMemoryError
+    $native_access "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}"
     -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
   command+=($SERVER_JVMFLAGS $JVMFLAGS)
@@ -174,7 +175,7 @@ start() {
   make_folders
   # The output of the start before this one may be what somebody is looking for.
   [ ! -s "$out_file" ] || mv -f "$out_file" "$out_file.1"
-  if ! { true >"$out_file"; } 2>/dev/null || ! report=$(mktemp "$ZOO_LOG_DIR/start.XXXXXX"); then
+  if ! { true >"$out_file"; } 2>/dev/null || ! report=$(mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp); then
     echo "SERVER DID NOT START"
     echo "$ZOO_LOG_DIR cannot be written: change its permissions, or set ZOO_LOG_DIR." >&2
     exit 1
@@ -217,9 +218,14 @@ make_class_archive_later() {
   ( (sleep 3 && is_alive $$ && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &)
 }
 
+make_data_folders() {
+  make_private_folder ${data_dir:+"$data_dir"} ${data_log_dir:+"$data_log_dir"}
+}
+
 # Makes the folders that start writes to; the server makes what is below them.
 make_folders() {
   local problem
+  make_data_folders 2>/dev/null # The server reports a dataLogDir that cannot be created.
   if ! problem=$(mkdir -p ${data_dir:+"$data_dir"} "$(dirname "$pid_file")" 2>&1); then
     echo "FAILED TO WRITE PID"
   elif ! problem=$(mkdir -p "$ZOO_LOG_DIR" 2>&1); then
@@ -233,7 +239,8 @@ make_folders() {
 
 # The same for whoever runs the command without this script to watch it, and may never write there: no reason for a word.
 offer_folders() {
-  mkdir -p "$ZOO_LOG_DIR" "$(dirname "$pid_file")" ${data_dir:+"$data_dir"} 2>/dev/null
+  make_data_folders 2>/dev/null
+  mkdir -p "$ZOO_LOG_DIR" "$(dirname "$pid_file")" 2>/dev/null
 }
 
 # await_start PID REPORT: until the server has written its report, or has ended.
@@ -454,6 +461,6 @@ case $action in
     use_jars
     make_log_folder "$JVMFLAGS"
     set -f
-    exec "$JAVA" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS io.paddock.server.admin.Version
+    exec "$JAVA" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS io.paddock.server.admin.Version
     ;;
 esac

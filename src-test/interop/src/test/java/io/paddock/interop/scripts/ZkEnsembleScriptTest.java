@@ -46,6 +46,8 @@ class ZkEnsembleScriptTest {
         String port = Integer.toString(freeRange());
         Outcome alone = ensemble("--port", port, "start", "1");
         assertThat(alone.exitCode()).isZero();
+        assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock-ensemble/server1/data")))
+                .isEqualTo("rwx------");
         assertThat(alone.out()).contains("It takes two of the three to serve: start another.");
 
         Outcome all = ensemble("--port", port, "start");

@@ -1,0 +1,59 @@
+package io.paddock.interop.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.interop.scripts.Installed.Configured;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Only the owner can read the directories that the scripts create for znode data. */
+class PrivateDataTest extends WithOneServer {
+
+    private static final String PRIVATE = "rwx------";
+
+    @Test
+    void zkServerCreatesPrivateDataDirectories() throws IOException {
+        Path logs = paddock.base().resolve("disk/txnlog");
+        Configured split = paddock.configured("split", "dataLogDir=" + logs, "admin.enableServer=false");
+        assertThat(paddock.zkServer("start", split.file().toString()).exitCode())
+                .isZero();
+        assertThat(mode(split.data())).isEqualTo(PRIVATE);
+        assertThat(mode(logs)).isEqualTo(PRIVATE);
+        assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));
+    }
+
+    @Test
+    void theDefaultDataDirectoryIsPrivate() throws IOException {
+        assertThat(paddock.zkServer("print-cmd").exitCode()).isZero();
+        assertThat(mode(paddock.home().resolve("data"))).isEqualTo(PRIVATE);
+    }
+
+    @Test
+    void anExistingDataDirectoryKeepsItsModeAndInitializeMakesItsContentPrivate() throws IOException {
+        Files.setPosixFilePermissions(
+                Files.createDirectory(server.data()), PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(paddock.zkServer("print-cmd", server.file().toString()).exitCode())
+                .isZero();
+        assertThat(initialize().exitCode()).isZero();
+        assertThat(mode(server.data())).isEqualTo("rwxr-xr-x");
+        assertThat(mode(server.data().resolve("version-2"))).isEqualTo(PRIVATE);
+    }
+
+    @Test
+    void initializeCreatesAPrivateDataDirectory() throws IOException {
+        assertThat(initialize().exitCode()).isZero();
+        assertThat(mode(server.data())).isEqualTo(PRIVATE);
+    }
+
+    private Outcome initialize() throws IOException {
+        return paddock.run(Map.of(), paddock.script("zkServer-initialize.sh"), "--configfile=" + server.file());
+    }
+
+    static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+}
