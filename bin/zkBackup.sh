@@ -23,8 +23,8 @@ find_applied() {
   applied=$(printf '%s\n' "$answer" | sed -n 's/^Zxid: //p')
   if [ -z "$applied" ] && [ -n "$config" ] && is_member; then
     echo "Error: the server does not answer on port $port, or has no quorum." >&2
-    echo "The log of a member also holds what was never committed, and only the server knows how far that is." \
-      "Take the backup from a member that serves." >&2
+    echo "A member's log can hold uncommitted transactions, and only a running server knows the last committed zxid." \
+      "Take the backup on a member that is serving requests." >&2
     exit 1
   fi
   case $answer in

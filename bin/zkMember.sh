@@ -106,7 +106,7 @@ case $1 in
     ask_ensemble begin "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
     find_server
     if ! is_ours && is_served; then
-      echo "The server runs, and zkServer.sh has not started it: restart it as it was started, with $ZOOCFG"
+      echo "The server is running, but zkServer.sh did not start it: restart it as it was started, with $ZOOCFG"
       exit
     fi
     unset ZOO_AUTH
@@ -125,10 +125,25 @@ case $1 in
     id=$([ ! -r "$data_dir/myid" ] || text_of "$data_dir/myid" | tr -d ' \t')
     ask_ensemble leave "$local" "$ssl" "$id" || exit
     if ! is_ours && is_served; then
-      echo "The server runs on, and zkServer.sh has not started it: stop it as it was started"
+      echo "The server is still running, and zkServer.sh did not start it: stop it as it was started"
       exit
     fi
     "$ZOOBINDIR/zkServer.sh" stop "$ZOOCFG"
+    ;;
+  -h | --help)
+    usage 2>&1
+    printf '%s\n' "" \
+      "  begin       make this standalone server the first member of an ensemble" \
+      "  join        start this server and add it to the ensemble at <host:port>" \
+      "  leave       remove this server from its ensemble and stop it" \
+      "" \
+      "  --id        server ID; default: the one in myid, or the next free one" \
+      "  --host      name or address that the other servers connect to" \
+      "  --ports     quorum and election port; default 2888:3888" \
+      "  --observer  join without a vote" \
+      "  --timeout   give up the join after this many seconds; default 600" \
+      "" \
+      "Set ZOO_AUTH='digest super:<password>' to authenticate. TLS and JAAS settings come from CLIENT_JVMFLAGS."
     ;;
   *)
     usage

@@ -55,8 +55,8 @@ record Backup(Path folder, Manifest manifest) {
                 throw missing(file.path());
             }
             if (!Sha256.of(path, Pace.NONE).equals(file.sha256())) {
-                throw new BackupProblem("The backup " + folder + " is damaged: " + file.path()
-                        + " is not what was written. Take another copy of it, or an earlier backup.");
+                throw new BackupProblem("The backup " + folder + " is corrupt: " + file.path()
+                        + " has the wrong checksum. Use another copy of it, or an earlier backup.");
             }
         }
         for (String name : strangers()) {
@@ -115,7 +115,7 @@ record Backup(Path folder, Manifest manifest) {
 
     private BackupProblem missing(String path) {
         return new BackupProblem("The backup " + folder + " is incomplete: " + path
-                + " is missing. Take another copy of it, or an earlier backup.");
+                + " is missing. Use another copy of it, or an earlier backup.");
     }
 
     /** Replaces the manifest and the period, durably. A crash between the two leaves a shorter period, never a wrong one. */

@@ -50,6 +50,22 @@ record BackupCall(
                    zkBackup.sh export <folder> <path> <file> [--zxid <zxid> | --time <time>]
             """;
 
+    static final String HELP = USAGE + """
+
+              take       back up the server; later calls copy only the new transactions
+              list       show the zxids and times that each backup can restore
+              verify     check the checksums and load each backup
+              restore    replace the data of a stopped server
+              export     write a subtree to a file for the import command of zkCli.sh
+
+              --full     start a new backup from the latest snapshot
+              --keep     delete all but this many of the newest backups
+              --rate     limit the copy speed; default 32, 0 for no limit
+              --zxid     the state after this transaction; default: the newest state
+              --time     the state at this time: 2026-12-21T14:30:00 (local) or 2026-12-21T14:30:00Z (UTC)
+              --foreign  restore even if the backup belongs to another database
+            """;
+
     /** Slow enough for the log of a server on the same disk. */
     private static final int RATE_DEFAULT = 32;
 
@@ -68,7 +84,7 @@ record BackupCall(
      */
     static BackupCall of(String... args) throws Misuse, BackupProblem {
         if (args.length < 4) {
-            throw new Misuse("What is to be done?");
+            throw new Misuse("A command is missing.");
         }
         Command command = command(args[3]);
         CommandLine call;
@@ -144,7 +160,7 @@ record BackupCall(
             return otherwise;
         }
         if (!text.matches("[0-9]{1,9}")) {
-            throw new Misuse("--" + name + " is '" + text + "', and has to be a whole number.");
+            throw new Misuse("--" + name + " is '" + text + "'; it must be a whole number.");
         }
         return Integer.parseInt(text);
     }

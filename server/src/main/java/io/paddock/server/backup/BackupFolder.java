@@ -57,8 +57,9 @@ final class BackupFolder {
     Backup holding(Moment moment) throws BackupProblem, IOException {
         List<Backup> backups = backups();
         if (backups.isEmpty()) {
-            throw new BackupProblem(folder + " holds no backup: neither a file " + Manifest.NAME
-                    + " nor folders with one. A copy of a data directory can be used as it is, by a server.");
+            throw new BackupProblem(
+                    folder + " holds no backup: neither a file " + Manifest.NAME
+                            + " nor folders with one. A plain copy of a data directory needs no restore: use it as the dataDir.");
         }
         return BackupSelection.select(backups, moment);
     }

@@ -52,6 +52,10 @@ public final class BackupMain {
     }
 
     int run(String... args) {
+        if (args.length == 4 && List.of("-h", "--help").contains(args[3])) {
+            out.print(BackupCall.HELP);
+            return 0;
+        }
         try {
             BackupCall call = BackupCall.of(args);
             switch (call.command()) {
@@ -71,9 +75,9 @@ public final class BackupMain {
         } catch (IOException e) {
             err.println("A file could not be read or written: " + e);
         } catch (OutOfMemoryError e) {
-            err.println(
-                    "This needs more memory than the " + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MB that Java may take. Set JVMFLAGS=-Xmx8g, for example, and call it again.");
+            err.println("Out of memory: the Java heap is limited to "
+                    + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MB. Set JVMFLAGS=-Xmx8g, for example, and try again.");
         }
         return FAILED;
     }
@@ -118,8 +122,9 @@ public final class BackupMain {
             backup.check();
             Rebuilding rebuilt = Rebuilding.of(backup, Moment.LATEST);
             if (Boolean.FALSE.equals(rebuilt.digestFits())) {
-                err.println(backup.folder() + ": the tree at its end has another digest than the server logged."
-                        + " Compare it with the server; a server of ZooKeeper's logs wrong ones now and then.");
+                err.println(backup.folder()
+                        + ": digest mismatch: the restored tree differs from the digest that the server logged."
+                        + " Compare it with the server's data; ZooKeeper servers occasionally log wrong digests.");
             }
             out.println(backup.folder() + " is whole: " + rebuilt.tree().size() + " znodes at "
                     + Zxid.toHex(rebuilt.tree().lastZxid()));
@@ -130,10 +135,10 @@ public final class BackupMain {
         Backup backup = new BackupFolder(call.folder()).holding(call.moment());
         backup.check();
         if (!call.foreign() && backup.contradicts(call.directories().logs())) {
-            throw new BackupProblem("The backup " + backup.folder() + " is of another database: the log in "
-                    + call.directories().logs() + " has another transaction "
+            throw new BackupProblem("The backup " + backup.folder() + " belongs to another database: the log in "
+                    + call.directories().logs() + " has a different transaction "
                     + Zxid.toHex(backup.manifest().last().zxid())
-                    + ". With --foreign it takes the place of what is here.");
+                    + ". Add --foreign to replace this server's data anyway.");
         }
         Rebuilding rebuilt = Rebuilding.of(backup, call.moment());
         long zxid = rebuilt.tree().lastZxid();

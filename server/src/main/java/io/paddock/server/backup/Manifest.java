@@ -69,8 +69,8 @@ record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
         }
         String sum = end < 0 ? "" : text.substring(end + END.length()).strip();
         if (end < 0 || !sum.equals(Sha256.of(text.substring(0, end).getBytes(StandardCharsets.UTF_8)))) {
-            throw new BackupProblem(file + " was changed or is cut off: its last line does not fit those before it."
-                    + " Take another copy of this backup.");
+            throw new BackupProblem(file + " was changed or is truncated: the checksum in its last line is wrong."
+                    + " Use another copy of this backup.");
         }
         return parse(file, text.substring(0, end).lines().skip(1).toList());
     }
@@ -89,8 +89,8 @@ record Manifest(Point first, Point last, long lastChecksum, List<Entry> files) {
     private static Matcher match(Path file, Pattern pattern, List<String> lines, int at) throws BackupProblem {
         Matcher matcher = pattern.matcher(at < lines.size() ? lines.get(at) : "");
         if (!matcher.matches()) {
-            throw new BackupProblem(
-                    "Line " + (at + 2) + " of " + file + " is of another format: a newer release may have written it.");
+            throw new BackupProblem("Line " + (at + 2) + " of " + file
+                    + " has an unknown format: a newer release may have written it.");
         }
         return matcher;
     }

@@ -54,15 +54,15 @@ record Rebuilding(Tree tree, long timeMs, Boolean digestFits) {
         }
         // A server of Apache's writes its snapshots while it goes on: they show parts of what came meanwhile.
         if (tree.lastZxid() < facts.newestZxid()) {
-            throw new BackupProblem(
-                    "The snapshot of " + backup.folder() + " shows parts of later transactions. The earliest"
-                            + " state that it can give is that of " + Zxid.toHex(facts.newestZxid()) + ".");
+            throw new BackupProblem("The snapshot of " + backup.folder()
+                    + " is fuzzy: it contains parts of later transactions. The earliest"
+                    + " state that it can restore is zxid " + Zxid.toHex(facts.newestZxid()) + ".");
         }
         Path withoutAcl = UnknownAcl.findUser(tree);
         if (withoutAcl != null && !Boolean.getBoolean("paddock.trustMissingAcls")) {
             throw new BackupProblem(
                     "The snapshot of " + backup.folder() + " lacks the ACL of " + withoutAcl
-                            + ". If that was set while it was written, choose a later moment. With JVMFLAGS=-Dpaddock.trustMissingAcls=true such znodes are taken, and allow nothing.");
+                            + ". If the ACL was set while the snapshot was written, choose a later time or zxid. JVMFLAGS=-Dpaddock.trustMissingAcls=true restores such znodes with an ACL that denies all access.");
         }
         tree.restored();
         return new Rebuilding(tree, timeMs, fits);

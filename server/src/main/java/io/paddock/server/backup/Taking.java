@@ -154,7 +154,7 @@ final class Taking {
             if (snapshot.zxid() > committedZxid) {
                 problems.add("  " + snapshot.name() + " is newer than what the server has applied");
             } else if (!snapshot.looksComplete(disk)) {
-                problems.add("  " + snapshot.name() + " was never finished");
+                problems.add("  " + snapshot.name() + " is incomplete");
             } else {
                 SnapshotFile copy = copy(snapshot, files);
                 SnapshotReader.Facts facts = factsOf(copy, problems);
@@ -164,7 +164,7 @@ final class Taking {
                 Files.delete(copy.path());
             }
         }
-        throw new BackupProblem("There is no snapshot in " + source.snapshots() + " that a backup could begin with"
+        throw new BackupProblem("There is no snapshot in " + source.snapshots() + " that a backup can start from"
                 + (problems.isEmpty() ? "." : ":\n" + String.join("\n", problems)));
     }
 
@@ -187,7 +187,7 @@ final class Taking {
         Point first = new Point(snapshot.zxid(), facts.newestTimeMs());
         Added added = addLog(snapshot.path().getParent(), first, 0);
         if (added == null || added.last.zxid() < facts.newestZxid()) {
-            throw new BackupProblem("The log in " + source.logs() + " does not go on behind " + snapshot.name()
+            throw new BackupProblem("The log in " + source.logs() + " does not continue after " + snapshot.name()
                     + ". Is this the dataLogDir of the server?");
         }
         List<Manifest.Entry> files = new ArrayList<>();

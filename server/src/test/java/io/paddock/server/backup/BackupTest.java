@@ -302,7 +302,7 @@ class BackupTest {
                 byte[] bytes = Files.readAllBytes(log);
                 bytes[bytes.length / 2] ^= 1;
                 Files.write(log, bytes);
-                yield "is damaged: version-2/log.6 is not what was written.";
+                yield "is corrupt: version-2/log.6 has the wrong checksum.";
             }
             case "added" -> {
                 Files.copy(log, log.resolveSibling("log.7"));
@@ -311,7 +311,7 @@ class BackupTest {
             case "manifest" -> {
                 java.nio.file.Path manifest = backup.resolve("MANIFEST");
                 Files.writeString(manifest, Files.readString(manifest).replace("log.6", "log.5"));
-                yield "MANIFEST was changed or is cut off";
+                yield "MANIFEST was changed or is truncated";
             }
             case "none" -> {
                 Files.delete(backup.resolve("MANIFEST"));
@@ -344,8 +344,8 @@ class BackupTest {
         History living = new History(folder.resolve("target"));
         living.create(4).connect().create(9);
         assertThat(call(living.directories, "", "restore", backups).err())
-                .contains(" is of another database: the log in " + living.directories.logs()
-                        + " has another transaction 0x5. ");
+                .contains(" belongs to another database: the log in " + living.directories.logs()
+                        + " has a different transaction 0x5. ");
         assertThat(call(living.directories, "", "restore", backups, "--foreign").exitCode())
                 .isZero();
     }
@@ -374,12 +374,19 @@ class BackupTest {
             list b --full             | Unrecognized option: --full
             restore b --zxid          | Missing argument for option: zxid
             restore b --zxid 1 --time 2 | --zxid and --time exclude each other.
-            take b --keep all         | --keep is 'all', and has to be a whole number.
+            take b --keep all         | --keep is 'all'; it must be a whole number.
             """)
     void aWrongCallIsExplained(String words, String problem) throws IOException {
         Outcome outcome = call(target, "", (Object[]) words.split(" ", -1));
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.err()).startsWith(problem + "\nusage: zkBackup.sh ");
+    }
+
+    @Test
+    void helpExplainsTheOptions() {
+        Outcome help = call(target, "", "--help");
+        assertThat(help.exitCode()).isZero();
+        assertThat(help.out()).startsWith("usage: zkBackup.sh ").contains("\n  --time ");
     }
 
     private Outcome take() throws IOException {

@@ -43,7 +43,7 @@ final class Logging {
                     .close();
             return null;
         } catch (NoSuchFileException e) {
-            return "The log cannot be written to " + file + ": there is no such folder.";
+            return "The log cannot be written to " + file + ": the directory does not exist.";
         } catch (IOException | InvalidPathException e) {
             return "The log cannot be written to " + file + ": " + e.getMessage();
         }

@@ -56,8 +56,9 @@ public final class Main {
         Streams streams = Streams.ofProcess();
         String[] arguments = ProcessArguments.asTyped(given);
         if (arguments == null) {
-            String complaint = "An argument has letters that this locale cannot read, so nothing is done."
-                    + " Set LC_ALL to the one that they are written in, such as C.UTF-8.";
+            String complaint =
+                    "An argument contains characters that this locale cannot decode, so the command did not run."
+                            + " Set LC_ALL to a locale with their encoding, such as C.UTF-8.";
             return refuse(errors(Invoker.asksForJson(List.of(given)), streams), complaint, 1);
         }
         StartOptions options;
@@ -65,7 +66,7 @@ public final class Main {
             options = StartOptions.parse(arguments);
         } catch (NumberFormatException e) {
             boolean json = Invoker.asksForJson(List.of(arguments));
-            return refuse(errors(json, streams), "-timeout takes a number of ms. " + e.getMessage(), 1);
+            return refuse(errors(json, streams), "-timeout takes a number of milliseconds. " + e.getMessage(), 1);
         }
         prepareProcess(options);
         if (options.help()) {
@@ -126,7 +127,7 @@ public final class Main {
     private int start(Output errors) throws ClientProperties.Unreadable, IOException, InterruptedException {
         ClientProperties properties = ClientProperties.read(options.clientConfiguration(), System.getProperties());
         if (properties.loginProblem() != null) {
-            errors.error(properties.loginProblem() + " The shell goes on without a login by SASL.");
+            errors.error(properties.loginProblem() + " The shell continues without SASL authentication.");
         }
         ConnectionSettings settings = properties.settings(options.timeoutMs(), options.readOnly());
         if (options.command().isEmpty() && streams.isConversation()) {

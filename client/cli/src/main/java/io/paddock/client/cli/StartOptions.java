@@ -37,22 +37,22 @@ record StartOptions(
     static final String USAGE = """
             Usage: zkCli.sh [options] [command [argument...]]
 
-              -server <servers>       host:port,host:port/chroot; localhost:2181 if not given
-              -timeout <ms>           session timeout to ask for, 30000 if not given
-              -r                      accept a server that has lost its quorum
-              -waitforconnection      wait for the session before going on, and fail if there is none
+              -server <servers>       host:port,host:port/chroot; default localhost:2181
+              -timeout <ms>           session timeout to request; default 30000
+              -r                      allow a read-only session with a server that has no quorum
+              -waitforconnection      wait until the session is established; fail after the timeout
               -client-configuration <file>
-                                      properties of the client
+                                      client properties, such as TLS settings
               -v                      show the log, on standard error
               --log <file>            write the log to a file
               -q                      results only: no banner, no events, no prompts in a pipe
               -e                      in a pipe, stop at the first command that fails
-              --raw                   print on a terminal what a pipe would get: no pages, no hex, no colours, no hints;
+              --raw                   print on a terminal as in a pipe: no paging, hex dumps, colours or hints;
                                       ZKCLI_RAW=1 does the same
               --output json           results as JSON, one value per line; also an option of each command
               -h, --help              this text
 
-            Without a command the shell reads lines, from a terminal or a pipe. help, typed there, lists the commands;
+            Without a command the shell reads lines, from a terminal or a pipe. In the shell, help lists the commands and
             help COMMAND explains one.
             """;
 
@@ -120,8 +120,7 @@ record StartOptions(
                 case "--json" -> format = Format.JSON;
                 case "--output" -> setFormat(value(word, "text"));
                 case "--output=json", "--output=text" -> setFormat(word.substring(word.indexOf('=') + 1));
-                default ->
-                    complaints.add("The option " + word + " is unknown and ignored; --help shows those there are.");
+                default -> complaints.add("The option " + word + " is unknown and ignored; --help lists the options.");
             }
         }
 
@@ -136,7 +135,7 @@ record StartOptions(
         private void setFormat(String name) {
             Format known = Format.of(name);
             if (known == null) {
-                complaints.add("There is no output format " + name + ": text and json are known.");
+                complaints.add("Unknown output format " + name + "; use text or json.");
             } else {
                 format = known;
             }

@@ -28,7 +28,7 @@ class MainTest {
     void aTimeoutThatIsNoNumberIsTold() {
         assertThat(Main.run("-timeout", "soon", "ls", "/")).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .isEqualTo("-timeout takes a number of ms. For input string: \"soon\"\n");
+                .isEqualTo("-timeout takes a number of milliseconds. For input string: \"soon\"\n");
     }
 
     @Test
@@ -36,6 +36,6 @@ class MainTest {
         assertThat(Main.run("-timeout", "soon", "ls", "/", "--json")).isEqualTo(1);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .startsWith(
-                        "{\"error\":\"Failed\",\"code\":null,\"path\":null,\"message\":\"-timeout takes a number of ms. ");
+                        "{\"error\":\"Failed\",\"code\":null,\"path\":null,\"message\":\"-timeout takes a number of milliseconds. ");
     }
 }

@@ -153,7 +153,8 @@ class ZkCliScriptTest {
         assertThat(log).content().contains(" - INFO ").contains("Connected to ");
         Outcome nowhere = shell("--log", "/nope/shell.log", "ls", "/");
         assertThat(nowhere.exitCode()).isEqualTo(1);
-        assertThat(nowhere.err()).isEqualTo("The log cannot be written to /nope/shell.log: there is no such folder.\n");
+        assertThat(nowhere.err())
+                .isEqualTo("The log cannot be written to /nope/shell.log: the directory does not exist.\n");
     }
 
     @Test

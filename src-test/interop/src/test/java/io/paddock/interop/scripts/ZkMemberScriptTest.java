@@ -57,7 +57,7 @@ class ZkMemberScriptTest {
                 "--config", moved.file().getParent().toString(), "join", "--id", "2", "--ports", movedPorts, ensemble
             };
             Outcome tooEarly = member(here, comeBack);
-            assertThat(tooEarly.err()).contains("server 2 is at 127.0.0.1:" + oldPorts + " and runs");
+            assertThat(tooEarly.err()).contains("server 2 is at 127.0.0.1:" + oldPorts + " and is still running");
             assertThat(here.zkServer("stop", old.file().toString()).exitCode()).isZero();
             Outcome back = member(here, comeBack);
             assertThat(back.exitCode()).as("%s", back).isZero();
@@ -280,10 +280,10 @@ class ZkMemberScriptTest {
             String folderOfOther = other.file().getParent().toString();
             Outcome refused = member(here, "--config", folderOfOther, "join", "127.0.0.1:" + alone.port());
             assertThat(refused.exitCode()).isEqualTo(1);
-            assertThat(refused.err()).contains("is alone, and no member of an ensemble");
+            assertThat(refused.err()).contains("is standalone, not a member of an ensemble");
             Outcome nothing = member(here, "--config", folderOfOther, "join");
             assertThat(nothing.exitCode()).isEqualTo(1);
-            assertThat(nothing.err()).contains("where clients connect to the ensemble is missing", "Usage: ");
+            assertThat(nothing.err()).contains("the client address of the ensemble is missing", "Usage: ");
             Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
             Outcome unknown = here.run(
                     Map.of("CLIENT_JVMFLAGS", "-Djdk.net.hosts.file=" + hosts),

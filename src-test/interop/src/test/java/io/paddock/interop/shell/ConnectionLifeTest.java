@@ -124,7 +124,7 @@ class ConnectionLifeTest {
         try (Conversation shell = Conversation.open(true, server.connectString())) {
             shell.await("(CONNECTED) 0] ");
             shell.type("watch /");
-            shell.await("any key ends it.\n");
+            shell.await("press any key to stop.\n");
             shell.press("\u0003");
             shell.await("Interrupted");
             shell.await("(CONNECTED) 1] ");

@@ -95,7 +95,7 @@ class JsonTest {
         assertThat(run("get /nope").err())
                 .isEqualTo(
                         "{\"error\":\"NoNode\",\"code\":-101,\"path\":\"/nope\",\"message\":\"Node does not exist: /nope\","
-                                + "\"hint\":\"ls / shows what is there.\"}\n");
+                                + "\"hint\":\"ls / lists the existing znodes.\"}\n");
         ShellOutcome outcome = run(
                 "nosuch",
                 "get",

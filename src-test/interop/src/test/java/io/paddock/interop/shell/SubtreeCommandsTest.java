@@ -74,7 +74,7 @@ class SubtreeCommandsTest {
                 .isEqualTo("/app/mine\n/app/mine\n");
         assertThat(run("find /app --older 1d").out()).isEmpty();
         assertThat(run("find / --newer 1d --larger 5").out()).isEqualTo("/app/a\n");
-        assertThat(run("find /app --older soon").err()).isEqualTo("soon is no age: write 30s, 5m, 2h or 7d.\n");
+        assertThat(run("find /app --older soon").err()).isEqualTo("soon is not a duration: write 30s, 5m, 2h or 7d.\n");
     }
 
     @Test
@@ -100,7 +100,7 @@ class SubtreeCommandsTest {
         run("export /app " + file, "deleteall /app/a", "set /app/b other");
         ShellOutcome again = run("import " + file);
         assertThat(again.out()).isEqualTo("Created 2, replaced 0, 3 are the same, 1 refused\n");
-        assertThat(again.err()).isEqualTo("/app/b is there with other data\nNot imported: 1; see above.\n");
+        assertThat(again.err()).isEqualTo("/app/b already exists with different data\nNot imported: 1; see above.\n");
         assertThat(again.exitCode()).isEqualTo(1);
         assertThat(run("import --overwrite " + file).out()).isEqualTo("Created 0, replaced 1, 5 are the same\n");
         assertThat(run("get -b /app/b").out()).isEqualTo("AP8=\n");
@@ -117,7 +117,7 @@ class SubtreeCommandsTest {
                 String.join("\n", lines.subList(0, 4)) + "\n" + lines.get(4).substring(0, 9));
         Files.delete(file);
         assertThat(run("export /app " + file).err())
-                .isEqualTo("An export to " + file + " was interrupted, " + part + " is its beginning.\n");
+                .isEqualTo("An export to " + file + " was interrupted; the partial export is " + part + ".\n");
 
         run("set /app/a changed", "delete /app/a/deep", "create /app/a/new");
         assertThat(run("export --resume /app " + file).out())
@@ -134,13 +134,13 @@ class SubtreeCommandsTest {
         run("create /secret x", "create /secret/below y", "setAcl /secret world:anyone:r,digest:bob:aGFzaA==:cdrwa");
         ShellOutcome export = run("export / " + file);
         assertThat(export.exitCode()).isZero();
-        assertThat(export.err()).startsWith("Access control lists that hide their passwords from you: 1.");
+        assertThat(export.err()).startsWith("ACLs with masked password hashes: 1.");
 
         run("deleteall /app");
         ShellOutcome copy = run("create /copy other", "import " + file + " /copy");
         assertThat(copy.err())
-                .startsWith("/copy is there with other data\n")
-                .contains("/copy/secret is left out, and what is below it: its list hides a password")
+                .startsWith("/copy already exists with different data\n")
+                .contains("/copy/secret and its descendants are skipped: its ACL has a masked password hash")
                 .doesNotContain("/copy/secret/below");
         assertThat(copy.out()).endsWith("Created 6, replaced 0, 0 are the same, 3 refused\n");
         assertThat(run("get /copy/secret").exitCode()).isEqualTo(1);

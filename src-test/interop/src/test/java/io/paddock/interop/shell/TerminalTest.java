@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a person sees whose terminal other people's data could wreck, in a conversation and after a single command. */
 class TerminalTest {
 
-    private static final String MORE = "--more-- (blank: a page, enter: a line, a: all, q: end)";
+    private static final String MORE = "--more-- (space: next page, enter: next line, a: all, q: quit)";
 
     @TempDir
     private Path folder;
@@ -46,7 +46,7 @@ class TerminalTest {
         run("create /bin", "set -b /bin AP8bWzJK");
         try (Conversation shell = Conversation.openOn(60, server.connectString(), "-q get /bin")) {
             shell.await("|00000000| 00 ff 1b 5b 32 4a                               |...[2J          |\n");
-            shell.await("(6 bytes that are no text: get -x shows all, get -b as base64)\n");
+            shell.await("(6 bytes of binary data: get -x shows all, get -b as base64)\n");
             assertThat(shell.awaitExit()).isZero();
         }
         assertThat(run("get /bin").out()).isEqualTo("\0\ufffd\u001b[2J\n");
@@ -118,7 +118,7 @@ class TerminalTest {
     @Test
     void aWatchOfOneCommandEndsWithAKey() throws IOException {
         try (Conversation shell = Conversation.openOn(60, server.connectString(), "-q watch /")) {
-            shell.await("any key ends it.\n");
+            shell.await("press any key to stop.\n");
             run("create /new");
             shell.await("created   /new\n");
             shell.press("x");
@@ -130,7 +130,7 @@ class TerminalTest {
     void controlCCancelsOneCommand() throws IOException {
         assumeTrue(Conversation.canInterrupt(), "these tests run where Ctrl-C is ignored, as behind nohup");
         try (Conversation shell = Conversation.openOn(60, server.connectString(), "-q watch /")) {
-            shell.await("any key ends it.\n");
+            shell.await("press any key to stop.\n");
             shell.press("\u0003");
             shell.await("Interrupted");
             assertThat(shell.awaitExit()).isEqualTo(130);

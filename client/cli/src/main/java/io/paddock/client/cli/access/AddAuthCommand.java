@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 public final class AddAuthCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "addauth", "scheme auth", "Adds an identity to this session.")
+                    "addauth", "scheme auth", "Authenticates this session with additional credentials.")
             .examples("addauth digest bob:secret")
             .needs(1);
 

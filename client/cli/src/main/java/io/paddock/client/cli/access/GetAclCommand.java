@@ -8,7 +8,7 @@ import io.paddock.client.cli.command.Invocation;
 /** {@code getAcl}. */
 public final class GetAclCommand implements Command {
 
-    private static final CommandSpec SPEC = CommandSpec.of("getAcl", "[-s] path", "Shows who may do what to a znode.")
+    private static final CommandSpec SPEC = CommandSpec.of("getAcl", "[-s] path", "Shows the ACL of a znode.")
             .flag("s", "Print znode stats additionally")
             .longOption("plain", null, "One scheme:id:perms per line, ready for setAcl")
             .examples("getAcl /app", "getAcl --plain /app")

@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class SetAclCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "setAcl", "[-s] [-v version] [-R] path acl", "Says who may do what to a znode.")
+                    "setAcl", "[-s] [-v version] [-R] path acl", "Sets the ACL of a znode.")
             .flag("s", "Print znode stats additionally")
-            .value("v", "Set with an expected version of the list")
-            .flag("R", "The same for everything below")
+            .value("v", "Set with an expected ACL version")
+            .flag("R", "Recursive: also set the ACL of all descendants")
             .examples("setAcl /app world:anyone:r,digest:bob:HASH:cdrwa", "setAcl -R /app auth::cdrwa")
             .needs(2);
 

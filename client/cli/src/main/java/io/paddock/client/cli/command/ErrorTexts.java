@@ -78,39 +78,38 @@ public final class ErrorTexts {
     /** What to try, as a sentence; null if nothing comes to mind. */
     public static String hint(ClientException failure) {
         if (failure instanceof MayHaveHappenedException && failure.operation().kind() == OpCode.Kind.WRITE) {
-            return failure.getMessage() + ". It may have happened: look before you repeat it.";
+            return failure.getMessage() + ". The request may have been applied; check before you retry.";
         }
         String path = failure.path();
         return switch (failure.code()) {
-            case -1, -2, -3, -100 -> "The server met something that it did not expect: its log says more.";
+            case -1, -2, -3, -100 -> "The server had an internal error; see its log.";
             case -4 -> failure.getMessage();
             case -5 -> tooLarge(failure);
-            case -6 -> "The server does not have it, or it is turned off there.";
-            case -7, -122 -> "The answer took too long: look before you repeat it.";
-            case -8 -> "The server does not take these words; some paths below /zookeeper cannot be changed.";
+            case -6 -> "The server does not support this operation, or has it disabled.";
+            case -7, -122 -> "The request timed out and may have been applied; check before you retry.";
+            case -8 -> "The server rejected the arguments; some paths below /zookeeper cannot be changed.";
             case -12, -112, -118 -> "connect opens a new session.";
-            case -101 -> "ls " + parent(path) + " shows what is there.";
+            case -101 -> "ls " + parent(path) + " lists the existing znodes.";
             case -102 ->
-                (path == null ? "" : "getAcl " + path + " shows who may; ") + "addauth SCHEME AUTH makes you somebody.";
+                (path == null ? "" : "getAcl " + path + " shows the ACL; ") + "addauth SCHEME AUTH authenticates you.";
             case -103 ->
-                path == null
-                        ? "config shows the version that there is now."
-                        : "stat " + path + " shows the version that it has now.";
-            case -108 -> "What goes with a session has nothing below it: create it without -e.";
+                path == null ? "config shows the current version." : "stat " + path + " shows the current version.";
+            case -108 -> "An ephemeral znode cannot have children; create the parent without -e.";
             case -110 -> "set " + orWord(path) + " DATA changes it.";
             case -111 -> "deleteall " + orWord(path) + " deletes its children too.";
-            case -114 -> "Write it as world:anyone:cdrwa; auth::cdrwa needs addauth before.";
+            case -114 -> "Write it as world:anyone:cdrwa; auth::cdrwa needs addauth first.";
             case -115 ->
                 "Authentication failed: " + failure.reason()
                         + (failure.reason().contains(" login ")
                                 ? ". The JAAS file is read when the shell starts."
-                                : ". connect opens a new session; addauth then takes the right password.");
-            case -119 -> "This server has no quorum and only answers questions; status shows which one it is.";
-            case -120 -> "The server keeps this session for itself: it has none for ephemeral znodes.";
+                                : ". Run connect for a new session, then addauth with the correct password.");
+            case -119 -> "This server has no quorum and is read-only; status shows its address.";
+            case -120 ->
+                "A local session cannot own ephemeral znodes; set localSessionsUpgradingEnabled=true on the servers.";
             case -121 -> "addWatch " + orWord(path) + " sets one.";
-            case -123 -> "reconfigEnabled=true in the configuration of the servers allows it.";
+            case -123 -> "Set reconfigEnabled=true on all servers.";
             case -124 ->
-                "The server wants clients that have logged in: by SASL, as a JAAS file says, or with another scheme.";
+                "The server requires authentication: use SASL with a JAAS file, or another scheme that it accepts.";
             case -125 -> "listquota shows the limits.";
             case -127 -> "The server is busy: try it again later.";
             default -> null;
@@ -119,7 +118,7 @@ public final class ErrorTexts {
 
     private static String tooLarge(ClientException failure) {
         return failure.getMessage().replace(" (ClientBuilder.replyBytesMax)", "")
-                + ". jute.maxbuffer in a client configuration says how much it takes.";
+                + ". Set jute.maxbuffer in the client configuration to change the size limit.";
     }
 
     private static String suffix(String path) {

@@ -117,8 +117,8 @@ public final class Invocation {
     String suspicion() {
         return sentBytes < REQUEST_BYTES_MAX - HEAD_BYTES
                 ? null
-                : "Servers hang up on requests of more than " + REQUEST_BYTES_MAX
-                        + " bytes, unless their jute.maxbuffer says" + " so; the data has " + sentBytes + ".";
+                : "Servers close the connection on requests of more than " + REQUEST_BYTES_MAX
+                        + " bytes, unless their jute.maxbuffer is higher; the data has " + sentBytes + " bytes.";
     }
 
     public Screen screen() {

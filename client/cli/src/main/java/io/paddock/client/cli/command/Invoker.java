@@ -58,15 +58,16 @@ public final class Invoker {
             // What the client refuses to send.
             Failures.report(chosen, "Failed", e.getMessage(), null);
         } catch (RuntimeException | StackOverflowError e) {
-            Failures.report(chosen, "Defect", "This is a defect of the shell: " + e, null);
+            Failures.report(chosen, "Defect", "Internal error in the shell: " + e, null);
         } catch (OutOfMemoryError e) {
             Failures.report(
                     chosen,
                     "Failed",
                     "The result does not fit into memory.",
-                    "ZK_CLIENT_HEAP=1024 zkCli.sh has more, in MB.");
+                    "Set a larger heap in MB, for example ZK_CLIENT_HEAP=1024 zkCli.sh.");
         } catch (InterruptedException e) {
-            Failures.report(chosen, "Interrupted", "Interrupted; what was sent already may have happened.", null);
+            Failures.report(
+                    chosen, "Interrupted", "Interrupted; requests that were already sent may have been applied.", null);
             return CANCELLED;
         } finally {
             screen.releaseKeys();
@@ -117,7 +118,7 @@ public final class Invoker {
         String name = parsed.getOptionValue(CommandSpec.OUTPUT, output.isJson() ? "json" : "text");
         Format format = Format.of(name);
         if (format == null) {
-            throw new CommandFailure("There is no output format " + name + ": text and json are known.");
+            throw new CommandFailure("Unknown output format " + name + "; use text or json.");
         }
         return format;
     }

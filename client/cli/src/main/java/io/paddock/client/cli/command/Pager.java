@@ -16,7 +16,7 @@ final class Pager implements Sink {
     private static final int CONTROL_C = 3;
     private static final int CONTROL_D = 4;
     private static final long KEY_WAIT_MS = 1_000;
-    private static final String QUESTION = "--more-- (blank: a page, enter: a line, a: all, q: end)";
+    private static final String QUESTION = "--more-- (space: next page, enter: next line, a: all, q: quit)";
 
     /** So many lines fit on most screens: most results end before anybody has to find out how large this one is. */
     private static final int LINES_MIN = 12;

@@ -57,6 +57,6 @@ public final class PathCheck {
     private static CommandFailure invalid(String path, String reason, int at) {
         return new CommandFailure(
                 "Invalid path string \"" + path + "\" caused by " + reason + " @" + at,
-                "Names between slashes are neither empty nor . nor .., and have no control characters.");
+                "A path component must not be empty, . or .., and must not contain control characters.");
     }
 }

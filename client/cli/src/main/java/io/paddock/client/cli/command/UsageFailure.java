@@ -16,7 +16,7 @@ public final class UsageFailure extends CommandFailure {
 
     /** Too few words: the answer is the usage of the command. */
     public UsageFailure(CommandSpec spec) {
-        super(text(spec), "help " + spec.name() + " says more.");
+        super(text(spec), "help " + spec.name() + " shows the options.");
     }
 
     private static String text(CommandSpec spec) {

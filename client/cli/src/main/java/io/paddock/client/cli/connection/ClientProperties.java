@@ -71,7 +71,7 @@ public record ClientProperties(int replyBytesMax, Tls tls, SaslLogin login, Stri
         try {
             return text == null ? REPLY_BYTES_MAX : Math.max(Integer.decode(text.strip()), 1);
         } catch (NumberFormatException e) {
-            throw new Unreadable("jute.maxbuffer is " + text + ", which is no number of bytes.");
+            throw new Unreadable("jute.maxbuffer is " + text + ", which is not a number of bytes.");
         }
     }
 }

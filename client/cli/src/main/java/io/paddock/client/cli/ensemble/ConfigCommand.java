@@ -11,7 +11,7 @@ public final class ConfigCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "config", "[-c] [-w] [-s]", "Shows the members of the ensemble.")
-            .flag("c", "Only the version and where clients connect")
+            .flag("c", "Only the version and the client addresses")
             .flag("w", "Watch for changes of the configuration")
             .flag("s", "Print znode stats additionally")
             .examples("config", "config -c");

@@ -25,7 +25,7 @@ record JoinArguments(
     static JoinArguments read(List<String> arguments) {
         JoinArguments read = readWithoutServers(arguments);
         if (read.servers == null) {
-            throw new IllegalArgumentException("where clients connect to the ensemble is missing, such as zk1:2181");
+            throw new IllegalArgumentException("the client address of the ensemble is missing, such as zk1:2181");
         }
         return read;
     }
@@ -50,14 +50,15 @@ record JoinArguments(
                 case "--ports" -> {
                     String[] ports = value(next, rest).split(":", -1);
                     if (ports.length != 2) {
-                        throw new IllegalArgumentException("--ports wants two, such as 2888:3888");
+                        throw new IllegalArgumentException(
+                                "--ports needs a quorum port and an election port, such as 2888:3888");
                     }
                     quorumPort = (int) number(next, ports[0]);
                     electionPort = (int) number(next, ports[1]);
                 }
                 default -> {
                     if (next.startsWith("-") || servers != null) {
-                        throw new IllegalArgumentException("\"" + next + "\" is not understood");
+                        throw new IllegalArgumentException("unexpected argument \"" + next + "\"");
                     }
                     servers = next;
                 }
@@ -71,7 +72,7 @@ record JoinArguments(
 
     private static String value(String option, ArrayDeque<String> rest) {
         if (rest.isEmpty()) {
-            throw new IllegalArgumentException(option + " wants a value");
+            throw new IllegalArgumentException(option + " needs a value");
         }
         return rest.remove();
     }
@@ -80,7 +81,7 @@ record JoinArguments(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(option + " wants a number instead of \"" + text + "\"", e);
+            throw new IllegalArgumentException(option + " needs a number instead of \"" + text + "\"", e);
         }
     }
 }

@@ -93,7 +93,7 @@ public final class MemberMain {
                         JoinArguments.read(arguments.subList(2, arguments.size())));
             case "leave" ->
                 leave(new Local(arguments.get(0), Boolean.parseBoolean(arguments.get(1))), arguments.get(2));
-            default -> throw new IllegalArgumentException("\"" + step + "\" is not understood");
+            default -> throw new IllegalArgumentException("unknown command \"" + step + "\"");
         }
     }
 
@@ -144,7 +144,8 @@ public final class MemberMain {
     /** A server that is alone becomes the first member of an ensemble, with its data, when it starts again. */
     private void begin(ServerFile file, JoinArguments arguments) throws IOException {
         if (arguments.servers() != null) {
-            throw new IllegalArgumentException("who begins asks nobody: \"" + arguments.servers() + "\" is too much");
+            throw new IllegalArgumentException(
+                    "begin takes no ensemble address, but got \"" + arguments.servers() + "\"");
         } else if (file.isMember()) {
             throw new IOException("this server is a member of an ensemble already");
         }
@@ -153,8 +154,8 @@ public final class MemberMain {
         String host = arguments.host() != null ? resolvable(arguments.host()) : ownName();
         ClientPorts clients = file.clients(null);
         file.write(id, List.of(line(id, "participant", host, arguments) + clients.inLine(false)), clients);
-        out.println("Server " + id + " begins an ensemble. Others find it as " + host
-                + " (--host <name> says another name)");
+        out.println("Server " + id + " begins an ensemble. Other servers connect to it as " + host
+                + " (use --host <name> to change that)");
     }
 
     /** The server could not listen there, and nobody would find it. */
@@ -174,12 +175,12 @@ public final class MemberMain {
             own = InetAddress.getLocalHost();
         } catch (UnknownHostException e) {
             throw new IOException(
-                    "the name of this machine leads nowhere. Say by which others reach it: --host <name>", e);
+                    "DNS lookup of this machine's host name failed. Pass the name that other servers connect to with --host <name>",
+                    e);
         }
         if (own.isLoopbackAddress()) {
-            throw new IOException(
-                    "the name of this machine, " + own.getHostName() + ", leads to " + own.getHostAddress()
-                            + ", where others find themselves. Say by which they reach it: --host <name>");
+            throw new IOException("this machine's host name " + own.getHostName() + " resolves to the loopback address "
+                    + own.getHostAddress() + ". Pass the name that other servers connect to with --host <name>");
         }
         return own.getHostName();
     }
@@ -190,7 +191,7 @@ public final class MemberMain {
         try (Client client = ensemble(arguments)) {
             String why = MemberSessions.whyNotServed(client);
             if (why != null) {
-                throw new IOException(arguments.servers() + " does not answer: " + why);
+                throw new IOException("cannot connect to " + arguments.servers() + ": " + why);
             }
             BlockingClient ensemble = client.blocking();
             List<AuthId> before = ensemble.whoAmI();
@@ -215,8 +216,9 @@ public final class MemberMain {
             Map<String, String> superUser)
             throws IOException, InterruptedException {
         if (members.isEmpty()) {
-            throw new IOException("the server at " + arguments.servers() + " is alone, and no member of an ensemble."
-                    + " It becomes the first one by \"zkMember.sh begin\" on its machine");
+            throw new IOException(
+                    "the server at " + arguments.servers() + " is standalone, not a member of an ensemble."
+                            + " Run \"zkMember.sh begin\" on its machine to make it the first member");
         }
         MemberCredentials.requireReconfigPermission(ensemble);
         Long known = arguments.id() != null ? arguments.id() : file.id();
@@ -226,8 +228,9 @@ public final class MemberMain {
         }
         Path data = file.dataOfAnother();
         if (data != null && !file.knows(members)) {
-            throw new IOException(data + " has data already, and nothing says that they are those of this ensemble."
-                    + " Whoever joins gets its data: move the others away if nobody needs them");
+            throw new IOException(
+                    data + " already holds data, and this server's configuration does not name this ensemble."
+                            + " A join would replace that data: move it away first");
         }
         ClientPorts clients = file.clients(members.get(id));
         String line = line(id, "observer", arguments) + clients.inLine(sayWhereTlsIs(members.values()));
@@ -264,7 +267,7 @@ public final class MemberMain {
         if (known.isAnother(line)) {
             if (known.isAlive()) {
                 throw new IOException("server " + id + " is at " + known
-                        + " and runs. Stop it there first, or choose another number with --id");
+                        + " and is still running. Stop it there first, or choose another ID with --id");
             }
             change(ensemble, Reconfiguration.incremental(List.of(), List.of(Long.toString(id))));
             out.println("Server " + id + " was at " + known);
@@ -341,7 +344,7 @@ public final class MemberMain {
         try (Client client = local.open(/* logIn= */ false)) {
             for (long waitedS = 0; !client.blocking().awaitConnected(TOLD_EVERY); ) {
                 waitedS += TOLD_EVERY.toSeconds();
-                out.println("Getting the data of the ensemble, " + waitedS + " s so far");
+                out.println("Synchronizing with the leader, " + waitedS + " s so far");
             }
             requireThat(id, client, local.address());
         }
@@ -369,7 +372,7 @@ public final class MemberMain {
         long answers = client.session().orElseThrow().id() >>> 56;
         if (answers != (id & 0xff)) {
             throw new IOException("server " + answers + " answers at " + address + ", and not server " + id
-                    + ". End it, or choose another clientPort, and try again");
+                    + ". Stop it, or choose another clientPort, and try again");
         }
     }
 
@@ -388,9 +391,9 @@ public final class MemberMain {
         try (Client client = local.open(/* logIn= */ true)) {
             String why = MemberSessions.whyNotServed(client);
             if (why != null) {
-                throw new IOException(
-                        "the server at " + local.address() + " does not serve: take it out by another one, in zkCli.sh"
-                                + " with reconfig -remove " + id + " (" + why + ")");
+                throw new IOException("the server at " + local.address()
+                        + " is not serving requests. Remove it through another server, in zkCli.sh"
+                        + " with reconfig -remove " + id + " (" + why + ")");
             }
             credentials.authenticate(client.blocking());
             change(client.blocking(), Reconfiguration.incremental(List.of(), List.of(id)));

@@ -28,7 +28,7 @@ final class MemberSessions {
             return client;
         }
         client.close();
-        System.err.println("No login by SASL at " + servers + ": " + why);
+        System.err.println("Continuing without SASL authentication at " + servers + ": " + why);
         Properties without = new Properties(given);
         without.setProperty("zookeeper.sasl.client", "false");
         return connect(servers, reachedWithin, without);
@@ -42,7 +42,8 @@ final class MemberSessions {
             throw new IOException(e.getMessage(), e);
         }
         if (properties.loginProblem() != null) {
-            System.err.println("No login by SASL at " + servers + ": " + properties.loginProblem());
+            System.err.println(
+                    "Continuing without SASL authentication at " + servers + ": " + properties.loginProblem());
         }
         return properties
                 .settings(TIMEOUT_MS, false)

@@ -86,8 +86,7 @@ public final class ReconfigCommand implements Command {
             return text == null ? -1 : Long.parseLong(text, 16);
         } catch (NumberFormatException e) {
             throw new CommandFailure(
-                    "-v must be followed by a long (configuration version)",
-                    "config shows the version that there is now.");
+                    "-v must be followed by a long (configuration version)", "config shows the current version.");
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 final class RefusedChange {
 
-    private static final String UNKNOWN = "The log of the leader says why.";
+    private static final String UNKNOWN = "The leader's log says why.";
 
     private static final Pattern MEMBER = Pattern.compile("(?:server\\.)?(\\d+)\\s*=\\s*(.+)");
     private static final Pattern ADDRESS =
@@ -42,14 +42,15 @@ final class RefusedChange {
         entries(change.leaving()).forEach(after::remove);
         bad = bad != null ? bad : put(after, entries(change.joining()));
         if (bad != null) {
-            return "\"" + bad + "\" is no member: expected server.<id>=<host>:<port>:<port>[:<role>];<client port>.";
+            return "\"" + bad
+                    + "\" is not a valid server line: expected server.<id>=<host>:<port>:<port>[:<role>];<client port>.";
         }
         if (change.members() == null && members.lines().anyMatch(line -> line.startsWith("group"))) {
-            return "Members of groups are not added or removed one by one: give all members.";
+            return "An ensemble with groups cannot be changed incrementally: use -members or -file.";
         }
         for (String joining : entries(change.joining())) {
             if (!joining.contains(";")) {
-                return "\"" + joining + "\" does not say where clients connect: add ;<port>.";
+                return "\"" + joining + "\" has no client port: add ;<port>.";
             }
         }
         String shared = sharedAddress(after);

@@ -157,7 +157,7 @@ final class ServerFile {
         try {
             return Long.valueOf(text);
         } catch (NumberFormatException e) {
-            throw new IOException(file + " holds no number: " + text, e);
+            throw new IOException(file + " does not contain a server ID: " + text, e);
         }
     }
 

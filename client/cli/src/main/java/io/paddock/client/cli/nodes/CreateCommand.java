@@ -25,9 +25,9 @@ public final class CreateCommand implements Command {
     private static final CommandSpec SPEC = CommandSpec.of(
                     "create", "[-s] [-e] [-c] [-t ttl] path [data] [acl]", "Creates a znode.")
             .flag("s", "Sequential: the server appends ten digits to the path")
-            .flag("e", "Ephemeral: it goes with this session")
-            .flag("c", "Container: it goes when its last child has gone")
-            .value("t", "It goes when it was not written for so many ms and has no children")
+            .flag("e", "Ephemeral: deleted when this session ends")
+            .flag("c", "Container: deleted after its last child is deleted")
+            .value("t", "TTL in ms: deleted when it has no children and was not modified for this long")
             .examples(
                     "create /app \"some data\"",
                     "create -e -s /app/member- host-1",
@@ -106,17 +106,17 @@ public final class CreateCommand implements Command {
         try {
             ttlMs = Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new CommandFailure("-t argument must be a long value", "It is a number of ms.");
+            throw new CommandFailure("-t argument must be a long value", "Give the TTL in milliseconds.");
         }
         if (ephemeral) {
             throw new CommandFailure(
                     "TTLs cannot be used with Ephemeral znodes",
-                    "An ephemeral one goes with its session: leave out -t or -e.");
+                    "An ephemeral znode is deleted with its session: leave out -t or -e.");
         }
         if (container) {
             throw new CommandFailure(
                     "TTLs cannot be used with Container znodes",
-                    "A container goes with its last child: leave out -t or -c.");
+                    "A container is deleted after its last child: leave out -t or -c.");
         }
         long maxMs = NewNode.TTL_MAX.toMillis();
         if (ttlMs <= 0 || ttlMs > maxMs) {

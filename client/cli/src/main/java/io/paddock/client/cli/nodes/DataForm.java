@@ -36,7 +36,7 @@ enum DataForm {
             String text = harmlessText(data);
             if (text == null) {
                 String dump = Hex.dump(data, HEX_BYTES_MAX);
-                return dump + "\n(" + data.length + " bytes that are no text"
+                return dump + "\n(" + data.length + " bytes of binary data"
                         + (data.length > HEX_BYTES_MAX ? ", the first " + HEX_BYTES_MAX + " of them" : "")
                         + ": get -x shows all, get -b as base64)";
             }

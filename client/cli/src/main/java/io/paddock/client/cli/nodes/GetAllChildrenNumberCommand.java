@@ -9,7 +9,7 @@ import io.paddock.client.cli.command.Invocation;
 public final class GetAllChildrenNumberCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "getAllChildrenNumber", "path", "Counts everything below a znode.")
+                    "getAllChildrenNumber", "path", "Counts all descendants of a znode.")
             .examples("getAllChildrenNumber /app")
             .needs(1);
 

@@ -15,7 +15,7 @@ import java.util.List;
 public final class GetEphemeralsCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "getEphemerals", "path", "Lists the ephemeral znodes of this session whose path begins so.")
+                    "getEphemerals", "path", "Lists the ephemeral znodes of this session with this path prefix.")
             .examples("getEphemerals", "getEphemerals /app");
 
     private record Paths(List<String> paths) implements View {

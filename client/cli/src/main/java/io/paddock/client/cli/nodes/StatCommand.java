@@ -15,8 +15,8 @@ import java.util.Optional;
 /** {@code stat}. */
 public final class StatCommand implements Command {
 
-    private static final CommandSpec SPEC = CommandSpec.of("stat", "[-w] path", "Shows what is known about a znode.")
-            .flag("w", "Watch for changes on the znode, also if it is not there yet")
+    private static final CommandSpec SPEC = CommandSpec.of("stat", "[-w] path", "Shows the stat of a znode.")
+            .flag("w", "Watch for changes on the znode, even if it does not exist yet")
             .examples("stat /app", "stat -w /app/lock")
             .needs(1);
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class DelQuotaCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "delquota", "[-n|-b|-N|-B] path", "Takes one limit of a subtree away, or all.")
+                    "delquota", "[-n|-b|-N|-B] path", "Removes one quota limit of a subtree, or all of them.")
             .flag("n", "num soft quota")
             .flag("b", "bytes soft quota")
             .flag("N", "num hard quota")

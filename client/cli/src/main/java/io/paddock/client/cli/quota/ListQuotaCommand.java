@@ -15,7 +15,7 @@ import java.io.IOException;
 public final class ListQuotaCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "listquota", "path", "Shows the quota of a subtree and its use.")
+                    "listquota", "path", "Shows the quota of a subtree and its usage.")
             .examples("listquota /app")
             .needs(1);
 

@@ -28,7 +28,7 @@ record QuotaText(long count, long bytes, Map<String, Long> hard) {
         for (String field : text.split("[,;]")) {
             String[] parts = field.split("=");
             if (parts.length < 2) {
-                throw new NumberFormatException("\"" + field + "\" is no part of a quota");
+                throw new NumberFormatException("\"" + field + "\" is not a quota field");
             }
             long value = Long.parseLong(parts[1]);
             switch (parts[0]) {

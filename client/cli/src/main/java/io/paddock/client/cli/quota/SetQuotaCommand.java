@@ -55,7 +55,7 @@ public final class SetQuotaCommand implements Command {
         }
         PathCheck.valid(path);
         if (path.equals("/")) {
-            throw new CommandFailure("Path must not end with / character", "A quota is for something below /.");
+            throw new CommandFailure("Path must not end with / character", "The root znode cannot have a quota.");
         }
         PathCheck.valid(QuotaPaths.folder(path));
         set(in, path, option, limit);
@@ -65,7 +65,7 @@ public final class SetQuotaCommand implements Command {
             throws CommandFailure, InterruptedException {
         BlockingClient blocking = in.blocking();
         if (blocking.exists(path).isEmpty()) {
-            throw new CommandFailure(path + " does not exist.", "A quota is set on a znode that is there.");
+            throw new CommandFailure(path + " does not exist.", "Create the znode before you set its quota.");
         }
         refuseBelow(in.client(), path);
         refuseAbove(blocking, path);

@@ -7,7 +7,7 @@ import io.paddock.client.cli.command.Invocation;
 /** {@code close}. */
 final class CloseCommand implements Command {
 
-    private static final CommandSpec SPEC = CommandSpec.of("close", "", "Ends the session; the shell stays.")
+    private static final CommandSpec SPEC = CommandSpec.of("close", "", "Closes the session without leaving the shell.")
             .examples("close")
             .anyWords();
 

@@ -13,7 +13,7 @@ final class ConnectCommand implements Command {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "connect", "host:port", "Ends the session and begins one, with other servers or the same.")
+                    "connect", "host:port", "Closes the session and opens a new one, with the same or other servers.")
             .examples("connect", "connect a:2181,b:2181/app")
             .withoutSession();
 

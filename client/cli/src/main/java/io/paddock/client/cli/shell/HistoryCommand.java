@@ -9,7 +9,7 @@ import io.paddock.client.cli.output.Message;
 /** {@code history}. */
 final class HistoryCommand implements Command {
 
-    private static final CommandSpec SPEC = CommandSpec.of("history", "", "Shows the last eleven lines.")
+    private static final CommandSpec SPEC = CommandSpec.of("history", "", "Shows the last 11 commands.")
             .examples("history")
             .withoutSession();
 

@@ -11,7 +11,7 @@ final class QuitCommand implements Command {
     private final Shell shell;
 
     QuitCommand(String name, Shell shell) {
-        CommandSpec words = CommandSpec.of(name, "", "Ends the session and the shell.")
+        CommandSpec words = CommandSpec.of(name, "", "Closes the session and exits the shell.")
                 .examples(name)
                 .withoutSession();
         this.spec = name.equals("quit") ? words : words.ours();

@@ -15,7 +15,7 @@ import java.util.Optional;
 final class StatusCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "status", "", "Shows the server, the session and how long a question takes.")
+                    "status", "", "Shows the server, the session and the round-trip latency.")
             .examples("status", "status --json")
             .ours();
 

@@ -26,7 +26,7 @@ public final class DeleteAllCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "deleteall", "path [-b batch size]", "Deletes a znode and everything below it.")
-            .value("b", "How many deletions go into one transaction, 1000 if not given; 0 for none")
+            .value("b", "Deletions per transaction; default 1000; 0 deletes one by one")
             .examples("deleteall /app", "deleteall /big -b 5000")
             .needs(1);
 
@@ -55,7 +55,8 @@ public final class DeleteAllCommand implements Command {
             return value == null ? BATCH : Integer.parseInt(value);
         } catch (NumberFormatException e) {
             throw new CommandFailure(
-                    "-b argument must be an int value", "It is a number of deletions, such as -b 500.");
+                    "-b argument must be an int value",
+                    "Give the number of deletions per transaction, such as -b 500.");
         }
     }
 

@@ -20,7 +20,7 @@ public final class DuCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "du", "[-d depth] path", "Shows how many znodes and bytes each subtree holds.")
-            .value("d", "Subtrees of so many levels below the path, 1 if not given")
+            .value("d", "Maximum depth of the subtrees to list; default 1")
             .examples("du /", "du -d 2 /app")
             .ours()
             .needs(1);

@@ -38,7 +38,7 @@ final class EarlierExport implements AutoCloseable {
             return read(part, header);
         } catch (IOException e) {
             throw new CommandFailure(
-                    part + " cannot be resumed: " + e.getMessage(), "--overwrite begins the export anew.");
+                    part + " cannot be resumed: " + e.getMessage(), "--overwrite restarts the export.");
         }
     }
 
@@ -64,7 +64,7 @@ final class EarlierExport implements AutoCloseable {
         if (first == null || !ExportHeader.parse(first).equals(header)) {
             lines.close();
             throw new CommandFailure(
-                    part + " is not the beginning of this export.", "--overwrite begins the export anew.");
+                    part + " is not a partial export of this path.", "--overwrite restarts the export.");
         }
         return lines;
     }

@@ -23,9 +23,9 @@ public final class ExportCommand implements Command {
                     "export",
                     "[--resume] [--overwrite] [--dry-run] path file",
                     "Writes a subtree to a file, with data and access control lists.")
-            .longOption("resume", null, "Go on with an export that was interrupted")
-            .longOption("overwrite", null, "Replace the file if it is there, and what is left of an interrupted export")
-            .longOption("dry-run", null, "Only say how much it is")
+            .longOption("resume", null, "Resume an interrupted export")
+            .longOption("overwrite", null, "Replace an existing file or partial export")
+            .longOption("dry-run", null, "Only report the size")
             .examples("export /app app.jsonl", "export --dry-run / all.jsonl", "export --resume /app app.jsonl")
             .ours()
             .needs(2);
@@ -51,8 +51,9 @@ public final class ExportCommand implements Command {
         in.output().show(summary(in, root, run));
         if (!run.isWhole()) {
             throw new CommandFailure(
-                    "Not exported: " + run.refused() + " znodes that you may not read, and what is below them.",
-                    "addauth as somebody who may.");
+                    "Not exported: " + run.refused()
+                            + " znodes that you have no permission to read, and their descendants.",
+                    "Run addauth as a user with read permission.");
         }
     }
 
@@ -64,10 +65,11 @@ public final class ExportCommand implements Command {
             file.complete();
             return run;
         } catch (InterruptedException e) {
-            in.output().hint("export --resume goes on with what is there.");
+            in.output().hint("export --resume continues the partial export.");
             throw e;
         } catch (NoSuchFileException e) {
-            throw new CommandFailure("The export cannot be written: there is no folder for " + e.getFile() + ".");
+            throw new CommandFailure(
+                    "The export cannot be written: the directory of " + e.getFile() + " does not exist.");
         } catch (IOException | UncheckedIOException e) {
             throw new CommandFailure("The export cannot be written: " + e.getMessage());
         }

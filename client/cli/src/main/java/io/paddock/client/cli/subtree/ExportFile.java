@@ -44,7 +44,7 @@ final class ExportFile implements AutoCloseable {
             throws IOException, CommandFailure {
         if (Files.exists(file) && !overwrite) {
             throw new CommandFailure(
-                    file + " is there already, and is not replaced.", "Name another file, or add --overwrite.");
+                    file + " already exists and was not replaced.", "Name another file, or add --overwrite.");
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         boolean unfinished = Files.exists(part);
@@ -55,8 +55,8 @@ final class ExportFile implements AutoCloseable {
         }
         if (unfinished && !resume && !overwrite) {
             throw new CommandFailure(
-                    "An export to " + file + " was interrupted, " + part + " is its beginning.",
-                    "--resume goes on with it, --overwrite begins anew.");
+                    "An export to " + file + " was interrupted; the partial export is " + part + ".",
+                    "Use --resume to continue it, or --overwrite to restart.");
         }
         ExportFile opened = new ExportFile(file, part, unfinished && resume ? EarlierExport.open(part, header) : null);
         opened.out.write(header.line().getBytes(StandardCharsets.UTF_8));

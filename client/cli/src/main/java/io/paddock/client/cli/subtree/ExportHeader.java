@@ -28,7 +28,7 @@ record ExportHeader(String root) {
         try {
             return Json.read(line == null ? "" : line, ExportHeader::read);
         } catch (IOException e) {
-            throw new IOException("its first line is not that of an export of this version", e);
+            throw new IOException("its first line is not a supported export header", e);
         }
     }
 

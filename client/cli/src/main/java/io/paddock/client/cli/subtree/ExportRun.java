@@ -73,8 +73,8 @@ final class ExportRun {
             progress.end();
         }
         if (masked > 0) {
-            output.error("Access control lists that hide their passwords from you: " + masked
-                    + ". An import leaves those out; addauth as somebody who administers them, and export again.");
+            output.error("ACLs with masked password hashes: " + masked
+                    + ". An import skips these znodes; run addauth as a user with admin permission, and export again.");
         }
     }
 

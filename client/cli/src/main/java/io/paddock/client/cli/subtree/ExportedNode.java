@@ -102,7 +102,7 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         Long mtime = null;
         boolean ephemeral = false;
         List<Acl> acl = new ArrayList<>();
-        require(json.nextToken() == JsonToken.START_OBJECT, "it is no JSON object");
+        require(json.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String field = json.currentName();
             json.nextToken();
@@ -130,7 +130,7 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
             boolean known = mzxid != null && ctime != null && mtime != null;
             return known ? new Edition(Long.decode(mzxid), aclVersion, ctime, mtime) : null;
         } catch (NumberFormatException e) {
-            throw new IOException("its mzxid is no number");
+            throw new IOException("its mzxid is not a number");
         }
     }
 
@@ -141,12 +141,12 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         try {
             return base64 ? Base64.getDecoder().decode(data) : data.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new IOException("its data is no base64");
+            throw new IOException("its data is not valid base64");
         }
     }
 
     private static void readAcl(JsonParser json, List<Acl> acl) throws IOException {
-        require(json.currentToken() == JsonToken.START_ARRAY, "its acl is no list");
+        require(json.currentToken() == JsonToken.START_ARRAY, "its acl is not a list");
         while (json.nextToken() == JsonToken.START_OBJECT) {
             String scheme = null;
             String id = null;
@@ -161,7 +161,7 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
                     default -> json.skipChildren();
                 }
             }
-            require(scheme != null && id != null, "its acl names no identity");
+            require(scheme != null && id != null, "an acl entry has no scheme or id");
             acl.add(new Acl(permissions, new AuthId(scheme, id)));
         }
     }

@@ -72,14 +72,14 @@ final class Filter {
         try {
             return Long.parseUnsignedLong(text.startsWith("0x") ? text.substring(2) : text, 16);
         } catch (NumberFormatException e) {
-            throw new CommandFailure(text + " is no session: write it as stat shows it, such as 0x1000, or any.");
+            throw new CommandFailure(text + " is not a session ID: write it as stat shows it, such as 0x1000, or any.");
         }
     }
 
     private static long ageMs(String text) throws CommandFailure {
         Matcher matcher = AGE.matcher(text);
         if (!matcher.matches()) {
-            throw new CommandFailure(text + " is no age: write 30s, 5m, 2h or 7d.");
+            throw new CommandFailure(text + " is not a duration: write 30s, 5m, 2h or 7d.");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

@@ -24,9 +24,9 @@ public final class FindCommand implements Command {
                     "Finds znodes by name, owner, age or size.")
             .longOption("name", "glob", "The last component of the path matches; with a / in it, the whole path")
             .longOption("owner", "session", "Ephemeral znodes of this session, such as 0x1000; any for all of them")
-            .longOption("older", "age", "Not written for so long: 30s, 5m, 2h, 7d")
-            .longOption("newer", "age", "Written within this time")
-            .longOption("larger", "bytes", "With at least so many bytes of data")
+            .longOption("older", "age", "Not modified within this time: 30s, 5m, 2h, 7d")
+            .longOption("newer", "age", "Modified within this time")
+            .longOption("larger", "bytes", "With at least this many bytes of data")
             .examples("find / --name 'lock-*'", "find /app --owner any", "find / --older 30d --larger 100000")
             .ours()
             .needs(1);

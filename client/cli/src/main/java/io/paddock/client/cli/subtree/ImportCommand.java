@@ -18,9 +18,9 @@ import java.nio.file.Path;
 public final class ImportCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "import", "[--overwrite] [--dry-run] file [path]", "Makes the znodes of an export.")
-            .longOption("overwrite", null, "Give znodes that are there the data and list of the export")
-            .longOption("dry-run", null, "Only say what would be done")
+                    "import", "[--overwrite] [--dry-run] file [path]", "Creates the znodes of an export file.")
+            .longOption("overwrite", null, "Replace the data and ACL of existing znodes")
+            .longOption("dry-run", null, "Only report what would be done")
             .examples("import app.jsonl", "import --dry-run app.jsonl /copy")
             .ours()
             .needs(1);
@@ -50,7 +50,7 @@ public final class ImportCommand implements Command {
             if (run != null) {
                 run.countAnswered();
                 show(in, run);
-                in.output().hint("Import it again to go on: what is there by then is left alone.");
+                in.output().hint("Run the import again to resume; it skips znodes that are already imported.");
             }
             throw e;
         }
@@ -58,7 +58,7 @@ public final class ImportCommand implements Command {
         if (run.counts().failures > 0) {
             throw new CommandFailure(
                     "Not imported: " + run.counts().failures + "; see above.",
-                    "--overwrite replaces those that are different; a missing parent must be created before.");
+                    "--overwrite replaces znodes that differ; create a missing parent first.");
         }
     }
 

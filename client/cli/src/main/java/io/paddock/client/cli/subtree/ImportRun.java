@@ -140,8 +140,8 @@ final class ImportRun {
             counts.failures++; // Its parent was told of.
         } else if (line.wanted.isMasked()) {
             leftOut = line.path;
-            fail(line.path + " is left out, and what is below it: its list hides a password,"
-                    + " so nobody could use it. Export it as somebody who administers it.");
+            fail(line.path + " and its descendants are skipped: its ACL has a masked password hash,"
+                    + " which no client could match. Export it as a user with admin permission.");
         } else if (dry) {
             counts.created++;
         } else {
@@ -159,10 +159,10 @@ final class ImportRun {
         if (sameData && sameAcl) {
             counts.same++;
         } else if (!overwrite) {
-            fail(line.path + " is there with other " + (sameData ? "access" : "data"));
+            fail(line.path + " already exists with " + (sameData ? "a different ACL" : "different data"));
         } else if (!sameAcl && line.wanted.isMasked()) {
-            fail(line.path + " keeps its list and its data: the list of the export hides a password."
-                    + " Export it as somebody who administers it.");
+            fail(line.path + " keeps its ACL and data: the exported ACL has a masked password hash."
+                    + " Export it as a user with admin permission.");
         } else if (dry) {
             counts.replaced++;
         } else {

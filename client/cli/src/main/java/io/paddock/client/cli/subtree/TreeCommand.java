@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class TreeCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of("tree", "[-L depth] path", "Draws a subtree, with sizes.")
-            .value("L", "So many levels below the path")
+            .value("L", "Maximum depth below the path")
             .examples("tree /app", "tree -L 2 /")
             .ours()
             .needs(1);

@@ -15,7 +15,7 @@ public final class AddWatchCommand implements Command {
                     "addWatch",
                     "[-m mode] path # optional mode is one of [PERSISTENT, PERSISTENT_RECURSIVE] - default is"
                             + " PERSISTENT_RECURSIVE",
-                    "Sets a watch that stays.")
+                    "Sets a persistent watch.")
             .value("m", "PERSISTENT for the znode and its list of children, PERSISTENT_RECURSIVE for all below it")
             .examples("addWatch /app", "addWatch -m PERSISTENT /app")
             .needs(1);

@@ -10,7 +10,7 @@ import io.paddock.client.cli.output.Message;
 public final class PrintWatchesCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "printwatches", "on|off", "Says whether events are shown, or changes it.")
+                    "printwatches", "on|off", "Shows or sets whether watch events are printed.")
             .examples("printwatches", "printwatches off")
             .withoutSession();
 

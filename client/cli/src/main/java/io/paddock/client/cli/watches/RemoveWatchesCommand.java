@@ -19,7 +19,7 @@ public final class RemoveWatchesCommand implements Command {
             .flag("p", "Persistent watches")
             .flag("r", "Recursive watches")
             .flag("a", "All of them, which is the default")
-            .flag("l", "Also without a connection: then the shell forgets them, and sets them no more")
+            .flag("l", "Without a connection, remove them locally")
             .examples("removewatches /app", "removewatches /app -d", "removewatches /app -l")
             .needs(1);
 

@@ -27,7 +27,7 @@ public final class WatchCommand implements Command {
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "watch", "[-n count] path", "Follows the changes of a subtree until a key is pressed.")
-            .value("n", "End after so many changes")
+            .value("n", "Exit after this many changes")
             .examples("watch /app", "watch -n 1 /app/lock")
             .ours()
             .needs(1);
@@ -77,7 +77,7 @@ public final class WatchCommand implements Command {
                 .await(client.addWatch(path, AddWatchMode.PERSISTENT_RECURSIVE, event -> follow(output, left, event)));
         if (in.screen().isThere()) {
             in.screen().takeKeys();
-            output.hint("Following " + path + ": any key ends it.");
+            output.hint("Following " + path + ": press any key to stop.");
         }
         output.flush();
         try {

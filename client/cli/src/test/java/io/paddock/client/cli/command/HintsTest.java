@@ -28,7 +28,7 @@ class HintsTest {
 
     @Test
     void onlyAWriteMayHaveHappened() {
-        assertThat(ErrorTexts.hint(lost(OpCode.SET_DATA))).contains("it broke").contains("look before you repeat it");
+        assertThat(ErrorTexts.hint(lost(OpCode.SET_DATA))).contains("it broke").contains("check before you retry");
         assertThat(ErrorTexts.hint(lost(OpCode.GET_DATA))).contains("it broke").doesNotContain("repeat");
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class PagerTest {
 
-    private static final String QUESTION = "--more-- (blank: a page, enter: a line, a: all, q: end)";
+    private static final String QUESTION = "--more-- (space: next page, enter: next line, a: all, q: quit)";
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 

@@ -20,9 +20,9 @@ class RefusedChangeTest {
             1=a:1:2:OBSERVER;3    |     |                               | standaloneEnabled=false
             server.4=[::1]:5:2;3  |     |                               | Server 4 cannot have [::1]:2: server 2
                                   |     | server.1=a:1:2,server.2=a:2:3 | Server 2 cannot have a:2: server 1
-            server.4=d:1:2        |     |                               | does not say where clients connect
-            server.4=d:1;3        |     |                               | "server.4=d:1;3" is no member
-            server.4=a:1:2;3      | 1   |                               | The log of the leader
+            server.4=d:1:2        |     |                               | has no client port
+            server.4=d:1;3        |     |                               | "server.4=d:1;3" is not a valid server line
+            server.4=a:1:2;3      | 1   |                               | The leader's log
             """)
     void theReasonIsNamed(String joining, String leaving, String members, String reason) {
         assertThat(RefusedChange.why(MEMBERS, new Reconfiguration(joining, leaving, members, -1)))

@@ -52,7 +52,7 @@ class ExportFileTest {
         Files.writeString(file, "precious");
         assertThatThrownBy(() -> ExportFile.open(file, HEADER, false, false))
                 .isInstanceOf(CommandFailure.class)
-                .hasMessageContaining("is there already");
+                .hasMessageContaining("already exists");
         assertThat(file).hasContent("precious");
     }
 
