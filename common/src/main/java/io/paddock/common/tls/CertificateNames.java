@@ -92,6 +92,6 @@ public final class CertificateNames {
     public String toString() {
         List<String> all = new ArrayList<>(names);
         all.addAll(addresses);
-        return all.isEmpty() ? "nobody" : String.join(", ", all);
+        return all.isEmpty() ? "no host" : String.join(", ", all);
     }
 }

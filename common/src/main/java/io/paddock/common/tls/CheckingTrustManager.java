@@ -94,7 +94,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new NotLetIn("nobody knows where it comes from");
+        throw new NotLetIn("the client's address is unknown");
     }
 
     @Override
@@ -111,7 +111,7 @@ final class CheckingTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new NotLetIn("nobody knows where it is");
+        throw new NotLetIn("the server's address is unknown");
     }
 
     /** Checks a chain outside a handshake. The caller has verified that the client holds the private key. */

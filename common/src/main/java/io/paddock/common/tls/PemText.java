@@ -79,7 +79,7 @@ final class PemText {
             String label = labelEnd < 0 ? "" : text.substring(at + BEGIN.length(), labelEnd);
             int end = labelEnd < 0 ? -1 : text.indexOf("-----END " + label + DASHES, labelEnd + DASHES.length());
             if (end < 0) {
-                throw new IOException("it is cut off in the middle of a block");
+                throw new IOException("it is truncated in the middle of a PEM block");
             }
             blocks.add(new Block(label, text.substring(labelEnd + DASHES.length(), end)));
             at = end;
@@ -183,7 +183,7 @@ final class PemText {
                     encrypted.getAlgParameters());
             return encrypted.getKeySpec(cipher);
         } catch (InvalidKeyException | InvalidKeySpecException e) {
-            UnrecoverableKeyException wrongPassword = new UnrecoverableKeyException("the password does not open it");
+            UnrecoverableKeyException wrongPassword = new UnrecoverableKeyException("wrong password");
             wrongPassword.initCause(e);
             throw wrongPassword;
         }
@@ -240,6 +240,6 @@ final class PemText {
                 // The next one may fit: the name in the key is not shown by the JDK.
             }
         }
-        throw new IOException("its private key is none of " + ALGORITHMS);
+        throw new IOException("its private key is corrupt, or its algorithm is not one of " + ALGORITHMS);
     }
 }

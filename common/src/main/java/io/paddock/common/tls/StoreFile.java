@@ -50,7 +50,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
             throw new TlsProblem(
                     prefix + "location",
                     location + " has no private key with a certificate",
-                    "a store with both, and not one for trusted certificates");
+                    "a key store with both, not a trust store");
         }
         return new OwnKeys(entries);
     }
@@ -76,7 +76,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         if (entries.isEmpty() && skipped) {
             throw new TlsProblem(
                     passwordKey(),
-                    "The private key in " + location + " has another password than the store",
+                    "The private key in " + location + " has a different password than the store",
                     "the same password for both: keytool -keypasswd sets it");
         }
         return entries;
@@ -147,7 +147,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         } catch (KeyStoreException e) {
             throw new TlsProblem(
                     prefix + "type",
-                    "This Java has nothing that reads a store of type " + type,
+                    "This JVM has no security provider for stores of type " + type,
                     "the provider's jar in lib and its line in java.security, or a PKCS12 store");
         }
     }
@@ -156,7 +156,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         if (!typeName.isEmpty()) {
             StoreType named = StoreType.named(typeName);
             if (named == null) {
-                throw new TlsProblem(prefix + "type", "No store has the type " + typeName, "JKS, PKCS12, PEM or BCFKS");
+                throw new TlsProblem(prefix + "type", "Unknown store type " + typeName, "JKS, PKCS12, PEM or BCFKS");
             }
             return named;
         }
@@ -186,7 +186,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         } catch (IOException e) {
             throw new TlsProblem(
                     prefix + "passwordPath",
-                    "The file with the password, " + passwordFile + ", cannot be read: " + reason(e),
+                    "Cannot read the password file " + passwordFile + ": " + reason(e),
                     "a file that holds the password and nothing else");
         }
     }
@@ -212,13 +212,13 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         if (isOther) {
             return new TlsProblem(
                     prefix + (typeName.isEmpty() ? "location" : "type"),
-                    location + " is no store of type " + type + ", it looks like " + other,
+                    location + " is not a " + type + " store; it looks like " + other,
                     prefix + "type=" + other);
         }
         if (e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException) {
             return new TlsProblem(
                     passwordKey(),
-                    (hasPassword() ? "The password does not open " : "No password is set for ") + location,
+                    (hasPassword() ? "Wrong password for " : "No password is set for ") + location,
                     "the password with which the store was made, in " + prefix + "password or " + prefix
                             + "passwordPath");
         }
@@ -229,7 +229,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
         return new TlsProblem(
                 prefix + "location",
                 location + " cannot be read: " + e.getMessage(),
-                "a whole store, of the type that its name or " + prefix + "type says");
+                "an intact store of the type given by its extension or by " + prefix + "type");
     }
 
     @Override

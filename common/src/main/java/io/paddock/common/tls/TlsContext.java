@@ -240,7 +240,7 @@ public final class TlsContext {
         if (known.length == 0) {
             throw new TlsProblem(
                     key,
-                    "This Java knows none of " + String.join(", ", wanted),
+                    "This JVM supports none of " + String.join(", ", wanted),
                     "some of " + String.join(", ", supported));
         }
         return known;

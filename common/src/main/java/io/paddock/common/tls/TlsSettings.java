@@ -124,7 +124,7 @@ public record TlsSettings(
         } catch (IllegalArgumentException e) {
             throw new TlsProblem(
                     prefix + "clientAuth",
-                    "There is no way " + word + " to ask for certificates",
+                    "\"" + word + "\" is not a client authentication mode",
                     "none, want or need");
         }
     }
@@ -162,7 +162,7 @@ public record TlsSettings(
             throws TlsProblem {
         String word = own.apply(name);
         if (!word.isEmpty() && !word.equalsIgnoreCase("true") && !word.equalsIgnoreCase("false")) {
-            throw new TlsProblem(prefix + name, "The word " + word + " switches nothing on or off", "true or false");
+            throw new TlsProblem(prefix + name, "\"" + word + "\" is not a boolean", "true or false");
         }
         return word.isEmpty() ? fallback : Boolean.parseBoolean(word);
     }

@@ -28,7 +28,7 @@ final class TrialHandshake {
                     .toList();
             throw new TlsProblem(
                     settings.cipherSuites().isEmpty() ? settings.protocolsKey() : settings.prefix() + "ciphersuites",
-                    "Nobody could connect by " + String.join(" or ", context.protocols()) + " with the "
+                    "No client could connect over " + String.join(" or ", context.protocols()) + " with the "
                             + String.join(" or ", keys) + " key in "
                             + settings.keyStore().location() + ": " + e.getMessage(),
                     "TLSv1.3 or TLSv1.2, and a cipher suite of that version for this kind of key");

@@ -92,9 +92,7 @@ public record TlsConfig(
         boolean wanted = name.equalsIgnoreCase("OPENSSL") || name.equalsIgnoreCase("OPENSSL_REFCNT");
         if (!wanted && !name.equalsIgnoreCase("JDK")) {
             settings.warn(
-                    settings.find(Keys.TLS_ENGINE),
-                    "There is no engine " + name + ", so Java's encrypts",
-                    "JDK or OPENSSL");
+                    settings.find(Keys.TLS_ENGINE), "Unknown TLS provider " + name + "; using JDK", "JDK or OPENSSL");
         }
         return wanted;
     }
@@ -188,7 +186,7 @@ public record TlsConfig(
         if (words.prefix().equals(TlsKeys.SERVERS) && words.clientCertificate() != ClientCertificate.NEED) {
             settings.warn(
                     settings.find(Key.under(TlsKeys.SERVERS, "clientAuth")),
-                    "Whoever shows no certificate may be a server of this ensemble",
+                    "A peer without a certificate can join this ensemble",
                     "need");
         }
         if (words.trustStore() == null && words.supplierClass() == null) {
@@ -196,8 +194,8 @@ public record TlsConfig(
             settings.warn(
                     Setting.missing(key, settings.file()),
                     "zookeeper." + key
-                            + " not specified: a certificate of any authority that Java comes with is let in",
-                    "a store with the authority of those who may connect");
+                            + " not specified: certificates from every CA in the JVM's default trust store are accepted",
+                    "a store with the CA that signs the certificates of your peers");
         }
     }
 

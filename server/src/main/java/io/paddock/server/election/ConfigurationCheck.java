@@ -119,19 +119,22 @@ final class ConfigurationCheck {
             complaint = difference.isEmpty()
                     ? ""
                     : difference
-                            + (isApart ? ". The two could decide without each other, so nobody leads beside it" : "");
+                            + (isApart
+                                    ? ". The two could form separate quorums (split brain), so this server will not lead"
+                                    : "");
         } catch (MalformedRecord e) {
             isApart = false; // Servers of other makes may say more than we read, and that is no reason not to lead.
             complaint = "it cannot be read (" + e.getMessage() + ")";
         } catch (IllegalArgumentException e) {
             isApart = true; // Who cannot be compared may be able to decide without us.
-            complaint = "it cannot be compared with the one here (" + e.getMessage() + "), so nobody leads beside it";
+            complaint =
+                    "it cannot be compared with the one here (" + e.getMessage() + "), so this server will not lead";
         }
         apart.put(from, isApart);
         if (complaint.isEmpty()) {
             complaints.remove(from);
         } else {
-            complaints.put(from, "server " + from + " has another configuration: " + complaint);
+            complaints.put(from, "server " + from + " has a different configuration: " + complaint);
         }
     }
 
@@ -146,7 +149,7 @@ final class ConfigurationCheck {
             String ourLine = here.get(sid);
             String theirLine = there.get(sid);
             if (theirLine == null) {
-                differences.add("server." + sid + " is not there");
+                differences.add("server." + sid + " is missing there");
             } else if (ourLine == null) {
                 differences.add("server." + sid + "=" + theirLine + " is only there");
             } else if (!ourLine.equals(theirLine) && !sameButForWildcards(ours.peer(sid), theirs.peer(sid))) {
@@ -154,7 +157,7 @@ final class ConfigurationCheck {
             }
         }
         if (!sameGroups(theirs)) {
-            differences.add("the groups or weights are others");
+            differences.add("the groups or weights differ");
         }
         return String.join("; ", differences);
     }

@@ -151,7 +151,7 @@ public final class FastElection {
         if (newEnsemble != null) {
             obstacles.add(newEnsemble.obstacle());
         } else if (candidacy != null && candidacy.blank()) {
-            obstacles.add("this server has no data that it could vote with, and waits for a leader that others elect"
+            obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (zkServer-initialize.sh --force --myid=" + sid
                     + " would let it vote, if there is nothing to lose)");
         }
@@ -162,13 +162,14 @@ public final class FastElection {
             }
         }
         if (!voteless.isEmpty()) {
-            obstacles.add("the voters " + voteless + " have no data that they could vote with");
+            obstacles.add("the voters " + voteless + " have no data, so they cannot vote");
         }
         if (!silent.isEmpty()) {
-            String which = unreachable.containsAll(silent) ? " cannot be reached" : " are not heard, or not reached";
+            String which =
+                    unreachable.containsAll(silent) ? " cannot be reached" : " do not respond or cannot be reached";
             obstacles.add("the voters " + silent + which);
             if (oracle.decidesAmong(current) && current.isVoter(sid)) {
-                obstacles.add("the oracle has not let this server go on alone");
+                obstacles.add("the oracle does not allow this server to continue without the other");
             }
         }
         return obstacles;

@@ -75,7 +75,8 @@ public record Greeting(long sid, List<String> addresses) {
 
     private static void needForm(long form) {
         if (form != ONE_ADDRESS && form != SEVERAL_ADDRESSES) {
-            throw new MalformedRecord("a connection to the election port starts with the unknown form " + form);
+            throw new MalformedRecord(
+                    "a connection to the election port starts with the unknown protocol version " + form);
         }
     }
 

@@ -89,8 +89,8 @@ final class NewEnsemble {
 
     String obstacle() {
         return signs.values().stream().allMatch(sign -> sign == Sign.NOTHING)
-                ? "this server has no data, and votes when the others say that they have none either"
-                : "this server has no data, others have, and it waits for a leader that they elect without it"
+                ? "this server has no data, and votes only after the others report that they have none either"
+                : "this server has no data but others do, so it waits for them to elect a leader"
                         + " (zkServer-initialize.sh --force --myid=" + sid
                         + " would let it vote, if there is nothing to lose)";
     }

@@ -237,6 +237,6 @@ public final class EnsembleText {
     }
 
     private static MalformedRecord malformed(String text) {
-        return new MalformedRecord("this is no line of a configuration: " + text);
+        return new MalformedRecord("invalid configuration line: " + text);
     }
 }

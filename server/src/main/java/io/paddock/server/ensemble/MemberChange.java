@@ -52,7 +52,7 @@ public final class MemberChange {
     private static Ensemble changed(Ensemble ensemble, Reconfig request) {
         if (!ensemble.groups().isEmpty()) {
             throw new IllegalArgumentException(
-                    "members of groups are not added or removed one by one: give all members");
+                    "incremental reconfig is not possible with groups: give the full member list");
         }
         TreeMap<Long, Peer> peers = new TreeMap<>();
         ensemble.peers().forEach(peer -> peers.put(peer.sid(), peer));
@@ -71,7 +71,8 @@ public final class MemberChange {
         int equals = entry.indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException(
-                    "\"" + entry + "\" is no member: server.<id>=<host>:<port>:<port>[:<role>];[<host>:]<port>");
+                    "\"" + entry
+                            + "\" is not a valid server line; expected server.<id>=<host>:<port>:<port>[:<role>];[<host>:]<port>");
         }
         Peer peer = EnsembleText.peer(
                 number(
@@ -90,7 +91,7 @@ public final class MemberChange {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("\"" + entry + "\" does not name a server by its number", e);
+            throw new IllegalArgumentException("\"" + entry + "\" has no valid server id", e);
         }
     }
 
@@ -135,7 +136,7 @@ public final class MemberChange {
         if (other != null) {
             throw new IllegalArgumentException(
                     other == sid
-                            ? "server " + sid + " has " + address + " for two things"
+                            ? "server " + sid + " uses " + address + " twice"
                             : "servers " + other + " and " + sid + " have the same address, " + address);
         }
     }

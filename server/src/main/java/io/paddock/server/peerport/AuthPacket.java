@@ -31,7 +31,7 @@ record AuthPacket(Status status, byte[] token) {
                     return status;
                 }
             }
-            throw new MalformedRecord("the status " + code + " of a login does not exist");
+            throw new MalformedRecord("unknown SASL status " + code);
         }
     }
 
@@ -56,13 +56,13 @@ record AuthPacket(Status status, byte[] token) {
         }
         int at = in.readerIndex();
         if (in.getLong(at) != MAGIC) {
-            throw new MalformedRecord("something else than a step of a login came");
+            throw new MalformedRecord("expected a SASL packet and received something else");
         }
         Status status = Status.of(in.getInt(at + Long.BYTES));
         int length = in.getInt(at + HEADER_BYTES - Integer.BYTES);
         if (length < -1 || length > TOKEN_BYTES_MAX) {
             throw new MalformedRecord(
-                    "a step of a login announces " + length + " bytes, " + TOKEN_BYTES_MAX + " are allowed");
+                    "a SASL packet announces " + length + " bytes, " + TOKEN_BYTES_MAX + " are allowed");
         }
         if (in.readableBytes() < HEADER_BYTES + Math.max(0, length)) {
             return null;

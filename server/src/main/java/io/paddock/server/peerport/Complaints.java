@@ -62,6 +62,7 @@ final class Complaints {
         }
         String known = causes.containsKey(cause) || causes.size() < CAUSES_MAX ? cause : ANY_OTHER;
         return causes.computeIfAbsent(
-                known, one -> new Repetition(10, " (and %s more of that address for this reason before)"));
+                known,
+                one -> new Repetition(10, " (and %s earlier connections from this address for the same reason)"));
     }
 }

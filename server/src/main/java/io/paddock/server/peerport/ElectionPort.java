@@ -104,7 +104,7 @@ final class ElectionPort {
         try {
             listeners.open(to);
         } catch (IOException e) {
-            LOG.error("This server stays at its old election port: {}", e.getMessage());
+            LOG.error("Cannot bind the new election port; keeping the old one: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -167,8 +167,9 @@ final class ElectionPort {
                     remote,
                     "server " + sid + " is in no list",
                     "Server " + sid + " at " + remote
-                            + " is not in the list of this server: it is heard and not counted."
-                            + " Add server." + sid + " here if it is a member, or correct its own list if it belongs to"
+                            + " is not in this server's configuration, so its votes are ignored."
+                            + " Add server." + sid
+                            + " here if it is a member, or correct its configuration if it belongs to"
                             + " another ensemble");
         }
         ElectionPeer peer = peers.computeIfAbsent(sid, stranger -> new ElectionPeer(this, stranger));
@@ -190,18 +191,18 @@ final class ElectionPort {
     /** Null if it is welcome. */
     private String refusal(long sid) {
         if (sid == ownSid()) {
-            return "it says that it is server " + sid + ", as this one is. Two servers have the same myid";
+            return "it claims to be server " + sid + ", which is this server's id. Two servers have the same myid";
         }
         if (sid == -1 || sid == Long.MAX_VALUE) {
             return "it has no server id. Give the observer a myid of its own";
         }
         boolean outsider = !members.includes(sid);
         if (outsider && (sid < 0 || sid > SID_MAX)) {
-            return "it says that it is server " + sid + ", which no server can be";
+            return "it claims the invalid server id " + sid;
         }
         boolean full = peers.size() >= members.all().size() + OUTSIDERS_MAX;
         return outsider && full && !peers.containsKey(sid)
-                ? "server " + sid + " is in no configuration, like too many others"
+                ? "server " + sid + " is not in the configuration, and too many unknown servers are connected"
                 : null;
     }
 

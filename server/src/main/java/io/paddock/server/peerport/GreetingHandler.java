@@ -120,7 +120,7 @@ final class GreetingHandler extends ChannelInboundHandlerAdapter {
         done = true;
         if (remote != null && port.strangers().leave(ctx.channel(), remote)) {
             if (began) {
-                port.complaints().closing(remote, "it left within its greeting");
+                port.complaints().closing(remote, "it disconnected before its initial message was complete");
             } else {
                 LOG.debug("{} has connected to the election port and left", remote);
             }
@@ -132,7 +132,10 @@ final class GreetingHandler extends ChannelInboundHandlerAdapter {
         if (cause instanceof java.io.IOException) {
             LOG.debug("{} broke: {}", remote, cause.getMessage());
         } else {
-            LOG.error("The connection of {} ends for a defect of this server.", remote, cause);
+            LOG.error(
+                    "Closing the election connection of {} after an internal error. Please report this bug.",
+                    remote,
+                    cause);
         }
         ctx.close();
     }

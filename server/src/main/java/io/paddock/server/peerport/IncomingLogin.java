@@ -24,7 +24,7 @@ final class IncomingLogin extends ChannelInboundHandlerAdapter {
     /** The event behind the login. */
     static final Object PASSED = new Object();
 
-    static final String MISSING = "it does not log in, and quorum.auth.serverRequireSasl=true demands it";
+    static final String MISSING = "it did not authenticate, and quorum.auth.serverRequireSasl=true requires SASL";
 
     private static final Logger LOG = LoggerFactory.getLogger(IncomingLogin.class);
 
@@ -120,7 +120,7 @@ final class IncomingLogin extends ChannelInboundHandlerAdapter {
                     return exchange.answer(token);
                 },
                 this::onStep,
-                why -> refuse("its login failed: " + why));
+                why -> refuse("SASL authentication failed: " + why));
     }
 
     private void onStep(byte[] answer) {
@@ -130,7 +130,7 @@ final class IncomingLogin extends ChannelInboundHandlerAdapter {
         }
         boolean complete = exchange.isComplete();
         if (!complete && ++steps > STEPS_MAX) {
-            refuse("its login takes more than " + STEPS_MAX + " steps");
+            refuse("SASL authentication takes more than " + STEPS_MAX + " steps");
             return;
         }
         Status status = complete ? Status.SUCCESS : Status.IN_PROGRESS;

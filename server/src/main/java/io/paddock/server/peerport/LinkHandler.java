@@ -110,7 +110,8 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         if (in.readableBytes() >= Integer.BYTES) {
             int code = in.getInt(in.readerIndex());
             if (code != PacketType.FOLLOWER_INFO.code() && code != PacketType.OBSERVER_INFO.code()) {
-                throw new MalformedRecord("it begins with a packet of type " + code + ", as no learner does");
+                throw new MalformedRecord(
+                        "its first packet has type " + code + " instead of FOLLOWERINFO or OBSERVERINFO");
             }
         }
     }
@@ -125,14 +126,14 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
         if (packet.type() != PacketType.SNAP) {
             port.tell(link, packet, null);
         } else if (link.dialled() == EnsembleRole.INBOUND) {
-            throw new MalformedRecord("a learner sends a snapshot");
+            throw new MalformedRecord("unexpected snapshot from a follower or observer");
         } else {
             receive(packet);
         }
     }
 
     private void receive(QuorumPacket snap) {
-        LOG.info("A snapshot comes from {}", link);
+        LOG.info("Receiving a snapshot from {}", link);
         receiving = port.receive(snap, new SnapshotReceiving.Outcome() {
             @Override
             public void received(ReceivedSnapshot snapshot, ByteBuf rest) {
@@ -206,7 +207,7 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
             link.onInactive();
         } else if (remote != null && port.strangers().leave(ctx.channel(), remote)) {
             if (began) {
-                port.complaints().closing(remote, "it left within its first packet");
+                port.complaints().closing(remote, "it disconnected before its first packet was complete");
             } else {
                 LOG.debug("{} has connected to the quorum port and left", remote);
             }
@@ -217,7 +218,10 @@ final class LinkHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         Channel channel = ctx.channel();
         if (!(cause instanceof java.io.IOException)) {
-            LOG.error("The connection with {} ends for a defect of this server.", remote, cause);
+            LOG.error(
+                    "Closing the quorum connection with {} after an internal error. Please report this bug.",
+                    remote,
+                    cause);
         }
         if (link != null) {
             port.end(link, cause.getMessage());

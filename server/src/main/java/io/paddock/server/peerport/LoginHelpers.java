@@ -40,7 +40,7 @@ final class LoginHelpers {
                 }
             });
         } catch (RejectedExecutionException closed) {
-            failed.accept("this server stops");
+            failed.accept("this server is shutting down");
         }
     }
 }

@@ -114,7 +114,7 @@ final class MemberNames {
                 var unused = loop.schedule(() -> onLate(name, lookUp), PATIENCE_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException closed) {
-            onLoop(() -> answer(name, null, "this server stops"));
+            onLoop(() -> answer(name, null, "this server is shutting down"));
         }
     }
 
@@ -151,13 +151,13 @@ final class MemberNames {
     }
 
     private static String unknown(Name name) {
-        return "the name " + name.host + " is unknown";
+        return "DNS lookup of " + name.host + " failed";
     }
 
     private void onUnanswered(Name name, String why) {
         if (!name.unanswered && name.last != null) {
             LOG.warn(
-                    "The name service does not tell what {} is ({}): until it does, that is {} as before",
+                    "DNS lookup of {} failed ({}); using last known address {}",
                     name.host,
                     why,
                     name.last[0].getHostAddress());

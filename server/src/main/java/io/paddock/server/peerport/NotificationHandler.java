@@ -89,7 +89,10 @@ final class NotificationHandler extends ChannelInboundHandlerAdapter {
         if (cause instanceof java.io.IOException) {
             LOG.debug("The election connection with server {} broke: {}", peer.sid(), cause.getMessage());
         } else {
-            LOG.error("The election connection with server {} ends for a defect.", peer.sid(), cause);
+            LOG.error(
+                    "Closing the election connection with server {} after an internal error. Please report this bug.",
+                    peer.sid(),
+                    cause);
         }
         ctx.close();
     }

@@ -73,7 +73,7 @@ final class OutgoingLogin extends ChannelInboundHandlerAdapter {
 
     private void onPacket(AuthPacket packet) {
         if (packet.status() == Status.ERROR) {
-            fail("it refuses the login of this server by " + talk.mechanism() + "; its log says why");
+            fail("it rejected this server's " + talk.mechanism() + " credentials; its log says why");
         } else if (talk.isComplete()) {
             finish(packet.status(), null);
         } else {
@@ -93,7 +93,7 @@ final class OutgoingLogin extends ChannelInboundHandlerAdapter {
 
     private void finish(Status status, byte[] unsent) {
         if (status != Status.SUCCESS || unsent != null || !talk.isComplete()) {
-            fail("the two servers do not agree whether the login is complete");
+            fail("the two servers disagree on whether the exchange is complete");
         } else if (!done) {
             done = true;
             ByteBuf rest = collected.takeAll();
@@ -108,13 +108,13 @@ final class OutgoingLogin extends ChannelInboundHandlerAdapter {
         if (!done) {
             done = true;
             collected.release();
-            opened.failed(context.channel().remoteAddress() + ": no login: " + why);
+            opened.failed(context.channel().remoteAddress() + ": SASL authentication failed: " + why);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-        fail("it has hung up");
+        fail("it closed the connection");
         ctx.fireChannelInactive();
     }
 

@@ -41,8 +41,7 @@ final class OwnName {
             } catch (UnknownHostException e) {
                 if (attempts % TOLD_EVERY == 0) {
                     LOG.warn(
-                            "The name {} of this server is unknown, so it cannot listen on {}. It is looked up again each"
-                                    + " second. Correct server.{}, or the name service.",
+                            "DNS lookup failed: the host {} of this server is unknown, so it cannot listen on {}; retrying every second. Correct server.{} or the DNS record.",
                             endpoint.host(),
                             endpoint,
                             sid);

@@ -100,7 +100,7 @@ final class PacketCodec {
             }
             int length = in.getInt(at);
             if (length < NULL || length > IDENTITIES_BYTES_MAX || at - from > IDENTITIES_BYTES_MAX) {
-                throw new MalformedRecord("the identities in a packet take too many bytes, or less than none");
+                throw new MalformedRecord("the authentication info of a packet has an invalid length");
             }
             at += Integer.BYTES + Math.max(0, length);
         }

@@ -122,8 +122,8 @@ final class QuorumPort {
     void send(long number, QuorumPacket packet) {
         Link link = links.get(number);
         if (link != null && !link.add(packet)) {
-            String why = "it does not take what is sent: more than " + link.bytesMax() + " bytes wait"
-                    + (link.catchesUp() ? " behind its synchronization (paddock.catchUpBytesMax)" : "");
+            String why = "it reads too slowly: more than " + link.bytesMax() + " bytes are queued"
+                    + (link.catchesUp() ? " during its synchronization (paddock.catchUpBytesMax)" : "");
             execute(() -> end(link, why));
         }
     }
@@ -142,9 +142,9 @@ final class QuorumPort {
         if (link != null && link.markEnded()) {
             String ending = repetitions.ending(link.peer() + why, System.nanoTime());
             if (ending != null) {
-                LOG.info("Ending the link with {}: {}{}", link, why, ending);
+                LOG.info("Closing the quorum connection with {}: {}{}", link, why, ending);
             } else {
-                LOG.debug("Ending the link with {}, again: {}", link, why);
+                LOG.debug("Closing the quorum connection with {}, again: {}", link, why);
             }
             noteEnd(link);
             link.addEnd();
@@ -177,7 +177,7 @@ final class QuorumPort {
             strangers.closeAll();
             for (Link link : List.copyOf(links.values())) {
                 if (link.dialled() == EnsembleRole.INBOUND) {
-                    unlink(link.number(), "this server does not lead any more");
+                    unlink(link.number(), "this server is no longer the leader");
                 }
             }
         }
@@ -352,9 +352,9 @@ final class QuorumPort {
     /** Who is sent away at once comes again and again; all others are told of. */
     private void tellMade(Link link) {
         if (repetitions.isRecent(shortLinksOf(link), System.nanoTime())) {
-            LOG.debug("A link is made with {}, again", link);
+            LOG.debug("Opened a quorum connection with {}, again", link);
         } else {
-            LOG.info("A link is made with {}", link);
+            LOG.info("Opened a quorum connection with {}", link);
         }
     }
 
@@ -425,9 +425,9 @@ final class QuorumPort {
         if (link.markEnded()) {
             String ending = isShort(link) ? repetitions.ending(link.peer() + why, System.nanoTime()) : "";
             if (ending != null) {
-                LOG.info("The link with {} has ended: {}{}", link, why, ending);
+                LOG.info("Lost the quorum connection with {}: {}{}", link, why, ending);
             } else {
-                LOG.debug("The link with {} has ended, again: {}", link, why);
+                LOG.debug("Lost the quorum connection with {}, again: {}", link, why);
             }
             noteEnd(link);
             events.onUnlinked(link.number(), why);

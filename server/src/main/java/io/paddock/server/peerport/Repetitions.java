@@ -14,7 +14,7 @@ final class Repetitions {
     /** What to add to a line, as {@link Repetition#ending} has it: null if it is not to be said now. */
     synchronized String ending(String what, long nowNanos) {
         Repetition repetition =
-                said.computeIfAbsent(what, one -> new Repetition(60, " (and %s times more since that was said last)"));
+                said.computeIfAbsent(what, one -> new Repetition(60, " (repeated %s times since the last message)"));
         if (said.size() > REMEMBERED_MAX) {
             said.remove(said.keySet().iterator().next());
         }

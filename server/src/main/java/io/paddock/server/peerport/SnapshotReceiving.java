@@ -61,7 +61,7 @@ final class SnapshotReceiving {
         try {
             helpers.execute(() -> run(intake));
         } catch (RejectedExecutionException closed) {
-            outcome.failed("this server stops");
+            outcome.failed("this server is shutting down");
         }
     }
 
@@ -122,7 +122,7 @@ final class SnapshotReceiving {
                     chunk = chunks.take();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    throw new IOException("this server stops", e);
+                    throw new IOException("this server is shutting down", e);
                 }
                 if (chunk == END) {
                     return -1;

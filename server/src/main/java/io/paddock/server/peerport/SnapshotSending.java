@@ -187,13 +187,13 @@ final class SnapshotSending {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("this server stops", e);
+                throw new IOException("this server is shutting down", e);
             }
         }
 
         private void needLink() throws IOException {
             if (aborted) {
-                throw new IOException("the link has ended");
+                throw new IOException("the connection is closed");
             }
         }
 
@@ -206,7 +206,7 @@ final class SnapshotSending {
             }
             if (!sockets.execute(() -> send(full))) {
                 full.release();
-                throw new IOException("this server stops");
+                throw new IOException("this server is shutting down");
             }
             needLink();
         }

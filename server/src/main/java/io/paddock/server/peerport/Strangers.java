@@ -31,14 +31,17 @@ final class Strangers {
     }
 
     void enter(Channel channel, InetSocketAddress remote) {
-        Runnable tooLate = () -> tryEnd(channel, remote, "it has not said who it is within " + identifyMsMax + " ms");
+        Runnable tooLate = () -> tryEnd(channel, remote, "it did not identify itself within " + identifyMsMax + " ms");
         ScheduledFuture<?> deadline = channel.eventLoop().schedule(tooLate, identifyMsMax, TimeUnit.MILLISECONDS);
         LinkedHashMap<Channel, Stranger> ofAddress =
                 byAddress.computeIfAbsent(remote.getAddress(), address -> new LinkedHashMap<>());
         ofAddress.put(channel, new Stranger(channel, remote, deadline));
         if (ofAddress.size() > PER_ADDRESS_MAX) {
             Stranger oldest = ofAddress.values().iterator().next();
-            tryEnd(oldest.channel, oldest.remote, "its address has too many that have not said who they are");
+            tryEnd(
+                    oldest.channel,
+                    oldest.remote,
+                    "too many connections from its address have not identified themselves");
         }
     }
 

@@ -22,18 +22,18 @@ record EnsembleChanges(Leading leading, ReplicaListener listener) implements Mem
         if (!members.changeable()) {
             throw new Refusal(ErrorCode.UNIMPLEMENTED);
         } else if (members.changes()) {
-            throw refusal(ErrorCode.RECONFIG_IN_PROGRESS, "another one is under way: " + members);
+            throw refusal(ErrorCode.RECONFIG_IN_PROGRESS, "another reconfiguration is in progress: " + members);
         }
         long version = members.current().version();
         if (request.curConfigId() != ANY_VERSION && request.curConfigId() != version) {
             String why = "it was made for version " + Long.toHexString(request.curConfigId())
-                    + " of the configuration, and that in force is " + Long.toHexString(version);
+                    + " of the configuration, but the current version is " + Long.toHexString(version);
             throw refusal(ErrorCode.BAD_VERSION, why);
         }
         Ensemble next = next(members, request, zxid);
         if (!leading.hasQuorum(next)) {
-            String why = "of its voters " + next.voters()
-                    + " too few follow the leader and have caught up: start those that join, and try again";
+            String why = "too few of the new voters " + next.voters()
+                    + " are connected and in sync with the leader: start the joining servers and try again";
             throw refusal(ErrorCode.NEW_CONFIG_NO_QUORUM, why);
         }
         return EnsembleText.write(next).getBytes(StandardCharsets.UTF_8);

@@ -257,7 +257,7 @@ final class Participation {
         } else if (!masters.tryPrefer(sid, observing.leaderSid())) {
             return false;
         }
-        String why = "an operator sends this server to observer master " + sid;
+        String why = "an operator moved this server to observer master " + sid;
         world.unlink(observing.link(), why);
         step(current -> new Looking(why, false));
         return true;
@@ -291,11 +291,11 @@ final class Participation {
             }
         }
         if (outcome instanceof ElectionOutcome.BeginsAnew anew) {
-            String without = anew.unheard().isEmpty() ? "" : ", and " + anew.unheard() + " are not heard";
+            String without = anew.unheard().isEmpty() ? "" : ", and " + anew.unheard() + " do not respond";
             history.begin(world);
-            become(new Looking("a new ensemble begins: no other voter has data either" + without, false));
+            become(new Looking("starting a new ensemble: no other voter has data either" + without, false));
         } else if (outcome != null && needsLog()) {
-            become(new Looking("this server is to vote, and writes its tree first", false));
+            become(new Looking("this server becomes a voter and writes a snapshot first", false));
         } else if (outcome instanceof ElectionOutcome.Elected elected) {
             lookingForLeader = false;
             onElected(elected.leader(), elected.byOracle());

@@ -152,7 +152,7 @@ public final class LiveTls {
         } catch (SSLException cannot) {
             nativeEngines = null;
             LOG.warn(
-                    "TLS for {}: Java's engine encrypts, and not that of ssl.sslProvider: {}",
+                    "TLS for {}: cannot use the engine of ssl.sslProvider, using the JDK engine instead: {}",
                     whom,
                     cannot.getMessage());
         }
@@ -261,7 +261,7 @@ public final class LiveTls {
             if (problem == null) {
                 use(next);
                 inForce = now;
-                LOG.info("TLS for {}: new files are in force for new connections: {}", whom, description());
+                LOG.info("TLS for {}: reloaded the stores for new connections: {}", whom, description());
                 warnOfExpiry();
             }
         } catch (TlsProblem e) {
@@ -280,7 +280,7 @@ public final class LiveTls {
                     whom,
                     problem);
         } else if (isNew) {
-            LOG.error("TLS for {}: the new files cannot be used, and what was in force stays: {}", whom, problem);
+            LOG.error("TLS for {}: cannot load the changed stores, keeping the previous ones: {}", whom, problem);
         }
         complaint = problem;
     }
@@ -305,21 +305,19 @@ public final class LiveTls {
             Path store = settings.keyStore().location();
             if (left.isNegative()) {
                 LOG.error(
-                        "TLS for {}: the certificate in {} has expired on {}, and is trusted by nobody. Put a new one there:"
-                                + " it is taken up without a restart",
+                        "TLS for {}: the certificate in {} expired on {}, so peers reject it. Replace the file; it is reloaded without a restart",
                         whom,
                         store,
                         day(certificate));
             } else if (certificate.getNotBefore().toInstant().isAfter(Instant.now())) {
                 LOG.error(
-                        "TLS for {}: the certificate in {} is not valid before {}. Set the clock of this machine, or put another one there",
+                        "TLS for {}: the certificate in {} is not valid before {}. Correct the clock of this machine, or replace the certificate",
                         whom,
                         store,
                         certificate.getNotBefore().toInstant());
             } else if (left.compareTo(WARNING) < 0) {
                 LOG.warn(
-                        "TLS for {}: the certificate in {} expires on {}, in {} days. Put a new one there: it is taken up"
-                                + " without a restart",
+                        "TLS for {}: the certificate in {} expires on {}, in {} days. Replace the file; it is reloaded without a restart",
                         whom,
                         store,
                         day(certificate),

@@ -42,7 +42,7 @@ public final class NativeEngines {
     /** Throws, with a clause, if the library is not there or cannot do what the keys say. */
     public static NativeEngines like(TlsContext java) throws SSLException {
         if (java.managers() == null) {
-            throw new SSLException("context.supplier.class supplies a context of Java");
+            throw new SSLException("ssl.context.supplier.class supplies a JDK context");
         } else if (!OpenSsl.isAvailable()) {
             throw new SSLException(
                     "netty-tcnative-boringssl-static for this platform is not in lib, or cannot be loaded ("
@@ -51,7 +51,8 @@ public final class NativeEngines {
         for (X509Certificate own : java.ownCertificates()) {
             String kind = own.getPublicKey().getAlgorithm();
             if (!kind.equals("EC") && !kind.equals("RSA")) {
-                throw new SSLException("the key of this server is " + kind + ", and it takes EC and RSA");
+                throw new SSLException(
+                        "the key of this server is " + kind + ", and the native engine supports only EC and RSA");
             }
         }
         NativeEngines engines = new NativeEngines(java);
@@ -97,7 +98,8 @@ public final class NativeEngines {
         List<String> protocols = new ArrayList<>();
         if (enabled.contains(TLS_13) && suites.stream().anyMatch(SUITES_13::contains)) {
             if (!suites.containsAll(SUITES_13)) {
-                throw new SSLException("ciphersuites has only some of " + SUITES_13 + ", and it cannot leave one out");
+                throw new SSLException("ssl.ciphersuites has only some of " + SUITES_13
+                        + ", and the native engine cannot disable any of them");
             }
             protocols.add(TLS_13);
         }
@@ -105,7 +107,7 @@ public final class NativeEngines {
             protocols.add(TLS_12);
         }
         if (protocols.isEmpty()) {
-            throw new SSLException("it has none of the enabled cipher suites for " + enabled);
+            throw new SSLException("the native engine supports none of ssl.ciphersuites for " + enabled);
         }
         return protocols;
     }

@@ -40,7 +40,7 @@ public final class Renewal implements AutoCloseable {
                     try {
                         look.run();
                     } catch (RuntimeException broken) { // Else it would be the last look.
-                        LOG.error("Certificates cannot be looked at. This is a defect of the server.", broken);
+                        LOG.error("Checking the TLS stores for changes failed. Please report this bug.", broken);
                     }
                 },
                 delayMs,

@@ -53,8 +53,8 @@ final class Activation {
             return null;
         }
         String why = appointed == leaderSid
-                ? "this server has another part in " + members
-                : "the members have changed, and server " + appointed + " leads them";
+                ? "this server has a different role in " + members
+                : "the membership changed, and server " + appointed + " is the new leader";
         effects.unlink(link, why);
         return Looking.forAppointed(appointed, why);
     }

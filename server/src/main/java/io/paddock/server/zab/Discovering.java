@@ -71,7 +71,7 @@ public final class Discovering implements EnsembleRole {
     @Override
     public EnsembleRole onLinked(long newLink, long dialled, long nowMs, EnsembleEffects effects) {
         if (link != NO_LINK || dialled != master.sid()) {
-            effects.unlink(newLink, "this server does not lead");
+            effects.unlink(newLink, "this server is not the leader");
             return this;
         }
         link = newLink;
@@ -114,7 +114,7 @@ public final class Discovering implements EnsembleRole {
             link = NO_LINK;
             return onDialFailed(nowMs, effects);
         }
-        return new Looking(master + " left in discovery: " + why, true);
+        return new Looking(master + " disconnected during discovery: " + why, true);
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class Discovering implements EnsembleRole {
         boolean leaps = offered - accepted > Learners.EPOCH_LEAP_MAX;
         if (counts() && leaps) { // What is promised once is never taken back.
             throw new ProtocolViolation(master + " offers epoch " + offered + ", and this server knows of " + accepted
-                    + ": so many elections have not been");
+                    + ": the difference is implausibly large");
         }
         epoch = offered;
         leader = LeaderInfo.read(packet.data());
@@ -160,11 +160,11 @@ public final class Discovering implements EnsembleRole {
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
         if (nowMs >= giveUpMs || (epoch == -1 && nowMs >= answerByMs)) {
-            return giveUp("discovery with " + master + " takes too long", effects);
+            return giveUp("discovery with " + master + " timed out", effects);
         }
         // Before LEADERINFO it mostly has no quorum. A voter that leaves it may be what those who look need for one.
         if (epoch == -1 && counts() && lookingVoters.leaveNoQuorum(sid -> sid == self.sid())) {
-            return giveUp(master + " gets no quorum: " + lookingVoters, effects);
+            return giveUp(master + " has no quorum: " + lookingVoters, effects);
         }
         if (nowMs >= redialAtMs) {
             redialAtMs = Long.MAX_VALUE;

@@ -77,6 +77,6 @@ final class DiskLag {
     @Override
     public String toString() {
         return "the disk of this server is behind the ensemble, and up to " + (bytes >> 20)
-                + " MB of the heap wait for it";
+                + " MB of transactions are queued on the heap";
     }
 }

@@ -17,7 +17,7 @@ public sealed interface EnsembleRole
 
     /** @param dialled the peer at the other end; {@link #INBOUND} if it is not known yet */
     default EnsembleRole onLinked(long link, long dialled, long nowMs, EnsembleEffects effects) {
-        effects.unlink(link, "this server does not lead");
+        effects.unlink(link, "this server is not the leader");
         return this;
     }
 

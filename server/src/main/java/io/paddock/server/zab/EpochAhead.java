@@ -27,7 +27,7 @@ final class EpochAhead {
         this.link = link;
         this.epoch = Zxid.epoch(ask.zxid());
         if (epoch <= history.acceptedEpoch() || epoch - history.acceptedEpoch() > Learners.EPOCH_LEAP_MAX) {
-            throw ProtocolViolation.unexpected(ask, "to a server that has promised epoch " + history.acceptedEpoch());
+            throw ProtocolViolation.unexpected(ask, "for a server that has promised epoch " + history.acceptedEpoch());
         }
         history.persistEpochs(epoch, history.currentEpoch(), effects);
     }

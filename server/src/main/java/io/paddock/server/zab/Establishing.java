@@ -83,7 +83,7 @@ public final class Establishing implements EnsembleRole {
     @Override
     public EnsembleRole onLinked(long link, long dialled, long nowMs, EnsembleEffects effects) {
         if (dialled != INBOUND) {
-            effects.unlink(link, "this server leads now");
+            effects.unlink(link, "this server is now the leader");
         } else {
             learners.add(link, nowMs);
         }
@@ -203,7 +203,8 @@ public final class Establishing implements EnsembleRole {
         long theirs = learners.promised(learner, packet, epoch);
         if (step == Step.ASKING) {
             if (theirs != -1 && decides(learner) && isAhead(new HistoryEnd(theirs, packet.zxid()))) {
-                learners.drop(learner, learner + " knows more than this server: " + Zxid.toHex(packet.zxid()), effects);
+                learners.drop(
+                        learner, learner + " has a later zxid than this server: " + Zxid.toHex(packet.zxid()), effects);
                 return;
             }
             if (learner.follower() && learner.counts()) {
@@ -275,7 +276,7 @@ public final class Establishing implements EnsembleRole {
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
         if (nowMs - Math.max(stepStartMs, movedMs) > self.options().initLimitMs()) {
-            return resign("no quorum came within " + self.options().initLimitMs() + " ms", effects);
+            return resign("no quorum connected within " + self.options().initLimitMs() + " ms", effects);
         }
         lookingVoters.onTick(nowMs);
         if (lookingVoters.leaveNoQuorum(this::isHere)) {
@@ -292,8 +293,8 @@ public final class Establishing implements EnsembleRole {
     private EnsembleRole resign(String why, EnsembleEffects effects) {
         List<Long> came = new ArrayList<>();
         learners.all().forEach(learner -> came.add(learner.sid()));
-        learners.dropAll("this server does not lead any more: " + why, effects);
-        return new Looking("gave up to lead: " + why + "; came: " + came, true);
+        learners.dropAll("this server is no longer the leader: " + why, effects);
+        return new Looking("gave up leadership: " + why + "; connected: " + came, true);
     }
 
     private void next(Step newStep, long nowMs) {

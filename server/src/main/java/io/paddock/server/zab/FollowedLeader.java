@@ -93,7 +93,7 @@ final class FollowedLeader {
             }
             case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
-            case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "to a server in sync");
+            case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");
             default -> {} // Specification, quorum protocol 7.2: what is not known is passed over.
         }
     }
@@ -107,7 +107,7 @@ final class FollowedLeader {
         } else if (ahead == null && isOurs && packet.type() == PacketType.LEADER_INFO) {
             ahead = new EpochAhead(history, link, packet, effects);
         } else if (ahead == null) {
-            throw ProtocolViolation.unexpected(packet, "to a server in sync");
+            throw ProtocolViolation.unexpected(packet, "for a server in sync");
         } else if (ahead.isSaid() && later == null) {
             later = packet;
         } else {

@@ -46,7 +46,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
 
     @Override
     default EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link() ? this : new Looking(master() + " left: " + why, false);
+        return lost != link() ? this : new Looking(master() + " disconnected: " + why, false);
     }
 
     @Override

@@ -105,6 +105,6 @@ final class LeaderSilence {
 
     private Looking leave(EnsembleEffects effects) {
         effects.unlink(link, "silence");
-        return new Looking(master + " is silent for " + awaitedMs + " ms", false, master.sid());
+        return new Looking(master + " sent nothing for " + awaitedMs + " ms", false, master.sid());
     }
 }

@@ -202,7 +202,7 @@ public final class Leading implements EnsembleRole {
     @Override
     public EnsembleRole onLinked(long link, long dialled, long nowMs, EnsembleEffects effects) {
         if (dialled != INBOUND) {
-            effects.unlink(link, "this server leads now");
+            effects.unlink(link, "this server is now the leader");
         } else if (next != null) {
             effects.unlink(link, "epoch " + next.epoch() + " is about to begin");
         } else {
@@ -354,7 +354,7 @@ public final class Leading implements EnsembleRole {
     }
 
     private EnsembleRole handOver(long successor, EnsembleEffects effects) {
-        String why = "the members have changed, and server " + successor + " leads them";
+        String why = "the membership changed, and server " + successor + " is the new leader";
         learners.dropAll(why, effects);
         return Looking.forAppointed(successor, why);
     }
@@ -396,7 +396,8 @@ public final class Leading implements EnsembleRole {
             lookElsewhere.clear();
             aloneSinceMs = NEVER;
         } else if (cutOff) {
-            return resign("no quorum is heard, and another leader could soon end the sessions", true, effects);
+            return resign(
+                    "no heartbeats from a quorum, and another leader could soon expire the sessions", true, effects);
         } else if (aloneSinceMs == NEVER) {
             aloneSinceMs = nowMs;
         }
@@ -404,17 +405,17 @@ public final class Leading implements EnsembleRole {
             return resign("no quorum makes progress", true, effects);
         }
         if (aloneSinceMs != NEVER && !self.quorums().isQuorum(sid -> !looksElsewhere(sid))) {
-            return resign("voters " + lookElsewhere + " look for another leader", false, effects);
+            return resign("voters " + lookElsewhere + " are looking for another leader", false, effects);
         }
         if (next != null) {
             next.onTick(effects);
             tryGoOn(nowMs, effects);
         }
         if (next != null && next.takesTooLong(nowMs)) {
-            return resign("epoch " + next.epoch() + " does not begin", true, effects);
+            return resign("epoch " + next.epoch() + " did not start in time", true, effects);
         } else if (isUsedUp()) {
             if (!NextEpoch.isUnderstoodBy(learners)) {
-                return resign("the numbers of epoch " + epoch + " are used up", false, effects);
+                return resign("zxid rollover in epoch " + epoch, false, effects);
             }
             next = new NextEpoch(self, learners, nowMs, effects);
         }
@@ -476,15 +477,15 @@ public final class Leading implements EnsembleRole {
         HistoryEnd vote = votes.get(voter.sid());
         if (vote == null) {
             throw new ProtocolViolation("server " + voter.sid() + " has promised epoch " + voter.acceptedEpoch()
-                    + ", and its vote was not heard yet");
+                    + ", and its vote has not arrived yet");
         }
         // Its files of epochs may be older than data that were copied beside them.
         boolean isAhead = vote.isAheadOf(new HistoryEnd(epoch, Math.max(lastZxid, history.end())))
                 || Zxid.epoch(vote.zxid()) > epoch;
         if (isAhead) {
-            throw new ProtocolViolation(
-                    "server " + voter.sid() + " votes for " + vote + ", which is ahead of this leader in" + " epoch "
-                            + epoch + ". Are its data, or those of its candidate, of another ensemble? It stays out");
+            throw new ProtocolViolation("server " + voter.sid() + " votes for " + vote
+                    + ", which is ahead of this leader in" + " epoch " + epoch
+                    + ". Rejecting it; check whether its data or its candidate's belongs to another ensemble");
         }
     }
 
@@ -495,7 +496,7 @@ public final class Leading implements EnsembleRole {
     private EnsembleRole giveWayTo(Learner voter, EnsembleEffects effects) {
         history.persistEpochs(voter.acceptedEpoch(), history.currentEpoch(), effects);
         String why = "server " + voter.sid() + " has promised epoch " + voter.acceptedEpoch() + " and cannot follow in "
-                + epoch + "; a later one begins";
+                + epoch + "; starting a later epoch";
         return resign(why, false, effects);
     }
 
@@ -505,7 +506,7 @@ public final class Leading implements EnsembleRole {
     }
 
     private EnsembleRole resign(String why, boolean failed, EnsembleEffects effects) {
-        learners.dropAll("this server does not lead any more: " + why, effects);
+        learners.dropAll("this server is no longer the leader: " + why, effects);
         return new Looking(why, failed);
     }
 

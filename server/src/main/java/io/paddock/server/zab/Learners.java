@@ -136,7 +136,7 @@ final class Learners {
         List<Learner> silent = all().stream()
                 .filter(learner -> learner.follower() && learner.silentMs() >= limitMs)
                 .toList();
-        silent.forEach(learner -> drop(learner, learner + " is silent for " + learner.silentMs() + " ms", effects));
+        silent.forEach(learner -> drop(learner, learner + " sent nothing for " + learner.silentMs() + " ms", effects));
     }
 
     void dropAll(String why, EnsembleEffects effects) {
@@ -154,8 +154,8 @@ final class Learners {
         LearnerInfo info = LearnerInfo.read(packet.data());
         long accepted = Zxid.epoch(packet.zxid());
         if (info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION || info.sid() < 0 || info.sid() == self.sid()) {
-            throw new ProtocolViolation("this is no learner of today: it says to be server " + info.sid()
-                    + ", with version " + info.protocolVersion() + " of the protocol");
+            throw new ProtocolViolation("invalid server id or unsupported protocol: it claims to be server "
+                    + info.sid() + " with protocol version " + info.protocolVersion());
         }
         if (info.configVersion() > self.configuration().version()) {
             throw new ProtocolViolation("server " + info.sid() + " has a later activated configuration, "
@@ -169,13 +169,13 @@ final class Learners {
         if (accepted - self.history().acceptedEpoch() > EPOCH_LEAP_MAX) {
             throw new ProtocolViolation(
                     "server " + info.sid() + " claims epoch " + accepted + ", and this server knows of "
-                            + self.history().acceptedEpoch() + ": so many elections have not been");
+                            + self.history().acceptedEpoch() + ": the difference is implausibly large");
         }
         for (Learner other : List.copyOf(byLink.values())) {
             if (other.sid() == info.sid() && other != learner) {
-                String another =
-                        "server " + info.sid() + " has come by another link; if that repeats, two servers have the"
-                                + " number " + info.sid() + " in their myid";
+                String another = "server " + info.sid()
+                        + " opened a second connection; if that repeats, two servers have the id " + info.sid()
+                        + " in their myid";
                 drop(other, another, effects);
             }
         }
@@ -293,8 +293,8 @@ final class Learners {
     private static void requireKnown(long sid, long claim, long newest) {
         if (claim > newest) {
             throw new ProtocolViolation("server " + sid + " claims " + Zxid.toHex(claim)
-                    + ", and the newest that there can be is " + Zxid.toHex(newest)
-                    + ". Are its data of another ensemble? It stays out");
+                    + ", but the newest possible zxid is " + Zxid.toHex(newest)
+                    + ". Rejecting it; check whether its data belongs to another ensemble");
         }
     }
 
@@ -373,7 +373,7 @@ final class Learners {
         }
         for (Learner learner : idle) {
             boolean stuck = learner.isStuck(nowMs, options.syncLimitMs());
-            drop(learner, learner + (stuck ? " does not acknowledge" : " is silent"), effects);
+            drop(learner, learner + (stuck ? " does not acknowledge" : " timed out"), effects);
         }
     }
 

@@ -87,7 +87,7 @@ final class LookingVoters {
 
     @Override
     public String toString() {
-        String others = absent.isEmpty() ? "" : ", and " + absent + " are not heard or reached";
-        return "voters " + looking + " look for another leader" + others;
+        String others = absent.isEmpty() ? "" : ", and " + absent + " do not respond";
+        return "voters " + looking + " are looking for another leader" + others;
     }
 }

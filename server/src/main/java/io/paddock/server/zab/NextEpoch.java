@@ -152,7 +152,7 @@ final class NextEpoch {
                 }
                 effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
             } else {
-                learners.drop(learner, learner + " has not come along into epoch " + epoch, effects);
+                learners.drop(learner, learner + " did not join epoch " + epoch, effects);
             }
         }
     }

@@ -55,7 +55,7 @@ public final class ObserverMaster {
 
     /** This peer follows no longer. */
     public void close(EnsembleEffects effects) {
-        observers.dropAll("this server has left its leader", effects);
+        observers.dropAll("this server lost its leader", effects);
     }
 
     void onLinked(long link, long nowMs) {
@@ -88,7 +88,7 @@ public final class ObserverMaster {
 
     private void identify(Learner observer, QuorumPacket packet, EnsembleEffects effects) {
         if (packet.type() == PacketType.FOLLOWER_INFO) {
-            throw new ProtocolViolation("a follower has come to the port for observers");
+            throw new ProtocolViolation("a follower connected to the observerMasterPort");
         }
         observers.identify(observer, packet, effects);
         // The digests that it passes on are as good as the leader that made them.
@@ -100,7 +100,7 @@ public final class ObserverMaster {
             case PING, REQUEST, REVALIDATE -> leader.clients().onRequested(link, packet);
             case ACK -> {
                 if (Zxid.counter(packet.zxid()) != 0) {
-                    throw ProtocolViolation.unexpected(packet, "to an observer, which acknowledges no transaction");
+                    throw ProtocolViolation.unexpected(packet, "for an observer, which acknowledges no transaction");
                 }
             }
             default -> {} // Specification, quorum protocol 17: what is not known is passed over.

@@ -48,7 +48,7 @@ public final class Observing implements InSync {
         history.append(proposal, effects);
         configuration.onAppended(proposal, effects);
         if (history.oldestOutstanding().zxid() != packet.zxid()) {
-            throw ProtocolViolation.unexpected(packet, "behind transactions that are not committed");
+            throw ProtocolViolation.unexpected(packet, "after transactions that are not committed");
         }
         history.commitOldest();
     }

@@ -10,6 +10,6 @@ public final class ProtocolViolation extends RuntimeException {
     }
 
     static ProtocolViolation unexpected(QuorumPacket packet, String when) {
-        return new ProtocolViolation(packet + " does not belong " + when);
+        return new ProtocolViolation(packet + " is unexpected " + when);
     }
 }

@@ -33,7 +33,7 @@ public final class Restoring implements EnsembleRole {
 
     @Override
     public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
-        return lost != link || writing ? this : new Looking(master + " left: " + why, true);
+        return lost != link || writing ? this : new Looking(master + " disconnected: " + why, true);
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class Restoring implements EnsembleRole {
         lastHeardMs = nowMs;
         if (snapshotEnd == -1) {
             if (packet.type() != PacketType.SNAP) {
-                throw ProtocolViolation.unexpected(packet, "to a server that has no data");
+                throw ProtocolViolation.unexpected(packet, "for a server that has no data");
             }
             snapshotEnd = packet.zxid();
             return this;
@@ -94,8 +94,8 @@ public final class Restoring implements EnsembleRole {
         if (!writing) {
             return this;
         }
-        effects.unlink(link, "this server has its data again and comes back with its vote");
-        return new Looking("the data is here again", false);
+        effects.unlink(link, "this server has recovered its data and will reconnect as a voter");
+        return new Looking("the data was recovered from the leader", false);
     }
 
     @Override
@@ -103,8 +103,8 @@ public final class Restoring implements EnsembleRole {
         if (writing || nowMs - lastHeardMs < self.options().initLimitMs()) {
             return this;
         }
-        effects.unlink(link, "silence in synchronization");
-        return new Looking(master + " is silent while data is restored", true);
+        effects.unlink(link, "timeout during synchronization");
+        return new Looking(master + " timed out while this server was recovering its data", true);
     }
 
     @Override

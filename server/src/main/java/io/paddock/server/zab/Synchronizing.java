@@ -39,7 +39,7 @@ public final class Synchronizing implements EnsembleRole {
     }
 
     private static final String NO_ROOM =
-            "more was written while this server caught up than its heap has room for; it comes back for the rest";
+            "the writes made during synchronization do not fit into the heap; reconnecting to get the rest";
 
     private final Self self;
     private final History history;
@@ -94,7 +94,7 @@ public final class Synchronizing implements EnsembleRole {
     public EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
         return lost != link || progress == Progress.OVERRUN
                 ? this
-                : new Looking(master + " left in synchronization: " + why, true);
+                : new Looking(master + " disconnected during synchronization: " + why, true);
     }
 
     @Override
@@ -241,14 +241,14 @@ public final class Synchronizing implements EnsembleRole {
 
     private EnsembleRole onNewLeader(QuorumPacket packet, EnsembleEffects effects) {
         if (progress != Progress.RECEIVING || Zxid.epoch(packet.zxid()) != epoch) {
-            throw ProtocolViolation.unexpected(packet, "to the synchronization with epoch " + epoch);
+            throw ProtocolViolation.unexpected(packet, "during synchronization with epoch " + epoch);
         }
         if (packet.data() != null && packet.data().length > 1) {
             announced = EnsembleText.read(new String(packet.data(), StandardCharsets.UTF_8));
             self.configuration().seen(announced, effects);
         }
         if (self.voter() != asVoter) {
-            return leave("this server has another part in " + self.configuration(), effects);
+            return leave("this server has a different role in " + self.configuration(), effects);
         }
         progress = Progress.WRITING;
         history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
@@ -306,8 +306,8 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public EnsembleRole onTruncateRefused(long nowMs, EnsembleEffects effects) {
-        effects.unlink(link, "the log has no transaction to cut behind");
-        return new Looking(master + " wants a cut at a transaction that is not here", true);
+        effects.unlink(link, "the log does not contain the zxid to truncate to");
+        return new Looking(master + " asked to truncate to a zxid that is not in this server's log", true);
     }
 
     private EnsembleRole onUpToDate(QuorumPacket packet, long nowMs, EnsembleEffects effects) {
@@ -355,8 +355,8 @@ public final class Synchronizing implements EnsembleRole {
         if (nowMs - lastHeardMs < self.options().initLimitMs()) {
             return this;
         }
-        effects.unlink(link, "silence in synchronization");
-        return new Looking(master + " is silent for " + (nowMs - lastHeardMs) + " ms in synchronization", true);
+        effects.unlink(link, "timeout during synchronization");
+        return new Looking(master + " sent nothing for " + (nowMs - lastHeardMs) + " ms during synchronization", true);
     }
 
     private boolean isOverrun() {

@@ -201,7 +201,7 @@ class MembersTest {
         String lines = "sslQuorum=true\nssl.quorum.context.supplier.class=" + Context.class.getName()
                 + "\nssl.quorum.clientAuth=" + clientAuth;
         assertThat(read(MEMBER + members(3, 0) + lines).problems())
-                .filteredOn(problem -> problem.text().contains("may be a server of this ensemble"))
+                .filteredOn(problem -> problem.text().contains("can join this ensemble"))
                 .hasSize(warnings);
     }
 

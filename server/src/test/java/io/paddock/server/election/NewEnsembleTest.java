@@ -31,9 +31,9 @@ class NewEnsembleTest {
         assertThat(elections.begun).isEmpty();
         assertThat(elections.peers.get(1L).obstacles())
                 .containsExactly(
-                        "this server has no data, and votes when the others say that they have none either",
-                        "the voters [2] have no data that they could vote with",
-                        "the voters [3] are not heard, or not reached");
+                        "this server has no data, and votes only after the others report that they have none either",
+                        "the voters [2] have no data, so they cannot vote",
+                        "the voters [3] do not respond or cannot be reached");
         elections.pass(1_500);
         assertThat(elections.begun).isEqualTo(Map.of(1L, List.of(3L), 2L, List.of(3L)));
         assertThat(elections.elected).isEqualTo(Map.of(1L, 2L, 2L, 2L));
@@ -47,7 +47,7 @@ class NewEnsembleTest {
         elections.pass(60_000);
         assertThat(elections.begun).isEmpty();
         assertThat(elections.elected).isEmpty();
-        assertThat(elections.peers.get(2L).obstacles().get(0)).contains("others have");
+        assertThat(elections.peers.get(2L).obstacles().get(0)).contains("others do");
         elections.mend(1);
         elections.start(1, Zxid.of(1, 9), 1);
         elections.pass(2_000);
@@ -65,7 +65,7 @@ class NewEnsembleTest {
         elections.pass(60_000);
         assertThat(elections.begun).as("an operator decides").isEmpty();
         assertThat(elections.peers.get(1L).obstacles())
-                .containsExactly("the voters [2, 3] have no data that they could vote with");
+                .containsExactly("the voters [2, 3] have no data, so they cannot vote");
         assertThat(elections.elected).isEmpty();
     }
 

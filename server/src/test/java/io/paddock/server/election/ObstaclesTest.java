@@ -22,7 +22,7 @@ class ObstaclesTest {
 
     @Test
     void whoIsNotHeardIsNamed() {
-        assertThat(election.obstacles()).containsExactly("the voters [2, 3] are not heard, or not reached");
+        assertThat(election.obstacles()).containsExactly("the voters [2, 3] do not respond or cannot be reached");
         election.onReachable(2, false, 0, NOBODY);
         election.onReachable(3, false, 0, NOBODY);
         assertThat(election.obstacles()).containsExactly("the voters [2, 3] cannot be reached");
@@ -32,7 +32,7 @@ class ObstaclesTest {
     void anotherConfigurationIsTold() {
         hear(2, EnsembleText.write(ensemble(3)).replace("server.3=h3:", "server.3=elsewhere:"));
         assertThat(election.complaints())
-                .containsExactly("server 2 has another configuration: server.3=elsewhere:1:2:participant there,"
+                .containsExactly("server 2 has a different configuration: server.3=elsewhere:1:2:participant there,"
                         + " h3:1:2:participant here");
         assertThat(election.obstacles())
                 .hasSize(2)
@@ -63,15 +63,15 @@ class ObstaclesTest {
         hear(2, EnsembleText.write(ensemble(5)));
         assertThat(election.complaints().get(0))
                 .contains("server.4=h4:1:2:participant is only there", "server.5=h5:1:2:participant is only there")
-                .endsWith("The two could decide without each other, so nobody leads beside it");
+                .endsWith("The two could form separate quorums (split brain), so this server will not lead");
     }
 
     @Test
     void theSameVotersWithOtherWeightsAreToldAsTheReason() {
         hear(2, EnsembleText.write(ensemble(3)).replace("version", "group.1=1:2:3\nweight.2=5\nversion"));
         assertThat(election.complaints())
-                .containsExactly("server 2 has another configuration: the groups or weights are others."
-                        + " The two could decide without each other, so nobody leads beside it");
+                .containsExactly("server 2 has a different configuration: the groups or weights differ."
+                        + " The two could form separate quorums (split brain), so this server will not lead");
     }
 
     @Test
@@ -88,7 +88,7 @@ class ObstaclesTest {
         }
         String others = theirs.replace("weight.3=1", "weight.3=7");
         ofGroups.onNotification(2, Notification.of(PeerState.LOOKING, new Vote(2, 5, 1), 1, others), 0, NOBODY);
-        assertThat(ofGroups.complaints()).singleElement().asString().contains("the groups or weights are others");
+        assertThat(ofGroups.complaints()).singleElement().asString().contains("the groups or weights differ");
     }
 
     @Test
@@ -109,12 +109,12 @@ class ObstaclesTest {
                         "group.1=1:2:3:4:5:6:7:8:9:10:11:12:13:14:15:16:17:18:19:20:21\nweight.2=5\nversion");
         many.onNotification(2, Notification.of(PeerState.LOOKING, new Vote(2, 5, 1), 1, theirs), 0, NOBODY);
         assertThat(many.complaints())
-                .containsExactly("server 2 has another configuration: it cannot be compared with the one here"
-                        + " (too many voters to compare: 21), so nobody leads beside it");
+                .containsExactly("server 2 has a different configuration: it cannot be compared with the one here"
+                        + " (too many voters to compare: 21), so this server will not lead");
         hear(2, "colour=blue");
         assertThat(election.complaints())
                 .containsExactly(
-                        "server 2 has another configuration: it cannot be read (a configuration holds the unknown key"
+                        "server 2 has a different configuration: it cannot be read (a configuration holds the unknown key"
                                 + " colour)");
         assertThat(elect("colour=blue"))
                 .as("others may say more than is read here")

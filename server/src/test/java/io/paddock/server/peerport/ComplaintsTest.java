@@ -34,7 +34,7 @@ class ComplaintsTest {
                 .last()
                 .asString()
                 .endsWith("10.0.0.1:1003 to the election port: it is late"
-                        + " (and 2 more of that address for this reason before)");
+                        + " (and 2 earlier connections from this address for the same reason)");
     }
 
     @Test
@@ -42,7 +42,7 @@ class ComplaintsTest {
         complain("10.0.0.1", 1000, "it is late");
         complain("10.0.0.1", 1001, "it says nothing");
         complain("10.0.0.2", 1002, "it is late");
-        assertThat(warnings()).hasSize(3).noneMatch(line -> line.contains("more of that address"));
+        assertThat(warnings()).hasSize(3).noneMatch(line -> line.contains("earlier connections from this address"));
     }
 
     @Test

@@ -154,8 +154,8 @@ class ElectionPortTest {
             one.notify(3, looking(1, 1));
             told.await(3, Told.Reachable.class, event -> !event.reachable());
             assertThat(lines.lines())
-                    .containsExactly("INFO Server 3 cannot be reached on its election port: the name"
-                            + " no-such-host.invalid is unknown");
+                    .containsExactly("INFO Server 3 cannot be reached on its election port: DNS lookup of"
+                            + " no-such-host.invalid failed");
         }
     }
 
@@ -522,7 +522,7 @@ class ElectionPortTest {
                         .greet(77, "127.0.0.1:1")
                         .send(looking(77, 1))) {
             told.awaitHeard(77, n -> n.round() == 1);
-            assertThat(lines.lines()).singleElement().asString().contains("is not in the list of this server");
+            assertThat(lines.lines()).singleElement().asString().contains("is not in this server's configuration");
             Notification answer = Notification.of(PeerState.FOLLOWING, new Vote(3, 5, 1), 1, "version=0");
             one.notify(77, answer);
             assertThat(raw.readNotification()).isEqualTo(answer);
@@ -537,8 +537,8 @@ class ElectionPortTest {
         "2, the same myid",
         "-1, no server id",
         "9223372036854775807, no server id",
-        "-7, no server can be",
-        "5135603447292250196, no server can be" // GET / HT
+        "-7, claims the invalid server id",
+        "5135603447292250196, claims the invalid server id" // GET / HT
     })
     void whoCannotBeAnotherServerIsSentAwayWithOneLine(long sid, String reason) throws IOException {
         try (LogLines lines = new LogLines(Complaints.class)) {
@@ -573,7 +573,8 @@ class ElectionPortTest {
             assertThat(lines.lines().stream().filter(line -> line.startsWith("WARN")))
                     .singleElement()
                     .asString()
-                    .contains("to the election port: a connection to the election port starts with the unknown form");
+                    .contains(
+                            "to the election port: a connection to the election port starts with the unknown protocol version");
         }
     }
 

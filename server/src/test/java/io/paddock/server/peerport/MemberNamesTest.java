@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberNamesTest {
     private static final String HOST = "member.test";
-    private static final String UNKNOWN = "the name member.test is unknown";
+    private static final String UNKNOWN = "DNS lookup of member.test failed";
 
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private final ArrayDeque<Runnable> lookUps = new ArrayDeque<>();
@@ -33,7 +33,7 @@ class MemberNamesTest {
     @CsvSource(delimiter = '|', textBlock = """
             member.test: Temporary failure in name resolution | 127.0.0.1
             member.test: Try again                            | 127.0.0.1
-            member.test: Name or service not known            | the name member.test is unknown
+            member.test: Name or service not known            | DNS lookup of member.test failed
             """)
     void aNameMeansWhatItMeantUnlessTheServiceSaysThatItIsUnknown(String failure, String meaning) {
         askAndAnswer("1");

@@ -21,7 +21,7 @@ class OwnNameTest {
             assertThat(name.await(ENDPOINT)).isEqualTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), 3888));
             assertThat(lines.lines())
                     .hasSize(3)
-                    .allMatch(line -> line.contains("The name one.example.com of this server"));
+                    .allMatch(line -> line.contains("the host one.example.com of this server"));
         }
         assertThat(asked).isEqualTo(151);
     }

@@ -31,7 +31,7 @@ class QuorumPortStrangersTest {
             assertThat(lines.lines())
                     .singleElement()
                     .asString()
-                    .contains("to the quorum port: it begins with a packet of type");
+                    .contains("to the quorum port: its first packet has type");
         }
         assertThat(links.leaderTold.events()).isEmpty();
     }
@@ -63,7 +63,7 @@ class QuorumPortStrangersTest {
                     .toByteArray());
             assertThat(raw.awaitEnd()).isTrue();
         }
-        links.leaderTold.await(Told.Unlinked.class, told -> told.why().contains("identities"));
+        links.leaderTold.await(Told.Unlinked.class, told -> told.why().contains("authentication info"));
     }
 
     @Test
@@ -76,7 +76,7 @@ class QuorumPortStrangersTest {
             // The learner by which the port was found open has been silent, too.
             assertThat(lines.lines())
                     .isNotEmpty()
-                    .allMatch(line -> line.contains("it has not said who it is within 50 ms"));
+                    .allMatch(line -> line.contains("it did not identify itself within 50 ms"));
         }
         assertThat(links.leaderTold.events()).isEmpty();
     }
@@ -115,7 +115,8 @@ class QuorumPortStrangersTest {
             raw.send(RawPeer.bytes(QuorumPacket.of(PacketType.SNAP, 1)));
             assertThat(raw.awaitEnd()).isTrue();
         }
-        links.leaderTold.await(Told.Unlinked.class, told -> told.why().contains("a learner sends a snapshot"));
+        links.leaderTold.await(
+                Told.Unlinked.class, told -> told.why().contains("unexpected snapshot from a follower or observer"));
     }
 
     @Test

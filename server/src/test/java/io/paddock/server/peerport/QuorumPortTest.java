@@ -392,7 +392,7 @@ class QuorumPortTest {
             assertThat(links.leaderTold.all(Told.Unlinked.class))
                     .singleElement()
                     .satisfies(told -> assertThat(told.link()).isEqualTo(atStalled))
-                    .satisfies(told -> assertThat(told.why()).contains("does not take what is sent"));
+                    .satisfies(told -> assertThat(told.why()).contains("reads too slowly"));
             // Whatever it still gets is the beginning of what was sent.
             assertThat(stalled.readPacket().zxid()).isEqualTo(1);
         }
@@ -432,7 +432,7 @@ class QuorumPortTest {
             }
             assertThat(links.leaderTold.all(Told.Unlinked.class).get(0).why())
                     .as("it has caught up, so the usual bound holds again")
-                    .isEqualTo("it does not take what is sent: more than 1048576 bytes wait");
+                    .isEqualTo("it reads too slowly: more than 1048576 bytes are queued");
         }
     }
 
@@ -448,7 +448,7 @@ class QuorumPortTest {
             }
             learner.reset();
             assertThat(links.leaderTold.all(Told.Unlinked.class).get(0).why())
-                    .isEqualTo("it does not take what is sent: more than 2097152 bytes wait behind its synchronization"
+                    .isEqualTo("it reads too slowly: more than 2097152 bytes are queued during its synchronization"
                             + " (paddock.catchUpBytesMax)");
         }
     }

@@ -14,7 +14,7 @@ class RepetitionsTest {
         assertThat(ending("a", 0)).isEmpty();
         assertThat(ending("b", 1)).isEmpty();
         assertThat(ending("a", 59)).isNull();
-        assertThat(ending("a", 60)).isEqualTo(" (and 1 times more since that was said last)");
+        assertThat(ending("a", 60)).isEqualTo(" (repeated 1 times since the last message)");
         assertThat(ending("a", 120)).isEmpty();
     }
 

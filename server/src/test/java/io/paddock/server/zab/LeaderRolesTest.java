@@ -403,7 +403,7 @@ class LeaderRolesTest {
         lead();
         assertThatThrownBy(() -> join(31, 3, 7))
                 .isInstanceOf(ProtocolViolation.class)
-                .hasMessageContaining("its vote was not heard yet");
+                .hasMessageContaining("its vote has not arrived yet");
         leading().onLookingHeard(3, new HistoryEnd(2, z("2.0")), Set.of(), nowMs);
         join(32, 3, 7);
         assertThat(role).isInstanceOf(Looking.class);
@@ -467,7 +467,7 @@ class LeaderRolesTest {
         assertThat(world.take()).contains("31 DIFF 2.1");
         assertThatThrownBy(() -> late(32, 3, "2.2"))
                 .isInstanceOf(ProtocolViolation.class)
-                .hasMessageContaining("the newest that there can be is 0x200000001");
+                .hasMessageContaining("the newest possible zxid is 0x200000001");
     }
 
     @Test

@@ -154,7 +154,7 @@ class LearnerRolesTest {
                 .isInstanceOfSatisfying(
                         Looking.class,
                         looking -> assertThat(looking.why())
-                                .isEqualTo("leader 3 left in discovery: closed by the other end"));
+                                .isEqualTo("leader 3 disconnected during discovery: closed by the other end"));
     }
 
     @Test
@@ -162,7 +162,8 @@ class LearnerRolesTest {
         role = new Discovering(Zab.self(1, 3, history), 3, true, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         role = role.onUnlinked(LINK, "closed by the other end", 0, world);
-        assertThat(role).isEqualTo(new Looking("leader 3 left in discovery: closed by the other end", true));
+        assertThat(role)
+                .isEqualTo(new Looking("leader 3 disconnected during discovery: closed by the other end", true));
     }
 
     @Test

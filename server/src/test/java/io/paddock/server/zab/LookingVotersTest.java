@@ -26,7 +26,7 @@ class LookingVotersTest {
         lookingVoters.onVote(2, true, LATE - 1);
         lookingVoters.onCame(3);
         lookingVoters.onTick(LATE);
-        assertThat(lookingVoters).hasToString("voters [4, 5] look for another leader");
+        assertThat(lookingVoters).hasToString("voters [4, 5] are looking for another leader");
     }
 
     /** To an appointed leader all are absent: there was no election. */
@@ -44,8 +44,7 @@ class LookingVotersTest {
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isFalse();
         looks(3, Set.of(5L));
         assertThat(lookingVoters.leaveNoQuorum(sid -> sid == 1)).isTrue();
-        assertThat(lookingVoters)
-                .hasToString("voters [2, 3] look for another leader, and [5] are not heard or reached");
+        assertThat(lookingVoters).hasToString("voters [2, 3] are looking for another leader, and [5] do not respond");
     }
 
     @Test
@@ -73,7 +72,7 @@ class LookingVotersTest {
     @Test
     void whoLooksIsHeard() {
         looks(2, Set.of(2L, 3L));
-        assertThat(lookingVoters).hasToString("voters [2] look for another leader, and [3] are not heard or reached");
+        assertThat(lookingVoters).hasToString("voters [2] are looking for another leader, and [3] do not respond");
     }
 
     @Test

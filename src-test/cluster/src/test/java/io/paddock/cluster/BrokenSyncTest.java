@@ -126,7 +126,7 @@ class BrokenSyncTest {
         return ensemble.server(1)
                 .log()
                 .lines()
-                .filter(line -> line.contains("A snapshot comes from"))
+                .filter(line -> line.contains("Receiving a snapshot from"))
                 .count();
     }
 }

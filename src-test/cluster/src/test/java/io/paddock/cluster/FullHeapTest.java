@@ -51,7 +51,8 @@ class FullHeapTest {
             }
             member.goOn();
 
-            Eventually.eventually(LIMIT, () -> assertThat(member.log()).contains("makes room for that of its leader"));
+            Eventually.eventually(
+                    LIMIT, () -> assertThat(member.log()).contains("before loading the leader's snapshot"));
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(1)).isEqualTo("follower"));
             try (Client client = Client.open(member.connectString())) {
                 assertThat(client.blocking().getData("/missed-0").text()).isEqualTo("new");

@@ -119,11 +119,11 @@ class LateNamesTest {
                 if (ensemble.server(sid).installation().isPaddock()) {
                     expectLogged(
                             sid,
-                            "Server " + late + " cannot be reached on its election port: the name " + name(late)
-                                    + " is unknown");
+                            "Server " + late + " cannot be reached on its election port: DNS lookup of " + name(late)
+                                    + " failed");
                 }
             }
-            expectLogged(late, "The name " + name(late) + " of this server is unknown");
+            expectLogged(late, "the host " + name(late) + " of this server is unknown");
             assertThat(ensemble.mode(late)).isNull();
             know(late, HERE);
             ensemble.awaitServing(late, LIMIT);
@@ -143,7 +143,7 @@ class LateNamesTest {
         members("paddock paddock paddock");
         begin();
         for (long sid : ensemble.sids()) {
-            expectLogged(sid, "The name " + name(sid) + " of this server is unknown");
+            expectLogged(sid, "the host " + name(sid) + " of this server is unknown");
         }
         for (long sid : ensemble.sids()) {
             know(sid, HERE);

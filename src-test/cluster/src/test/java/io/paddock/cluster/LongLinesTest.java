@@ -81,7 +81,7 @@ class LongLinesTest {
             network.cutOff(cut, Duration.ZERO);
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
         }
-        assertThat(ensemble.server(cut).log()).contains("was never committed, and is cut off");
+        assertThat(ensemble.server(cut).log()).contains("later transactions were never committed");
         ensemble.server(cut).kill();
         ensemble.start(LIMIT);
         try (Client there = Client.open(ensemble.server(cut).connectString())) {

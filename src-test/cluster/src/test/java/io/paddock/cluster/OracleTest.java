@@ -43,7 +43,7 @@ class OracleTest {
             Eventually.eventually(
                     LIMIT,
                     () -> assertThat(ensemble.server(1).ask("srvr"))
-                            .contains("the oracle has not let this server go on"));
+                            .contains("the oracle does not allow this server to continue"));
             Files.writeString(first, "\uFEFF1\r\n"); // As an editor of Windows saves it.
             ensemble.awaitServing(LIMIT);
             create(ensemble, 1, "/both/first");

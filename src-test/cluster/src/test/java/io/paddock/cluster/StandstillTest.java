@@ -34,14 +34,14 @@ class StandstillTest {
         })) {
             ensemble.server(1).begin();
             ensemble.server(2).begin();
-            await(() -> srvr(ensemble, 2).contains("server 1 has another configuration: server.4="));
+            await(() -> srvr(ensemble, 2).contains("server 1 has a different configuration: server.4="));
             assertThat(srvr(ensemble, 2))
                     .startsWith(
                             "This ZooKeeper instance is not currently serving requests\nIt has no leading server since ")
                     .doesNotContain("leader", "follower")
-                    .contains("The two could decide without each other", "the voters [3]");
+                    .contains("The two could form separate quorums", "the voters [3]");
             assertThat(ensemble.server(2).log())
-                    .contains("The members do not agree who they are: server 1 has another configuration");
+                    .contains("Ensemble configuration differs between servers: server 1 has a different configuration");
         }
     }
 
@@ -67,7 +67,7 @@ class StandstillTest {
             ensemble.server(given).begin();
             ensemble.server(given).awaitExit();
             assertThat(ensemble.server(given).log())
-                    .contains("the data of this server are of epoch 99", "server " + leader + " in epoch 1");
+                    .contains("this server's data is from epoch 99", "server " + leader + " in epoch 1");
             assertThat(ensemble.leader()).isEqualTo(leader);
             ensemble.start(LIMIT);
             assertThat(ensemble.directoryOf(given).resolve("data/version-2/quarantine-1"))

@@ -58,7 +58,7 @@ final class SimProcess implements PeerWorld {
 
     /** Why a server of another make may be left, and none of ours. */
     private static final Pattern IMPOSSIBLE =
-            Pattern.compile("transaction .* came after .*|COMMIT of .* instead of .*|.* does not belong .*");
+            Pattern.compile("transaction .* came after .*|COMMIT of .* instead of .*|.* is unexpected .*");
 
     private final SimPeer peer;
     private final long sid;

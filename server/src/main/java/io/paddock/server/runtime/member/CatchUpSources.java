@@ -81,7 +81,7 @@ final class CatchUpSources {
                 }
                 close(); // What is replaced from here on need not stay in the heap.
                 LOG.info(
-                        "A learner is sent {} transactions from the log, up to {}",
+                        "Sending a learner {} transactions from the log, up to {}",
                         lack.count(),
                         Zxid.toHex(lack.end()));
                 WireOutput bytes = new WireOutput();
@@ -99,7 +99,7 @@ final class CatchUpSources {
     private LogDiff tryFind(Lack lack, LogDiff.Limits limits, TreeCapture capture) {
         long startNanos = System.nanoTime();
         String why =
-                "they are too many bytes for snapshotSizeFactor or the heap, or lie in a log that is far longer than the tree";
+                "they exceed snapshotSizeFactor or the available heap, or their log file is much larger than a snapshot";
         try {
             LogDiff diff = history.tryFindDiff(lack, limits, () -> {
                 capture.requireRoom();
@@ -111,7 +111,7 @@ final class CatchUpSources {
         } catch (IOException | UncheckedIOException e) {
             why = e.getMessage();
         }
-        LOG.info("A learner is sent a snapshot instead of {} transactions: {}", lack.count(), why);
+        LOG.info("Sending a learner a snapshot instead of {} transactions: {}", lack.count(), why);
         return null;
     }
 

@@ -74,8 +74,7 @@ final class MemberMemory {
             }
         } catch (IOException e) {
             LOG.error(
-                    "The members cannot be written down: {}. After a restart this server begins with those that its"
-                            + " configuration names, and asks the others",
+                    "Cannot write the dynamic configuration file: {}. Make the configuration directory writable. Otherwise this server restarts with the old members and learns the new ones from the other servers",
                     e.toString());
         }
         current = nextCurrent;

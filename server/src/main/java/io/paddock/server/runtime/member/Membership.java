@@ -217,7 +217,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void endLearner(long learner) {
-        port.endLearner(learner, "an operator has ended it");
+        port.endLearner(learner, "closed by an operator");
     }
 
     @Override
@@ -246,7 +246,7 @@ final class Membership implements RunMode, PeerWorld {
                 (treeIsLarge ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax));
         port.start();
         LOG.info(
-                "Member {} of the ensemble of {}, with everything up to {}: looking for a leader",
+                "Member {} of the ensemble {}, last zxid {}: looking for a leader",
                 sid,
                 config.ensemble().peers().stream().map(Peer::sid).toList(),
                 Zxid.toHex(replica.tree().lastZxid()));
@@ -254,7 +254,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void onListening(int clientPort, long startMs) {
-        LOG.info("Clients may come to port {} when there is a leader", clientPort);
+        LOG.info("Clients will be served on port {} once a leader is elected", clientPort);
     }
 
     @Override
@@ -278,7 +278,7 @@ final class Membership implements RunMode, PeerWorld {
                 && !changes.isUnderWay()
                 && readOnlyDelay.isOver(System.nanoTime())
                 && replica.onReadOnly(true)) {
-            LOG.warn("No quorum: clients that allow it may read what this server has, which may be old");
+            LOG.warn("No quorum: entering read-only mode. Read-only clients may see stale data");
             mode = Mode.READ_ONLY;
             clients.serve(replica, true);
             onRoleChanged.run();
@@ -372,7 +372,9 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void truncate(long zxid) {
-        LOG.info("What follows {} in the log was never committed, and is cut off", Zxid.toHex(zxid));
+        LOG.info(
+                "Truncating the transaction log after zxid {}: later transactions were never committed",
+                Zxid.toHex(zxid));
         boolean reload = replica.tree().lastZxid() > zxid;
         replicaThread.handOverAppends();
         changes.begin();
@@ -424,7 +426,7 @@ final class Membership implements RunMode, PeerWorld {
     /** There is no way back to the tree: if the new one cannot be made the process ends, and the next start finds the old files. */
     private void saveSpooled(SnapshotSpool spool, long zxid) {
         LOG.info(
-                "The tree of this server takes {} MB of its heap, and makes room for that of its leader",
+                "Releasing this server's data tree ({} MB of heap) before loading the leader's snapshot",
                 replica.tree().heapBytes() >> 20);
         replicaThread.handOverAppends();
         changes.begin();
@@ -504,7 +506,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void goesOn(EnsembleRole role) {
-        LOG.info("The numbers of the epoch were used up: {}", role);
+        LOG.info("Started a new epoch after zxid rollover: {}", role);
     }
 
     /** A follower has time for it now, and none when it takes over. */

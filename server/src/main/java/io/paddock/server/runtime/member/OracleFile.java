@@ -31,14 +31,14 @@ final class OracleFile implements BooleanSupplier {
     public boolean getAsBoolean() {
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX) {
-                return refuse("is missing, or is no file of at most " + BYTES_MAX + " bytes");
+                return refuse("is missing, or is not a regular file of at most " + BYTES_MAX + " bytes");
             } else if (!TextFile.read(file, StandardCharsets.ISO_8859_1).startsWith("1")) {
                 return refuse("does not begin with 1");
             }
         } catch (IOException unreadable) {
             return refuse("cannot be read (" + unreadable + ")");
         }
-        tell("says 1: this server goes on alone, and what it acknowledges is on its own disk only");
+        tell("contains 1: this server continues without the other, so acknowledged writes are on one disk only");
         return true;
     }
 
@@ -50,7 +50,7 @@ final class OracleFile implements BooleanSupplier {
     private void tell(String answer) {
         if (!answer.equals(told)) {
             told = answer;
-            LOG.warn("The other voter is away, and the oracle {} {}", file, answer);
+            LOG.warn("The other voter is unreachable, and the oracle file {} {}", file, answer);
         }
     }
 }

@@ -32,7 +32,7 @@ final class RoleLog {
     /** How the last attempt to lead or to follow failed; null if none did since this member served. */
     private Looking failure;
 
-    private final Repetition failures = new Repetition(60, " (and %s times more since that was said)");
+    private final Repetition failures = new Repetition(60, " (repeated %s times since the last message)");
     /** Whether it failed in that way again and nobody was told. */
     private boolean untold;
     /** Written by the replica thread, read by any. */
@@ -79,9 +79,7 @@ final class RoleLog {
         }
         if (to instanceof Looking looking && flaps.toBeTold(nowNanos)) {
             LOG.warn(
-                    "Again and again this server loses its leader as soon as it has joined, now with: {}. If the log of the"
-                            + " leader says that server {} has come by another link, two servers have the number {} in"
-                            + " their myid: correct one of them. The changes of role are not told while this goes on.",
+                    "This server repeatedly loses its leader right after joining; last reason: {}. If the leader logs that server {} opened a second connection, two servers have the id {} in their myid: correct one of them. Role changes are not logged while this continues.",
                     looking.why(),
                     sid,
                     sid);
@@ -116,7 +114,7 @@ final class RoleLog {
     void look(EnsembleRole role, long nowNanos) {
         if (!complaints.equals(election.complaints())) {
             complaints = election.complaints();
-            complaints.forEach(complaint -> LOG.warn("The members do not agree who they are: {}", complaint));
+            complaints.forEach(complaint -> LOG.warn("Ensemble configuration differs between servers: {}", complaint));
         }
         if (nowNanos - lookedNanos < LOOK_NANOS) {
             return;
@@ -124,11 +122,11 @@ final class RoleLog {
         lookedNanos = nowNanos;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - sinceNanos);
         String obstacles = role instanceof Looking ? obstacles() : "";
-        reason = "It has no leader since " + seconds + " s and is " + role
+        reason = "It has had no leader for " + seconds + " s and is " + role
                 + (obstacles.isEmpty() ? "" : ": " + obstacles);
         if (nowNanos - sinceNanos > PATIENCE_NANOS && !obstacles.isEmpty() && !obstacles.equals(told)) {
             told = obstacles;
-            LOG.warn("No leader since {} s: {}", seconds, obstacles);
+            LOG.warn("No leader for {} s: {}", seconds, obstacles);
         }
     }
 

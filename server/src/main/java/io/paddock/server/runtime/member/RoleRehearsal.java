@@ -94,7 +94,9 @@ final class RoleRehearsal {
             }
             LOG.debug("Rehearsed to lead, in {} ms", (System.nanoTime() - startNanos) / 1_000_000);
         } catch (RuntimeException defect) {
-            LOG.warn("This server could not rehearse to lead; it will take over more slowly. A defect.", defect);
+            LOG.warn(
+                    "The warm-up of the leader code failed, so a failover to this server will be slower. Please report this bug.",
+                    defect);
         }
     }
 

@@ -32,11 +32,10 @@ final class WrongData {
 
     /** As {@link PeerWorld#foreignHistory}. */
     void foreignHistory(long leader, long epoch, long ownEpoch) {
-        String finding = "the data of this server are of epoch " + ownEpoch
-                + ", and the other servers have long followed"
-                + " server " + leader + " in epoch " + epoch + ": these are the data of another ensemble, or the others"
-                + " were given older ones";
-        String next = ".\n  It ends, because the others would lose theirs if it won an election. ";
+        String finding = "this server's data is from epoch " + ownEpoch
+                + ", but the other servers have long followed server " + leader + " in epoch " + epoch
+                + ": the data belongs to another ensemble, or the other servers were restored to older data";
+        String next = ".\n  This server exits, because the others would lose their data if it won an election. ";
         onFailure.failed("paddock-replica", new StorageFailure(finding + next + history.disown(finding), null));
         throw new IllegalStateException("this server does not belong to the ensemble");
     }
@@ -48,24 +47,23 @@ final class WrongData {
      */
     void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs, boolean leads) {
         String finding = "after transaction " + Zxid.toHex(zxid) + " the tree of this server has the digest "
-                + Long.toUnsignedString(digest) + ", and the leader that made it said "
+                + Long.toUnsignedString(digest) + ", but the leader that proposed it computed "
                 + Long.toUnsignedString(expectedDigest);
         if (!ofOurs) {
             counters.increment(Metric.DIGEST_MISMATCHES_COUNT);
             LOG.error(
-                    "Digests differ: {}. That leader is not known as a server of Paddock, and a server of Apache's can be"
-                            + " wrong about its own, so this one goes on. If no other server says so, stop this one and"
-                            + " start it without its data.",
+                    "Digests differ: {}. The leader may be a ZooKeeper server, whose digest can be wrong, so this server keeps running. If no other server logs this mismatch, stop this server and start it with an empty data directory.",
                     finding);
             return;
         }
         // A leader that is wrong about itself has foretold it wrong: its data is no worse than that of others.
-        String next = leads
-                ? "It leads itself: start it again, and report this as a defect."
-                : history.distrust(zxid, finding);
+        String next =
+                leads ? "This server is the leader: restart it, and report this bug." : history.distrust(zxid, finding);
         onFailure.failed(
                 "paddock-replica",
-                new StorageFailure(finding + ".\n  It would serve what others do not. " + next, null));
+                new StorageFailure(
+                        finding + ".\n  This server exits, because its data differs from the ensemble's. " + next,
+                        null));
         throw new IllegalStateException("this server's tree has left the history");
     }
 }

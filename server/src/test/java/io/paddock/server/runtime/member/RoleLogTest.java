@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 class RoleLogTest {
 
     private static final Looking START = new Looking("start", false);
-    private static final Looking REFUSED = new Looking("leader 2 left in discovery: closed by the other end", true);
-    private static final Looking TOO_LATE = new Looking("discovery with leader 2 takes too long", true);
+    private static final Looking REFUSED =
+            new Looking("leader 2 disconnected during discovery: closed by the other end", true);
+    private static final Looking TOO_LATE = new Looking("discovery with leader 2 timed out", true);
 
     private final LogLines log = new LogLines(RoleLog.class);
     private final RoleLog roleLog = new RoleLog(1, election(), 0);
@@ -39,9 +40,9 @@ class RoleLogTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("closed by the other end (and 29 times more since that was said)");
+                .endsWith("closed by the other end (repeated 29 times since the last message)");
         fails(TOO_LATE, 61);
-        assertThat(told()).hasSize(3).last().asString().endsWith("takes too long");
+        assertThat(told()).hasSize(3).last().asString().endsWith("timed out");
     }
 
     @Test
@@ -49,8 +50,8 @@ class RoleLogTest {
         fails(REFUSED, 1);
         roleLog.look(REFUSED, TimeUnit.SECONDS.toNanos(2));
         assertThat(roleLog.reason())
-                .isEqualTo("It has no leader since 2 s and is LOOKING: " + REFUSED.why()
-                        + "; the voters [2, 3] are not heard, or not reached");
+                .isEqualTo("It has had no leader for 2 s and is LOOKING: " + REFUSED.why()
+                        + "; the voters [2, 3] do not respond or cannot be reached");
     }
 
     private void fails(Looking how, long seconds) {

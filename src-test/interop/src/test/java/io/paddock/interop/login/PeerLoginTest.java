@@ -117,11 +117,12 @@ class PeerLoginTest {
             ServerProcess stranger = ensemble.server(3);
             stranger.begin();
             Eventually.eventually(
-                    LIMIT, () -> assertThat(stranger.log()).contains("refuses the login of this server by DIGEST-MD5"));
+                    LIMIT, () -> assertThat(stranger.log()).contains("rejected this server's DIGEST-MD5 credentials"));
             assertThat(ensemble.mode(3)).isNull();
             assertThat(ensemble.server(1).log() + ensemble.server(2).log())
                     .contains(
-                            "its login failed: user 'peer' gave another password than section QuorumServer of " + jaas);
+                            "SASL authentication failed: user 'peer' gave another password than section QuorumServer of "
+                                    + jaas);
         }
     }
 

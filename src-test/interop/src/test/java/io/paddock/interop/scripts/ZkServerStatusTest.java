@@ -63,11 +63,11 @@ class ZkServerStatusTest extends WithOneServer {
     @Test
     void whyAServerDoesNotServeIsSaidBeforeTheLastLineAndNamesNoRole() throws IOException {
         String reason = "This ZooKeeper instance is not currently serving requests\n"
-                + "It has no leader since 9 s and is LOOKING: leader 3 cannot be reached\n";
+                + "It has had no leader for 9 s and is LOOKING: leader 3 cannot be reached\n";
         Outcome status = withListener(reason, this::mergedStatus);
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out())
-                .contains("It has no leading server since 9 s and is LOOKING: leading server 3 cannot be reached\n")
+                .contains("It has had no leading server for 9 s and is LOOKING: leading server 3 cannot be reached\n")
                 .endsWith("\n" + NOT_RUNNING);
     }
 

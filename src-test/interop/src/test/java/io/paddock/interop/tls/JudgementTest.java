@@ -225,7 +225,7 @@ class JudgementTest {
         server.put("ssl." + key, value);
         assertThat(TlsContext.problems(TlsSettings.read("ssl.", server::get, false)))
                 .hasSize(problems)
-                .allSatisfy(
-                        problem -> assertThat(problem).hasMessageContainingAll("Nobody could connect", "EC key", key));
+                .allSatisfy(problem ->
+                        assertThat(problem).hasMessageContainingAll("No client could connect", "EC key", key));
     }
 }

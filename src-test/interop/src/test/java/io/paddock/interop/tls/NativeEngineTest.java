@@ -76,7 +76,7 @@ class NativeEngineTest {
                             .contains("it is for elsewhere, and not for 127.0.0.1"));
 
             setup.authority.keyStore("server.pem", new CertificateBuilder().subject("CN=renewed"));
-            eventually(SOON, () -> assertThat(server.log()).containsPattern("new files are in force.*; native engine"));
+            eventually(SOON, () -> assertThat(server.log()).containsPattern("reloaded the stores.*; native engine"));
             assertRefused(at, trusting, "It presented 'CN=renewed'");
             assertThat(client.blocking().exists("/")).isPresent();
         }
@@ -87,8 +87,7 @@ class NativeEngineTest {
         setup.setup.config("ssl.ciphersuites", "TLS_AES_256_GCM_SHA384");
         try (ServerProcess server = setup.setup.start();
                 Client client = open()) {
-            assertThat(server.log())
-                    .contains("Java's engine encrypts, and not that of ssl.sslProvider: ciphersuites has only some");
+            assertThat(server.log()).contains("using the JDK engine instead: ssl.ciphersuites has only some");
             assertThat(client.blocking().exists("/")).isPresent();
         }
     }

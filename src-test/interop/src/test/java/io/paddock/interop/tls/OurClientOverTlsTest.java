@@ -117,7 +117,7 @@ class OurClientOverTlsTest {
                         "old.p12", TestAuthority.localhost("CN=x").notAfter(yesterday)));
         try (ServerProcess server = setup.setup.start()) {
             assertRefused(setup.connectString(), tls, "has expired");
-            assertThat(server.log()).contains("has expired on").contains("taken up without a restart");
+            assertThat(server.log()).contains("expired on").contains("reloaded without a restart");
         }
     }
 

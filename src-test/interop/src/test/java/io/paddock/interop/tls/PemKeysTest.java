@@ -96,7 +96,7 @@ class PemKeysTest {
         Files.writeString(store, encrypted(own, cipher) + own.getCertificatePEM());
         assertThat(problem()).contains("No password is set for " + store, "ssl.keyStore.password");
         keys.put("ssl.keyStore.password", "other");
-        assertThat(problem()).contains("The password does not open " + store);
+        assertThat(problem()).contains("Wrong password for " + store);
         keys.put("ssl.keyStore.password", TestAuthority.PASSWORD);
         assertPresents(own);
     }

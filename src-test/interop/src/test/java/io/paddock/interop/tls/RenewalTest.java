@@ -56,7 +56,7 @@ class RenewalTest {
             eventually(
                     SOON,
                     () -> assertThat(server.log())
-                            .contains("the new files cannot be used, and what was in force stays: " + inForce));
+                            .contains("cannot load the changed stores, keeping the previous ones: " + inForce));
             assertThat(shown(setup.port, trusted)).isEqualTo("CN=server");
 
             Path old = setup.authority.keyStore(
@@ -66,8 +66,8 @@ class RenewalTest {
             eventually(
                     SOON,
                     () -> assertThat(server.log())
-                            .contains(
-                                    "what was in force stays: the certificate in " + inForce + " is not valid today"));
+                            .contains("keeping the previous ones: the certificate in " + inForce
+                                    + " is not valid today"));
             assertThat(shown(setup.port, trusted)).isEqualTo("CN=server");
 
             Files.move(next, inForce, StandardCopyOption.REPLACE_EXISTING);
@@ -75,7 +75,7 @@ class RenewalTest {
             eventually(
                     SOON,
                     () -> assertThat(server.log())
-                            .contains("new files are in force for new connections: CN=renewed")
+                            .contains("reloaded the stores for new connections: CN=renewed")
                             .contains("expires on "));
             assertThat(server.ask("mntr")).contains("zk_tls_certificate_days\t9\n");
             client.blocking().exists("/");

@@ -63,7 +63,7 @@ class StoresTest {
     @Test
     void aStoreForWhichJavaHasNoProviderIsNamedUntilItHasOne() throws Exception {
         useKeyStore(authority.keyStore("own.bcfks", new CertificateBuilder().subject("CN=me")));
-        assertThat(problems()).singleElement().asString().contains("nothing that reads a store of type BCFKS");
+        assertThat(problems()).singleElement().asString().contains("no security provider for stores of type BCFKS");
         BouncyCastleProvider provider = new BouncyCastleProvider();
         Security.addProvider(provider);
         try {
@@ -93,7 +93,7 @@ class StoresTest {
         useKeyStore(store);
         assertThat(problems()).isEmpty();
         keys.put("ssl.keyStore.password", "other");
-        assertThat(problems()).singleElement().asString().contains("The password does not open " + store);
+        assertThat(problems()).singleElement().asString().contains("Wrong password for " + store);
     }
 
     private static String pem(Object object) throws IOException {
@@ -110,7 +110,7 @@ class StoresTest {
         Path store = authority.keyStore("own.pem", identity);
         String whole = Files.readString(store);
         useKeyStore(Files.writeString(store, whole.substring(0, whole.length() - 40)));
-        assertThat(problems()).singleElement().asString().contains("cut off in the middle");
+        assertThat(problems()).singleElement().asString().contains("truncated in the middle");
         X509Bundle other = authority.issue(new CertificateBuilder().subject("CN=other"));
         Files.writeString(store, identity.getPrivateKeyPEM() + other.getCertificatePEM());
         assertThat(problems()).singleElement().asString().contains("belongs to none of its 1 certificates");

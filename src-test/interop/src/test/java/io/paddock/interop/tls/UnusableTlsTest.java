@@ -36,7 +36,7 @@ class UnusableTlsTest {
             assertRefused(setup.connectString(), tls, "closed the connection");
             eventually(SOON, () -> assertThat(server.log()).contains("this server cannot load its TLS settings"));
             assertThat(server.log())
-                    .contains("The password does not open " + folder.resolve("stores/server.p12"))
+                    .contains("Wrong password for " + folder.resolve("stores/server.p12"))
                     .contains("ssl.keyStore.passwordPath=***; expected the password with which the store was made")
                     .contains("late.pem cannot be read: there is no such file; all TLS connections are refused")
                     .doesNotContain("wr0ng-password", TestAuthority.PASSWORD, "\tat ");
