@@ -120,15 +120,20 @@ public final class BackupMain {
         }
         for (Backup backup : backups) {
             backup.check();
-            Rebuilding rebuilt = Rebuilding.of(backup, Moment.LATEST);
-            if (Boolean.FALSE.equals(rebuilt.digestFits())) {
-                err.println(backup.folder()
-                        + ": digest mismatch: the restored tree differs from the digest that the server logged."
-                        + " Compare it with the server's data; ZooKeeper servers occasionally log wrong digests.");
-            }
+            Rebuilding rebuilt = rebuild(backup, Moment.LATEST);
             out.println(backup.folder() + " is whole: " + rebuilt.tree().size() + " znodes at "
                     + Zxid.toHex(rebuilt.tree().lastZxid()));
         }
+    }
+
+    private Rebuilding rebuild(Backup backup, Moment moment) throws BackupProblem, IOException {
+        Rebuilding rebuilt = Rebuilding.of(backup, moment);
+        if (Boolean.FALSE.equals(rebuilt.digestFits())) {
+            err.println(backup.folder()
+                    + ": digest mismatch: the restored tree differs from the digest that the server logged."
+                    + " Compare it with the server's data; ZooKeeper servers occasionally log wrong digests.");
+        }
+        return rebuilt;
     }
 
     private void restore(BackupCall call) throws BackupProblem, IOException {
@@ -140,7 +145,7 @@ public final class BackupMain {
                     + Zxid.toHex(backup.manifest().last().zxid())
                     + ". Add --foreign to replace this server's data anyway.");
         }
-        Rebuilding rebuilt = Rebuilding.of(backup, call.moment());
+        Rebuilding rebuilt = rebuild(backup, call.moment());
         long zxid = rebuilt.tree().lastZxid();
         int ephemerals = rebuilt.endSessions();
         DataDirs target = call.directories();
@@ -183,7 +188,7 @@ public final class BackupMain {
     private void export(BackupCall call) throws BackupProblem, IOException {
         Backup backup = new BackupFolder(call.folder()).holding(call.moment());
         backup.check();
-        Rebuilding rebuilt = Rebuilding.of(backup, call.moment());
+        Rebuilding rebuilt = rebuild(backup, call.moment());
         // Access lists hold hashes of passwords.
         Path file = call.file();
         if (Files.exists(file)) {

@@ -13,6 +13,7 @@ import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.storage.Recovery;
 import io.paddock.server.storage.RecoveryOptions;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.TxnDigest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -160,6 +161,14 @@ class BackupTest {
                 .startsWith("No backup covers ");
         server.create(1);
         assertThat(take().out()).contains(": 1 transactions, up to 0x100000004 ");
+    }
+
+    @Test
+    void aRestoreWarnsOfADigestMismatch() throws IOException {
+        server.logDigest(new TxnDigest(2, 1));
+        server.create(1);
+        take();
+        assertThat(call(target, "", "restore", backups).err()).contains("digest mismatch");
     }
 
     @Test

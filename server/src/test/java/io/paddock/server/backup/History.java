@@ -17,6 +17,7 @@ import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,7 @@ final class History {
     private final List<LoggedTxn> open = new ArrayList<>();
     private long zxid;
     private int count;
+    private TxnDigest digest;
     private long nextTimeMs = START_MS;
 
     History(java.nio.file.Path folder) throws IOException {
@@ -80,13 +82,17 @@ final class History {
 
     void add(Txn txn) throws IOException {
         zxid++;
-        LoggedTxn logged = new LoggedTxn(new TxnHeader(SESSION, count, zxid, nextTimeMs, txn.type()), txn, null);
+        LoggedTxn logged = new LoggedTxn(new TxnHeader(SESSION, count, zxid, nextTimeMs, txn.type()), txn, digest);
         count++;
         nextTimeMs += 1000;
         Apply.replay(tree, logged);
         digests.put(zxid, tree.digest());
         open.add(logged);
         writeLog();
+    }
+
+    void logDigest(TxnDigest logged) {
+        digest = logged;
     }
 
     void nextTimeMs(long timeMs) {
