@@ -85,7 +85,10 @@ final class ElectionListeners {
             bound = fresh;
             dialler.remember(own); // For the quorum port, which only a leader binds.
             missing.forEach((endpoint, why) -> {
-                LOG.warn("This server goes on without {}, which it tries each second: {}", endpoint, why.getMessage());
+                LOG.warn(
+                        "Continuing without election address {}; retrying every second: {}",
+                        endpoint,
+                        why.getMessage());
                 bindLater(endpoint, fresh);
             });
         });
@@ -124,7 +127,7 @@ final class ElectionListeners {
             throw first;
         }
         if (!nameless || retries % NAMES_TOLD_EVERY == 0) {
-            LOG.warn("The election port is tried again in a second: {}", first.getMessage());
+            LOG.warn("Retrying the election port in 1 s: {}", first.getMessage());
         }
         TimeUnit.MILLISECONDS.sleep(RETRY_MS);
     }
