@@ -22,6 +22,11 @@ find_applied() {
   answer=$(ask_server srvr 2>/dev/null)
   applied=$(printf '%s\n' "$answer" | sed -n 's/^Zxid: //p')
   if [ -z "$applied" ] && [ -n "$config" ] && is_member; then
+    if $ssl && ! answer=$(ask_server srvr 2>&1); then
+      echo "Error: cannot query the server on TLS port $port: $answer" >&2
+      echo "This command reads the zookeeper.ssl.* properties of its trust store and key store from CLIENT_JVMFLAGS." >&2
+      exit 1
+    fi
     echo "Error: the server does not answer on port $port, or has no quorum." >&2
     echo "A member's log can hold uncommitted transactions, and only a running server knows the last committed zxid." \
       "Take the backup on a member that is serving requests." >&2

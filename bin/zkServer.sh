@@ -393,7 +393,7 @@ explain_silence() {
   pid=$(cat "$pid_file" 2>/dev/null)
   if [ "$1" -ne 0 ]; then
     printf '%s\n' "$2"
-    if is_server_of "$pid" "$data_dir" "$config"; then
+    if [[ $2 != *"TLS connection to "* ]] && is_server_of "$pid" "$data_dir" "$config"; then
       echo "Process $pid is alive and may still be loading its database."
     fi
   elif [ -n "$2" ]; then

@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.common.tls.TlsFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -72,7 +73,7 @@ public final class FourLetterWord {
         } catch (UnknownHostException e) {
             throw e;
         } catch (SSLException e) {
-            throw new IOException("TLS connection to " + place + " failed: " + e.getMessage(), e);
+            throw new IOException("TLS connection to " + place + " failed: " + TlsFailure.explanation(e, "server"), e);
         } catch (IOException e) {
             throw new IOException("The connection to " + place + " broke: " + e.getMessage(), e);
         }
@@ -101,6 +102,11 @@ public final class FourLetterWord {
                 return answer.toString();
             }
             answer.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
+            if (answer.length() > 1 && TlsFailure.isAlert(answer.charAt(0), answer.charAt(1))) {
+                throw new SSLException(
+                        "this port requires TLS, and the command was sent in plaintext. Pass true as the argument"
+                                + " \"secure\", and set the zookeeper.ssl.* stores");
+            }
         }
     }
 

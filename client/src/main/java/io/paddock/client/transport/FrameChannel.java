@@ -1,5 +1,6 @@
 package io.paddock.client.transport;
 
+import io.paddock.common.tls.TlsFailure;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
@@ -116,6 +117,11 @@ public final class FrameChannel {
 
     /** Borrows the bytes for the call. */
     void onBytes(ByteBuffer arrived) {
+        int at = arrived.position();
+        if (!heard && arrived.remaining() > 1 && TlsFailure.isAlert(arrived.get(at), arrived.get(at + 1))) {
+            fail(
+                    "this port requires TLS: set zookeeper.client.secure=true and the zookeeper.ssl.* stores, or call tls() on the builder");
+        }
         heard = true;
         if (!closed) {
             int skipped = Math.min(toSkip, arrived.remaining());

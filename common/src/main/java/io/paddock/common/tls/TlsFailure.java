@@ -131,6 +131,11 @@ public final class TlsFailure {
         return null;
     }
 
+    /** Whether a response that begins with these two bytes is a TLS alert (RFC 8446, 5.1): the port does not accept plaintext. */
+    public static boolean isAlert(int first, int second) {
+        return first == 21 && second == 3;
+    }
+
     /** Whether the other side only closed the connection: somebody may have looked whether the port is open. */
     public static boolean isDeparture(Throwable failure) {
         return failure instanceof ClosedChannelException

@@ -8,6 +8,7 @@ import io.paddock.server.auth.CertificateLogin;
 import io.paddock.server.tls.AcceptingHandler;
 import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
+import io.paddock.server.tls.PlaintextAlert;
 import io.paddock.server.tls.TlsGuard;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
@@ -34,6 +35,9 @@ public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, b
     void install(ChannelPipeline pipeline, InetSocketAddress client, Consumer<String> onFailure) {
         pipeline.addFirst(new TlsGuard("client", onFailure));
         pipeline.addFirst(plainToo ? new FirstByte(() -> tls.serverHandler(client)) : tls.serverHandler(client));
+        if (!plainToo) {
+            pipeline.addFirst(new PlaintextAlert());
+        }
     }
 
     /** Whether the client waits for this server to calculate its handshake, or did within this time: many may have come at once. */

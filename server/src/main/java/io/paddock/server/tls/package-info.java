@@ -4,7 +4,7 @@
  * <p>{@link LiveTls} is the TLS of one kind of connections (clients, other servers): it makes the handler that encrypts, from
  * what the stores hold now. {@link Renewal} looks for new files and for certificates that will expire. {@link TlsGuard} stands
  * behind the handler that encrypts and keeps failed handshakes from the protocol, {@link FirstByte} lets plain
- * connections through where both are taken. {@link AcceptingHandler} lets a handshake take its turn in the {@link
+ * connections through where both are taken, and {@link PlaintextAlert} answers them where they are not. {@link AcceptingHandler} lets a handshake take its turn in the {@link
  * HandshakeQueue}; {@link NativeEngines} encrypt instead of Java's where an operator asks for it.
  *
  * <p><b>Owner:</b> none for {@code LiveTls}, which any thread may ask; handlers belong to the loop of their connection. Handshakes

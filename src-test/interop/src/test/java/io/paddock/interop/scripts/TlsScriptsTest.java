@@ -1,8 +1,10 @@
 package io.paddock.interop.scripts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.paddock.client.FourLetterWord;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
@@ -69,7 +71,7 @@ class TlsScriptsTest {
         Files.writeString(file, "");
         Outcome plain = shell(file, "ls", "/");
         assertThat(plain.exitCode()).isEqualTo(1);
-        assertThat(plain.err()).contains("closed the connection");
+        assertThat(plain.err()).contains("this port requires TLS").doesNotContain("leader");
     }
 
     @Test
@@ -80,6 +82,28 @@ class TlsScriptsTest {
         Outcome status = paddock.zkServer(
                 Map.of("CLIENT_JVMFLAGS", flags), "status", secure.file().toString());
         assertThat(status.out()).endsWith("Mode: standalone\n");
+    }
+
+    @Test
+    void toolsWithoutStoresNameTlsAndNotTheQuorum() throws IOException {
+        Installed.Configured member = paddock.configured("member");
+        Files.writeString(
+                member.file(),
+                "dataDir=" + member.data() + "\nsecureClientPort=" + port + "\nserver.1=127.0.0.1:1:2\n");
+        Outcome backup = paddock.run(
+                Map.of(),
+                paddock.script("zkBackup.sh"),
+                "--config",
+                member.file().getParent().toString(),
+                "take",
+                folder.resolve("backup").toString());
+        assertThat(backup.exitCode()).isEqualTo(1);
+        assertThat(backup.err())
+                .contains("not in the trust store", "zookeeper.ssl.trustStore.location", "CLIENT_JVMFLAGS")
+                .doesNotContain("quorum");
+
+        assertThatThrownBy(() -> FourLetterWord.ask("localhost", port, "srvr"))
+                .hasMessageContaining("this port requires TLS");
     }
 
     private Outcome shell(Path configuration, String... command) throws IOException {

@@ -59,7 +59,7 @@ class NativeEngineTest {
             assertThat(client.whoAmI().get()).anyMatch(who -> who.id().equals("CN=app"));
 
             String at = setup.connectString();
-            assertRefused(at, null, "closed the connection");
+            assertRefused(at, null, "this port requires TLS");
             assertRefused(at, trusting, "requires a client certificate");
             assertRefused(
                     at,

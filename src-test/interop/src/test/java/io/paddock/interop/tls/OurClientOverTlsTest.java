@@ -38,7 +38,7 @@ class OurClientOverTlsTest {
             assertThat(whoAmI(both, tls)).contains("x509:CN=client");
             assertThat(whoAmI(both, null)).isEqualTo("ip:127.0.0.1");
 
-            assertRefused(setup.connectString(), null, "closed the connection");
+            assertRefused(setup.connectString(), null, "this port requires TLS");
             assertRefused(setup.connectString(), Tls.trusting(trusted, ""), "requires a client certificate");
             assertRefused(
                     setup.connectString(),

@@ -32,7 +32,7 @@ class UnusableTlsTest {
         Tls tls = tls(setup);
         try (ServerProcess server = setup.setup.start()) {
             assertThat(server.ask("srvr")).contains("Mode: standalone");
-            assertRefused(setup.connectString(), null, "closed the connection");
+            assertRefused(setup.connectString(), null, "this port requires TLS");
             assertRefused(setup.connectString(), tls, "closed the connection");
             eventually(SOON, () -> assertThat(server.log()).contains("this server cannot load its TLS settings"));
             assertThat(server.log())
@@ -55,7 +55,7 @@ class UnusableTlsTest {
         setup.setup.config("ssl.keyStore.location", "");
         try (ServerProcess server = setup.setup.start()) {
             assertThat(server.log()).contains("Keystore is required for SSL server: zookeeper.ssl.keyStore.location");
-            assertRefused(setup.connectString(), null, "closed the connection");
+            assertRefused(setup.connectString(), null, "this port requires TLS");
             assertRefused(setup.connectString(), tls(setup), "closed the connection");
         }
     }

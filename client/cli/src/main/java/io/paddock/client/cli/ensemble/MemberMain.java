@@ -390,7 +390,10 @@ public final class MemberMain {
     private void leave(Local local, String id) throws IOException, InterruptedException {
         try (Client client = local.open(/* logIn= */ true)) {
             String why = MemberSessions.whyNotServed(client);
-            if (why != null) {
+            if (why != null && why.contains("TLS handshake failed")) {
+                throw new IOException("cannot connect to " + local.address() + ": " + why
+                        + ". Set the zookeeper.ssl.* properties in CLIENT_JVMFLAGS");
+            } else if (why != null) {
                 throw new IOException("the server at " + local.address()
                         + " is not serving requests. Remove it through another server, in zkCli.sh"
                         + " with reconfig -remove " + id + " (" + why + ")");
