@@ -37,7 +37,7 @@ class StandstillTest {
             await(() -> srvr(ensemble, 2).contains("server 1 has a different configuration: server.4="));
             assertThat(srvr(ensemble, 2))
                     .startsWith(
-                            "This ZooKeeper instance is not currently serving requests\nIt has no leading server since ")
+                            "This ZooKeeper instance is not currently serving requests\nIt has had no leading server for ")
                     .doesNotContain("leader", "follower")
                     .contains("The two could form separate quorums", "the voters [3]");
             assertThat(ensemble.server(2).log())
