@@ -44,6 +44,7 @@ class KeysTest {
     void everyKeyIsReadOrSaysWhatItWouldBe(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("myid"), "1\n");
         String text = "dataDir=" + directory + "\nclientPort=1\ninitLimit=1\nsyncLimit=1\nobserverMasterPort=1\n"
+                + "client.portUnification=true\nportUnification=true\n" // The ssl.* keys are read only with TLS.
                 + "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
         List<Problem> problems = new ArrayList<>();
         Settings settings =
