@@ -135,7 +135,7 @@ public final class MetricsPort {
                 response.headers().set(HttpHeaderNames.CONTENT_TYPE, PrometheusText.CONTENT_TYPE);
                 return response;
             } catch (IllegalStateException unanswered) {
-                LOG.warn("The metrics were not answered: {}", unanswered.getMessage());
+                LOG.warn("Cannot collect metrics for a Prometheus scrape: {}", unanswered.getMessage());
                 return response(HttpResponseStatus.SERVICE_UNAVAILABLE, "");
             }
         }

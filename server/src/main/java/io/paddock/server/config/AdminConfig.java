@@ -49,8 +49,8 @@ public record AdminConfig(
         if (needsCertificate && !forced) {
             settings.warn(
                     settings.find(Keys.ADMIN_CLIENT_AUTH),
-                    "Who asks the AdminServer by HTTP is answered without a certificate",
-                    "admin.forceHttps=true beside it");
+                    "The AdminServer still accepts plain HTTP requests, which need no certificate",
+                    "admin.forceHttps=true as well");
         }
         return new AdminConfig(
                 AccessConfig.commaList(settings.text(Keys.WORDS_WHITELIST)),
@@ -93,7 +93,7 @@ public record AdminConfig(
      */
     private static TlsSettings tls(Settings settings, boolean forced, boolean needsCertificate) {
         String prefix = TlsKeys.SERVERS;
-        String result = forced ? NOT_STARTED : "the AdminServer speaks only HTTP";
+        String result = forced ? NOT_STARTED : "the AdminServer serves only HTTP";
         try {
             TlsSettings words = TlsSettings.read(
                     prefix,
@@ -104,7 +104,7 @@ public record AdminConfig(
             if (words.keyStore() == null && words.supplierClass() == null) {
                 settings.warn(
                         settings.find(forced ? Keys.ADMIN_FORCE_HTTPS : Keys.ADMIN_UNIFICATION),
-                        "HTTPS takes a certificate; " + result,
+                        "HTTPS requires a certificate; " + result,
                         prefix + "keyStore.location with the private key and the certificate of this server");
                 return null;
             }
@@ -132,7 +132,9 @@ public record AdminConfig(
         }
         String fallback = Keys.ADMIN_IDLE.fallback();
         settings.warn(
-                settings.find(Keys.ADMIN_IDLE), "No connection may idle for ever: " + fallback + " ms", "1 or more");
+                settings.find(Keys.ADMIN_IDLE),
+                "The idle timeout must be positive; using " + fallback + " ms",
+                "1 or more");
         return Integer.parseInt(fallback);
     }
 
@@ -142,7 +144,7 @@ public record AdminConfig(
             String fallback = Keys.ADMIN_URL.fallback();
             settings.warn(
                     settings.find(Keys.ADMIN_URL),
-                    "This is no path; " + fallback + " is used",
+                    "The command URL is not an absolute path; using " + fallback,
                     "a path that begins with /");
             return fallback;
         }

@@ -30,7 +30,7 @@ class AdminConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "forceHttps, true, HTTPS takes a certificate",
+        "forceHttps, true, HTTPS requires a certificate",
         "serverPort, 70000, port out of range:70000",
         "serverPort, -1, port out of range"
     })
@@ -46,7 +46,7 @@ class AdminConfigTest {
         ConfigResult read = read("portUnification", "true");
         assertThat(admin(read).httpEnabled()).isTrue();
         assertThat(admin(read).tls()).isNull();
-        assertThat(warnings(read)).singleElement().asString().contains("speaks only HTTP");
+        assertThat(warnings(read)).singleElement().asString().contains("serves only HTTP");
     }
 
     @ParameterizedTest
@@ -68,7 +68,7 @@ class AdminConfigTest {
     void noConnectionMayIdleForEver() {
         ConfigResult read = read("idleTimeout", "0");
         assertThat(admin(read).httpIdleMs()).isEqualTo(30_000);
-        assertThat(warnings(read)).singleElement().asString().contains("idle for ever");
+        assertThat(warnings(read)).singleElement().asString().contains("idle timeout must be positive");
     }
 
     /** @param settings keys behind {@code admin.}, each with its value */

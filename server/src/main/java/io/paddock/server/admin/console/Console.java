@@ -116,7 +116,7 @@ public final class Console implements WebPages {
 
     private Answer file(FullHttpRequest request, String path) {
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
-            throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Files are asked for with GET.");
+            throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Method not allowed; use GET.");
         } else if (path.equals(ROOT)) {
             return new BytesAnswer(HttpResponseStatus.PERMANENT_REDIRECT, Map.of("location", START), new byte[0]);
         }
@@ -137,7 +137,7 @@ public final class Console implements WebPages {
         }
         boolean writes = request.method().equals(HttpMethod.POST);
         if (!writes && !request.method().equals(HttpMethod.GET)) {
-            throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Questions are asked with GET or POST.");
+            throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Method not allowed; use GET or POST.");
         } else if (writes) {
             return change(entered(visit), request, question, parameters);
         }
@@ -167,7 +167,7 @@ public final class Console implements WebPages {
             throw new Refusal(
                     HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                     "TOO_LARGE",
-                    "This is more than a znode can hold: " + dataBytesMax + " bytes here (jute.maxbuffer).");
+                    "Znode data is limited to " + dataBytesMax + " bytes (jute.maxbuffer).");
         } else if (question.equals("login")) {
             return visit.logIn(parameters.text("scheme", "digest"), body);
         } else if (!visit.isLoggedIn()) {
@@ -198,12 +198,12 @@ public final class Console implements WebPages {
     }
 
     private static Refusal unknown(String question) {
-        return new Refusal(HttpResponseStatus.NOT_FOUND, "NO_QUESTION", "The console cannot answer " + question + ".");
+        return new Refusal(HttpResponseStatus.NOT_FOUND, "NO_QUESTION", "Unknown console request: " + question + ".");
     }
 
     private static Visit entered(Visit visit) {
         if (visit == null) {
-            throw Refusal.ended("This page has no session with the server (any more).");
+            throw Refusal.ended("This page has no session with the server.");
         }
         return visit;
     }
@@ -214,7 +214,7 @@ public final class Console implements WebPages {
                 return mode;
             }
         }
-        throw Refusal.bad("\"" + name + "\" is no mode of a znode that the console creates.");
+        throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
     }
 
     private static Answer json(HttpResponseStatus status, Map<String, ?> fields) {

@@ -47,7 +47,7 @@ final class Gate {
                 origin == null || origin.replaceFirst("^https?://", "").equals(headers.get("host"));
         boolean ownSite = site == null || site.equals("same-origin");
         if (!ownOrigin || !ownSite || !headers.contains(HEADER)) {
-            throw new Refusal(HttpResponseStatus.FORBIDDEN, "ORIGIN", "Only the console itself may ask this.");
+            throw new Refusal(HttpResponseStatus.FORBIDDEN, "ORIGIN", "Only the console itself may send this request.");
         }
     }
 }

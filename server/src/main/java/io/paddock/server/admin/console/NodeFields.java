@@ -62,7 +62,7 @@ final class NodeFields {
         if (stat.ephemeralOwner() == Long.MIN_VALUE) {
             return "container";
         }
-        return stat.ephemeralOwner() >>> 56 == 0xff ? "goes after its time to live" : null;
+        return stat.ephemeralOwner() >>> 56 == 0xff ? "TTL" : null;
     }
 
     static Map<String, Object> data(byte[] data) {
@@ -107,15 +107,14 @@ final class NodeFields {
             if (line.isEmpty()) {
                 continue;
             } else if (first <= 0 || last <= first) {
-                throw Refusal.bad(
-                        "\"" + line + "\" is no entry of an access list: expected scheme:id:permissions, as in"
-                                + " world:anyone:r");
+                throw Refusal.bad("\"" + line + "\" is not a valid ACL entry: expected scheme:id:permissions, as in"
+                        + " world:anyone:r");
             }
             AuthId who = new AuthId(line.substring(0, first), line.substring(first + 1, last));
             list.add(new Acl(bits(line.substring(last + 1)), who));
         }
         if (list.isEmpty()) {
-            throw Refusal.bad("An access list has at least one entry, as in world:anyone:r");
+            throw Refusal.bad("An ACL needs at least one entry, as in world:anyone:r");
         }
         return list;
     }
@@ -126,9 +125,8 @@ final class NodeFields {
             char letter = letters.charAt(i);
             int at = PERMISSIONS.indexOf(letter);
             if (at < 0) {
-                throw Refusal.bad(
-                        "\"" + letter + "\" is no permission: they are c (create), d (delete), r (read), w (write)"
-                                + " and a (admin)");
+                throw Refusal.bad("\"" + letter
+                        + "\" is not a permission: use c (create), d (delete), r (read), w (write)" + " or a (admin)");
             }
             bits |= 1 << at;
         }

@@ -17,7 +17,7 @@ record Parameters(Map<String, List<String>> map) {
         try {
             return text.isEmpty() ? fallback : Integer.parseInt(text);
         } catch (NumberFormatException notANumber) {
-            throw Refusal.bad(name + " is a number, not \"" + text + "\".");
+            throw Refusal.bad(name + " must be a number, not \"" + text + "\".");
         }
     }
 
@@ -25,7 +25,7 @@ record Parameters(Map<String, List<String>> map) {
         Path path = Path.of(text("path", ""));
         String problem = path.problem();
         if (problem != null) {
-            throw Refusal.bad("\"" + path + "\" is no path of a znode: " + problem + ".");
+            throw Refusal.bad("\"" + path + "\" is not a valid znode path: " + problem + ".");
         }
         return path;
     }
@@ -36,7 +36,7 @@ record Parameters(Map<String, List<String>> map) {
         try {
             return Long.parseUnsignedLong(text.replaceFirst("^0x", ""), 16);
         } catch (NumberFormatException notANumber) {
-            throw Refusal.bad("id is a session as 0x100, not \"" + text + "\".");
+            throw Refusal.bad("id must be a session id such as 0x100, not \"" + text + "\".");
         }
     }
 }

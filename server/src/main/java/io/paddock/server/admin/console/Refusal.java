@@ -21,38 +21,33 @@ final class Refusal extends RuntimeException {
     static Refusal of(ErrorCode error) {
         String code = String.valueOf(error);
         if (error == null) {
-            return new Refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR, code, "The server has refused it.");
+            return new Refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR, code, "The server rejected the request.");
         }
         return switch (error) {
-            case NO_NODE -> new Refusal(HttpResponseStatus.NOT_FOUND, code, "There is no such znode (any more).");
-            case NO_AUTH ->
-                new Refusal(HttpResponseStatus.FORBIDDEN, code, "The access list of the znode does not allow it.");
+            case NO_NODE -> new Refusal(HttpResponseStatus.NOT_FOUND, code, "The znode does not exist.");
+            case NO_AUTH -> new Refusal(HttpResponseStatus.FORBIDDEN, code, "The znode's ACL denies this operation.");
             case BAD_VERSION ->
-                new Refusal(HttpResponseStatus.CONFLICT, code, "Somebody else has changed the znode meanwhile.");
-            case NODE_EXISTS -> new Refusal(HttpResponseStatus.CONFLICT, code, "A znode of this name exists already.");
+                new Refusal(HttpResponseStatus.CONFLICT, code, "Version conflict: another client changed the znode.");
+            case NODE_EXISTS -> new Refusal(HttpResponseStatus.CONFLICT, code, "The znode already exists.");
             case NOT_EMPTY -> new Refusal(HttpResponseStatus.CONFLICT, code, "The znode has children.");
             case NO_CHILDREN_FOR_EPHEMERALS ->
-                new Refusal(HttpResponseStatus.CONFLICT, code, "An ephemeral znode has no children.");
-            case INVALID_ACL ->
-                new Refusal(HttpResponseStatus.BAD_REQUEST, code, "The server does not accept this access list.");
+                new Refusal(HttpResponseStatus.CONFLICT, code, "An ephemeral znode cannot have children.");
+            case INVALID_ACL -> new Refusal(HttpResponseStatus.BAD_REQUEST, code, "The ACL is invalid.");
             case BAD_ARGUMENTS ->
-                new Refusal(
-                        HttpResponseStatus.BAD_REQUEST, code, "The path or a value has a form that is not allowed.");
+                new Refusal(HttpResponseStatus.BAD_REQUEST, code, "The path or another argument is invalid.");
             case QUOTA_EXCEEDED ->
-                new Refusal(HttpResponseStatus.CONFLICT, code, "The quota of this place is used up.");
+                new Refusal(HttpResponseStatus.CONFLICT, code, "The quota for this path is exceeded.");
             case THROTTLED_OP ->
-                new Refusal(HttpResponseStatus.TOO_MANY_REQUESTS, code, "The server has too much to do now.");
+                new Refusal(HttpResponseStatus.TOO_MANY_REQUESTS, code, "The server throttled the request. Try again.");
             case NOT_READ_ONLY ->
-                new Refusal(
-                        HttpResponseStatus.SERVICE_UNAVAILABLE, code, "Without a quorum the server can only be read.");
-            case AUTH_FAILED ->
-                new Refusal(HttpResponseStatus.FORBIDDEN, code, "The server does not accept this login.");
+                new Refusal(HttpResponseStatus.SERVICE_UNAVAILABLE, code, "The server has no quorum and is read-only.");
+            case AUTH_FAILED -> new Refusal(HttpResponseStatus.FORBIDDEN, code, "Authentication failed.");
             case SESSION_CLOSED_REQUIRE_SASL_AUTH ->
                 new Refusal(
                         HttpResponseStatus.FORBIDDEN,
                         code,
-                        "This server serves only clients that log in by a scheme that it demands.");
-            default -> new Refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR, code, "The server has refused it.");
+                        "This server requires authentication (enforce.auth.schemes).");
+            default -> new Refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR, code, "The server rejected the request.");
         };
     }
 

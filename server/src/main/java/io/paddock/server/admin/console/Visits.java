@@ -49,7 +49,9 @@ final class Visits {
     Visit begin(InetSocketAddress from, Executor port) {
         if (byToken.size() >= MAX) {
             throw new Refusal(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE, "FULL", MAX + " pages are open already. Close some.");
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "FULL",
+                    MAX + " console pages are open, which is the limit. Close one.");
         }
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);
@@ -75,7 +77,7 @@ final class Visits {
         long nowNanos = nanos.getAsLong();
         for (Visit visit : List.copyOf(byToken.values())) {
             if (nowNanos - visit.heardNanos() > SILENCE_NANOS_MAX) {
-                visit.end("Nobody has looked at this page for a while");
+                visit.end("The session was closed because the page was idle");
             } else {
                 visit.tick(nowNanos - FOLDER_NANOS_MAX);
             }

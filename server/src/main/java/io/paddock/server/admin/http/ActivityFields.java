@@ -24,7 +24,7 @@ public final class ActivityFields {
         String by = parameters.getOrDefault("by", List.of("requests")).get(0);
         Measure measure = measure(by);
         if (measure == null) {
-            return Map.of("error", "by is requests, bytes or time, got " + by);
+            return Map.of("error", "The parameter by must be requests, bytes or time, got " + by);
         }
         Activity activity = new Activity(view);
         Map<String, Object> fields = new LinkedHashMap<>();

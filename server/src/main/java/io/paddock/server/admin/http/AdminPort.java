@@ -174,8 +174,9 @@ public final class AdminPort {
                     WebPages.START);
         }
         if (!config.httpHostGiven()) {
-            LOG.info("Only this machine reaches the AdminServer; admin.serverAddress opens it to others, without a"
-                    + " password");
+            LOG.info(
+                    "The AdminServer listens on loopback only. Set admin.serverAddress for remote access; most commands need no"
+                            + " password");
         }
     }
 

@@ -88,8 +88,8 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private static void failed(ChannelHandlerContext context, Throwable failure) {
-        LOG.warn("A request to the AdminServer was not answered", failure);
-        TextAnswer.sentence(HttpResponseStatus.INTERNAL_SERVER_ERROR, "The log of the server says what failed.")
+        LOG.warn("An AdminServer request failed", failure);
+        TextAnswer.sentence(HttpResponseStatus.INTERNAL_SERVER_ERROR, "Internal error; see the server log.")
                 .sendLast(context);
     }
 
@@ -125,20 +125,20 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static TextAnswer malformed(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return TextAnswer.sentence(
-                    HttpResponseStatus.REQUEST_URI_TOO_LONG, "The first line of the request is too long.");
+            return TextAnswer.sentence(HttpResponseStatus.REQUEST_URI_TOO_LONG, "The request line is too long.");
         } else if (cause instanceof TooLongHttpHeaderException || cause instanceof TooLongFrameException) {
             return TextAnswer.sentence(
                     HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "The headers of the request are too long.");
         }
-        return TextAnswer.sentence(HttpResponseStatus.BAD_REQUEST, "This is no HTTP request.");
+        return TextAnswer.sentence(HttpResponseStatus.BAD_REQUEST, "Malformed HTTP request.");
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event == RequestDeadline.TOO_SLOW) {
             ended = true;
-            TextAnswer.sentence(HttpResponseStatus.REQUEST_TIMEOUT, "The request took too long.")
+            TextAnswer.sentence(
+                            HttpResponseStatus.REQUEST_TIMEOUT, "Timed out reading the request (admin.idleTimeout).")
                     .sendLast(context);
         } else {
             super.userEventTriggered(context, event);
@@ -152,7 +152,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             LOG.debug("A connection to the AdminServer is gone: {}", cause.toString());
             context.close();
         } else if (ended) {
-            LOG.warn("A connection to the AdminServer is closed", cause); // Its last answer may be half sent.
+            LOG.warn("Closing an AdminServer connection after an error", cause); // Its last answer may be half sent.
             context.close();
         } else {
             ended = true;

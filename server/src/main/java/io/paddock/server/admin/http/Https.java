@@ -41,7 +41,7 @@ public record Https(LiveTls tls, boolean plainToo) {
     /** Appends what decrypts. */
     void appendTo(ChannelPipeline pipeline, InetSocketAddress client) {
         pipeline.addLast(plainToo ? new FirstByte(() -> tls.serverHandler(client)) : tls.serverHandler(client));
-        pipeline.addLast(new TlsGuard("browser or program", reason -> warn(client, reason)));
+        pipeline.addLast(new TlsGuard("HTTP client", reason -> warn(client, reason)));
     }
 
     /** To stand behind the codec. */
@@ -52,7 +52,7 @@ public record Https(LiveTls tls, boolean plainToo) {
     private static void warn(InetSocketAddress client, String reason) {
         String ending = FAILURES.ending(System.nanoTime());
         if (ending != null) {
-            LOG.warn("No TLS with {} at the AdminServer: {}{}", client, reason, ending);
+            LOG.warn("TLS handshake with {} failed on the AdminServer: {}{}", client, reason, ending);
         }
     }
 

@@ -28,7 +28,7 @@ final class LargeBodies extends HttpObjectAggregator {
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
         TextAnswer.sentence(
                         HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                        "The data of a znode may have " + bytesMax + " bytes (jute.maxbuffer).")
+                        "Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).")
                 .sendLast(context);
     }
 }

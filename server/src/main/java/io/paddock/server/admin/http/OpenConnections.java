@@ -12,7 +12,7 @@ final class OpenConnections extends ChannelInboundHandlerAdapter {
 
     static final int MAX = 64;
 
-    private static final String TOO_MANY = "There are " + MAX + " connections to the AdminServer already.\n";
+    private static final String TOO_MANY = "The AdminServer has reached its limit of " + MAX + " connections.\n";
 
     private static final byte[] REFUSAL =
             ("HTTP/1.1 503 Service Unavailable\r\nContent-Type: text/plain\r\nContent-Length: " + TOO_MANY.length()

@@ -39,7 +39,9 @@ final class RestoreCommand {
             return refusal;
         } else if (!config.admin().restoreAllowed()) {
             return TextAnswer.failure(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE, name, "admin.restore.enabled=false forbids it");
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    name,
+                    "The restore command is disabled (admin.restore.enabled=false)");
         } else if (data.whyNoRestore() != null) {
             return TextAnswer.failure(HttpResponseStatus.CONFLICT, name, data.whyNoRestore());
         } else if (!rate.allows(System.nanoTime())) {

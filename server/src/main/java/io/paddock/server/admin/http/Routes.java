@@ -74,7 +74,8 @@ final class Routes {
             path = uri.path();
             parameters = uri.parameters();
         } catch (IllegalArgumentException broken) {
-            return now(TextAnswer.sentence(HttpResponseStatus.BAD_REQUEST, "The URL has a broken escape."));
+            return now(TextAnswer.sentence(
+                    HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding."));
         }
         TextAnswer foreign = foreignPageRefusal(request, path);
         if (foreign != null) {
@@ -146,7 +147,7 @@ final class Routes {
     }
 
     private static TextAnswer tooBusy(Command command, String name, RuntimeException why) {
-        LOG.warn("The command {} was not answered: {}", command.text(), why.getMessage());
+        LOG.warn("AdminServer command {} failed: {}", command.text(), why.getMessage());
         return TextAnswer.failure(HttpResponseStatus.SERVICE_UNAVAILABLE, name, "The server is too busy to answer");
     }
 
@@ -192,11 +193,11 @@ final class Routes {
     /** Null for what is below the URL of the commands. */
     private TextAnswer withoutCommand(HttpMethod method, String path) {
         if (method.equals(HttpMethod.TRACE)) {
-            return TextAnswer.sentence(HttpResponseStatus.FORBIDDEN, "TRACE is not answered.");
+            return TextAnswer.sentence(HttpResponseStatus.FORBIDDEN, "The TRACE method is not allowed.");
         } else if (method.equals(HttpMethod.OPTIONS)) {
             return TextAnswer.page("");
         } else if (!METHODS.contains(method)) {
-            return TextAnswer.sentence(HttpResponseStatus.METHOD_NOT_ALLOWED, "Commands are asked with GET.");
+            return TextAnswer.sentence(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method not allowed; use GET.");
         } else if (path.equals(commandUrl) || path.equals(commandUrl + "/")) {
             return TextAnswer.page(list());
         }
@@ -222,9 +223,9 @@ final class Routes {
             return TextAnswer.failure(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,
                     name,
-                    "This command is asked with POST, and a snapshot as its body");
+                    "This command requires POST, with a snapshot as the request body");
         } else if (method.equals(HttpMethod.POST)) {
-            return TextAnswer.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command is asked with GET");
+            return TextAnswer.failure(HttpResponseStatus.METHOD_NOT_ALLOWED, name, "This command requires GET");
         }
         return commands.canAnswer(command)
                 ? null

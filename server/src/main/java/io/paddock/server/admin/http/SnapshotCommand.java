@@ -61,7 +61,7 @@ final class SnapshotCommand {
             return TextAnswer.failure(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
                     name,
-                    "The snapshot could not be written; the log of the server says why");
+                    "The snapshot could not be written; see the server log");
         }
         Map<String, String> headers = Map.of(
                 "last_zxid",
@@ -80,7 +80,9 @@ final class SnapshotCommand {
             return refusal;
         } else if (!config.admin().snapshotAllowed()) {
             return TextAnswer.failure(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE, name, "admin.snapshot.enabled=false forbids it");
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    name,
+                    "The snapshot command is disabled (admin.snapshot.enabled=false)");
         } else if (!config.storage().lastZxidInSnapshot()) {
             return TextAnswer.failure(
                     HttpResponseStatus.INTERNAL_SERVER_ERROR,
@@ -89,7 +91,9 @@ final class SnapshotCommand {
         } else if (!rate.allows(System.nanoTime())) {
             counters.increment(Metric.SNAPSHOT_RATE_LIMITED_COUNT);
             return TextAnswer.failure(
-                    HttpResponseStatus.TOO_MANY_REQUESTS, name, "The last snapshot was asked for a moment ago");
+                    HttpResponseStatus.TOO_MANY_REQUESTS,
+                    name,
+                    "Snapshot requests are rate limited (admin.rateLimiterIntervalInMS); try again later");
         }
         return null;
     }

@@ -56,7 +56,7 @@ final class Uploads extends ChannelInboundHandlerAdapter {
                 take(context, content);
             }
         } catch (IOException full) {
-            end(context, restore.failed(name, "The snapshot could not be kept: " + full.getMessage()));
+            end(context, restore.failed(name, "Cannot write the uploaded snapshot to dataDir: " + full.getMessage()));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -133,7 +133,10 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == RequestDeadline.TOO_SLOW && state == State.RECEIVING) {
             restore.failed(name, "");
-            end(context, TextAnswer.sentence(HttpResponseStatus.REQUEST_TIMEOUT, "Nothing came for too long."));
+            end(
+                    context,
+                    TextAnswer.sentence(
+                            HttpResponseStatus.REQUEST_TIMEOUT, "The upload timed out (admin.idleTimeout)."));
         } else {
             context.fireUserEventTriggered(event);
         }

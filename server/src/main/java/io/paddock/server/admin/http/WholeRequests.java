@@ -25,7 +25,7 @@ final class WholeRequests extends HttpObjectAggregator {
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
         TextAnswer.sentence(
                         HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                        "The body of a request may have " + BODY_BYTES_MAX + " bytes.")
+                        "The request body is limited to " + BODY_BYTES_MAX + " bytes.")
                 .sendLast(context);
     }
 }

@@ -222,7 +222,7 @@ final class MemberBeans {
             }
         }
         throw new IllegalArgumentException(
-                "\"" + wanted + "\" is no observer master: expected the number or the host of a follower,"
+                "\"" + wanted + "\" is not an observer master: expected the server id or the host of a follower,"
                         + " in an ensemble with observerMasterPort");
     }
 

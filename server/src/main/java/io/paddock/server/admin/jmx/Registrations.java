@@ -106,7 +106,7 @@ final class Registrations {
         } catch (JMException refused) {
             // Not a constant: an agent may come before the server has set up its log.
             LoggerFactory.getLogger(Registrations.class)
-                    .info("JMX does not show all of this server: {}", refused.toString());
+                    .info("Cannot register or unregister an MBean: {}", refused.toString());
             return false;
         }
     }

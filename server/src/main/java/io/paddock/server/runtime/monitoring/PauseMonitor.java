@@ -81,8 +81,8 @@ final class PauseMonitor implements Runnable {
     private static String sentence(long lateMs, long collectedMs) {
         String cause = collectedMs > 0
                 ? "garbage collection took " + collectedMs + " ms of it"
-                : "not for garbage collection: look at the load of the machine, swapping, or a suspended host";
-        return "The process stood still for about " + lateMs + " ms; " + cause;
+                : "no garbage collection ran: check for CPU load, swapping or a suspended host";
+        return "Detected a JVM or host pause of about " + lateMs + " ms; " + cause;
     }
 
     private static long collectionMs() {

@@ -40,7 +40,7 @@ public final class ReplicaReports implements ReplicaListener {
     @Override
     public void unknownOwnerClosed(long id) {
         LOG.warn(
-                "Closing session 0x{}: it owns ephemerals and is in no table, as in data of old releases",
+                "Closing session 0x{}: it owns ephemeral znodes but is missing from the session table, as can happen with data from old releases",
                 Long.toHexString(id));
     }
 
@@ -58,8 +58,8 @@ public final class ReplicaReports implements ReplicaListener {
         String what = record == OpCode.CLOSE_SESSION ? "the paths of its ephemerals" : "its transaction";
         longRecords.warn("A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + what
                 + " would take more than " + bytesMax
-                + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Ask for less, or raise"
-                + " that on all servers");
+                + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Send a smaller request, or raise"
+                + " these limits on all servers");
     }
 
     @Override

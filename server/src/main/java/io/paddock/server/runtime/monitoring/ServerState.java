@@ -89,7 +89,7 @@ final class ServerState implements ServerView {
         Tuning next = server.clients().tuning().with(setting, value);
         server.clients().tune(next);
         server.database().logThread().limitBatches(next.int32(Tunable.BATCH_SIZE));
-        LOG.info("An operator has set {} to {}, until this server ends", setting.attribute(), value);
+        LOG.info("{} was set to {} through JMX; the change lasts until the next restart", setting.attribute(), value);
     }
 
     @Override

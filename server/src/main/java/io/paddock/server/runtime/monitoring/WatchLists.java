@@ -33,8 +33,8 @@ final class WatchLists {
             throw new ReportTooLong("The list of all watches would take more than " + (bytesMax >> 20)
                     + " MB, a third of the heap"
                     + (othersBytes > 0
-                            ? ", with those that are still being sent. Ask again later"
-                            : ". Ask for their numbers (wchs), or give the server more heap"));
+                            ? ", including the lists that are still being sent. Try again later"
+                            : ". Use wchs for a summary, or increase the heap"));
         }
         Map<K, V> shown = view.apply(list);
         long bytes = list.heapBytes();

@@ -88,7 +88,7 @@ final class WordThread implements WordPort {
 
     private static void report(Word word, Throwable failure) {
         if (failure != null) {
-            LOG.warn("The command {} was not answered: {}", word.text(), failure.toString());
+            LOG.warn("Four-letter command {} failed: {}", word.text(), failure.toString());
         }
     }
 

@@ -53,9 +53,9 @@ export class Activity {
       el('a', { href: `#tree:${encodeURI(path)}` }, path), below && el('small', {}, ' and below')]);
     const slow = activity.slow_requests ?? [];
     redraw(this.#slow, el('h2', {}, 'Slow requests'), slow.length === 0
-      ? el('p', { className: 'empty' }, 'None so far.')
+      ? el('p', { className: 'empty' }, 'No slow requests.')
       : el('div', { className: 'wide' }, el('table', {},
-        el('thead', {}, el('tr', {}, ['When', 'Took', 'What', 'Who'].map(name => el('th', {}, name)))),
+        el('thead', {}, el('tr', {}, ['Time', 'Latency', 'Operation', 'Client'].map(name => el('th', {}, name)))),
         el('tbody', {}, slow.map(one => el('tr', {},
           el('td', {}, `${ago(one.time)} ago`), el('td', {}, milliseconds(one.ms)),
           el('td', {}, `${one.operation.toLowerCase().replace(/_/g, ' ')} `, one.path !== null && el('a', { href: `#tree:${encodeURI(one.path)}` }, one.path)),
@@ -78,7 +78,7 @@ export class Activity {
     }[this.#by];
     const most = Math.max(...groups.map(group => group.share), 0.01);
     redraw(card, el('h2', {}, title), groups.length === 0
-      ? el('p', { className: 'empty' }, 'Nobody has asked for anything.')
+      ? el('p', { className: 'empty' }, 'No requests.')
       : el('ol', { className: 'bars' }, groups.map(group => {
         const bar = el('span', { className: 'bar' });
         bar.style.width = `${(100 * group.share) / most}%`;

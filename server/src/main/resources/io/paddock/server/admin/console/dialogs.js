@@ -48,7 +48,7 @@ export function askLogin() {
   return question({
     title: 'Log in',
     body: [
-      el('p', {}, 'You are then a client with this identity, and may change what the access lists allow it.'),
+      el('p', {}, 'Authenticate with the digest scheme. ACLs decide what this user can read and change.'),
       field('User', user),
       field('Password', password),
     ],
@@ -63,14 +63,14 @@ export async function askCreate(parent) {
   const name = el('input', { name: 'name', required: true, pattern: '[^\\/]+', spellcheck: false, autocapitalize: 'off' });
   const data = el('textarea', { name: 'data', rows: 5, spellcheck: false });
   const mode = el('select', { name: 'mode' },
-    el('option', { value: 'persistent' }, 'stays until it is deleted'),
-    el('option', { value: 'persistent_sequential' }, 'the same, with a number behind its name'),
-    el('option', { value: 'container' }, 'container: goes when its last child has gone'));
+    el('option', { value: 'persistent' }, 'persistent'),
+    el('option', { value: 'persistent_sequential' }, 'persistent sequential'),
+    el('option', { value: 'container' }, 'container (deleted after its last child)'));
   const acl = el('input', { name: 'acl', value: 'world:anyone:cdrwa', spellcheck: false });
   await question({
     title: `New znode in ${parent}`,
-    body: [field('Name', name), field('Data', data), field('Kind', mode),
-      field('Access', acl, 'scheme:id:permissions; auth::cdrwa is for you alone')],
+    body: [field('Name', name), field('Data', data), field('Mode', mode),
+      field('ACL', acl, 'scheme:id:permissions; auth::cdrwa grants access only to your user')],
     doIt: 'Create',
     act: async () => {
       const path = `${parent === '/' ? '' : parent}/${name.value}`;
@@ -84,9 +84,9 @@ export function askAcl(path, acl, version) {
   const text = acl.map(entry => `${entry.scheme}:${entry.id}:${entry.permissions}`).join('\n');
   const list = el('textarea', { rows: Math.max(3, acl.length + 1), value: text, spellcheck: false });
   return question({
-    title: 'Who may do what',
+    title: 'Edit ACL',
     body: [el('p', { className: 'path' }, path),
-      field('Access list', list, 'An entry per line, as scheme:id:permissions. c create, d delete, r read, w write, a admin')],
+      field('ACL', list, 'One entry per line, as scheme:id:permissions. c create, d delete, r read, w write, a admin')],
     doIt: 'Save',
     act: () => ask('acl', { path, version }, list.value),
   });
@@ -111,7 +111,7 @@ export async function askDelete(path) {
         below = all.length - 1;
         extent.textContent = warning();
         form.querySelector('[type=submit]').textContent = order();
-        throw new Error('More znodes have come since you were asked. Nothing was deleted.');
+        throw new Error('More znodes were created after this dialog opened. Nothing was deleted.');
       }
       for (let from = 0; from < all.length && !left(); from += BATCH) {
         await ask('delete', {}, all.slice(from, from + BATCH).join('\n'));

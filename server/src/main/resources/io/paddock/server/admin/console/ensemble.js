@@ -3,17 +3,17 @@ import { el, brief, bytes, count, milliseconds, wholeMilliseconds } from './dom.
 import { Plot } from './plot.js';
 
 const ROLES = {
-  leader: 'leads', follower: 'follows', observer: 'observes', standalone: 'stands alone', 'read-only': 'can only be read',
-  synchronizes: 'catches up', absent: 'is not connected', down: 'not serving',
+  leader: 'leader', follower: 'follower', observer: 'observer', standalone: 'standalone', 'read-only': 'read-only',
+  synchronizes: 'syncing', absent: 'disconnected', down: 'not serving',
 };
 const UNKNOWN = 'This server cannot query that server. The console of the leader shows all roles.';
 
 export class Ensemble {
   #plots = {
     requests: new Plot('Requests per second', brief),
-    latency: new Plot('Time to answer', milliseconds),
+    latency: new Plot('Latency', milliseconds),
     bytes: new Plot('Traffic per second', bytes),
-    outstanding: new Plot('Requests in work', count),
+    outstanding: new Plot('Outstanding requests', count),
   };
   #members = new Map();
   #table = el('tbody');
@@ -25,7 +25,7 @@ export class Ensemble {
   element = el('div', { className: 'page' },
     el('h1', {}, 'Ensemble'),
     el('section', { className: 'card' }, el('table', { className: 'members' },
-      el('thead', {}, el('tr', {}, ['Server', 'Role', 'Behind the leader', 'Requests per second', 'Time to answer'].map(name => el('th', {}, name)))), this.#table)),
+      el('thead', {}, el('tr', {}, ['Server', 'Role', 'Lag (transactions)', 'Requests per second', 'Latency'].map(name => el('th', {}, name)))), this.#table)),
     el('h2', {}, 'This server'),
     this.#facts,
     el('div', { className: 'plots' }, Object.values(this.#plots).map(plot => plot.element)));
@@ -47,8 +47,8 @@ export class Ensemble {
       return;
     }
     const facts = server.serves
-      ? { znodes: count(server.nodes), clients: count(server.connections), 'last change': server.zxid, 'behaves like ZooKeeper': server.version }
-      : { 'behaves like ZooKeeper': server.version };
+      ? { znodes: count(server.nodes), connections: count(server.connections), 'last zxid': server.zxid, 'ZooKeeper compatibility': server.version }
+      : { 'ZooKeeper compatibility': server.version };
     this.#facts.replaceChildren(...Object.entries(facts).map(([name, value]) => el('div', {}, el('dt', {}, name), el('dd', {}, value))));
     const members = server.members.length > 0 ? server.members : [{ id: null, host: 'This server', role: server.mode, self: true, behind: null }];
     this.#table.replaceChildren(...members.map(member => this.#row(member)));
@@ -75,10 +75,10 @@ export class Ensemble {
     const state = member.role === 'synchronizes' || member.role === 'read-only' ? 'busy' : member.role === null ? 'unknown' : ROLES[member.role] === undefined || member.role === 'absent' || member.role === 'down' ? 'bad' : 'good';
     const latency = member.self ? this.#latency : member.latency;
     return el('tr', {},
-      el('th', {}, el('span', { className: `dot ${state}` }), member.id === null ? '' : `${member.id} `, el('span', { className: 'quiet' }, member.host), member.self && member.id !== null && el('span', { className: 'badge' }, 'this one')),
+      el('th', {}, el('span', { className: `dot ${state}` }), member.id === null ? '' : `${member.id} `, el('span', { className: 'quiet' }, member.host), member.self && member.id !== null && el('span', { className: 'badge' }, 'this server')),
       el('td', { className: 'role', title: member.role === null ? UNKNOWN : '' }, role),
-      el('td', { data: { name: 'Behind' } }, el('div', { className: 'spark' }, el('span', {}, member.behind === null ? '–' : member.behind === 0 ? 'nothing' : count(member.behind)), seen.behind.element)),
+      el('td', { data: { name: 'Lag' } }, el('div', { className: 'spark' }, el('span', {}, member.behind === null ? '–' : count(member.behind)), seen.behind.element)),
       el('td', { data: { name: 'Requests/s' } }, el('div', { className: 'spark' }, el('span', {}, seen.rate === null ? '–' : brief(seen.rate)), seen.requests.element)),
-      el('td', { data: { name: 'Answers in' } }, latency === null ? '–' : member.self ? milliseconds(latency) : wholeMilliseconds(latency)));
+      el('td', { data: { name: 'Latency' } }, latency === null ? '–' : member.self ? milliseconds(latency) : wholeMilliseconds(latency)));
   }
 }

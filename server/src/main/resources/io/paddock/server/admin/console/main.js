@@ -105,9 +105,9 @@ async function look() {
   ensemble.update(server);
   const name = server?.id === null || server === null ? '' : `Server ${server.id} `;
   state.className = server === null || !server.serves ? 'bad' : server.mode === 'read-only' ? 'busy' : 'good';
-  state.textContent = server === null ? 'no answer' : `${name}${server.serves ? server.mode : 'does not serve'}`;
+  state.textContent = server === null ? 'unreachable' : `${name}${server.serves ? server.mode : 'not serving'}`;
   if (server !== null && !server.serves) {
-    tell(server.why ?? 'This server does not serve clients now. The tree comes back when it does.');
+    tell(server.why ?? 'This server is not serving requests. The tree reloads when the server recovers.');
   } else if (server !== null && (session.token !== null || session.restricted !== null)) {
     tell('');
   }
@@ -149,7 +149,7 @@ news.addEventListener('login', showWho);
 news.addEventListener('restricted', () => login.remove());
 news.addEventListener('lost', ({ detail }) => {
   showWho();
-  tell(`${detail.replace(/\.$/, '')}. Trying again.`);
+  tell(`${detail.replace(/\.$/, '')}. Reconnecting.`);
 });
 addEventListener('hashchange', route);
 route();

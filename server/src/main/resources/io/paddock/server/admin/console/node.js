@@ -72,7 +72,7 @@ export class Node {
 
   #warnOfOthers(before, node) {
     if (before?.stat.version !== node.stat.version) {
-      this.#box.querySelector('.problem').textContent = 'Somebody else has changed the data meanwhile. Saving will not replace theirs.';
+      this.#box.querySelector('.problem').textContent = 'Another client changed the data. Saving will fail with a version conflict.';
     }
   }
 
@@ -106,13 +106,13 @@ export class Node {
     redraw(this.#box,
       this.#head(),
       el('p', { className: 'facts' }, facts.join(' · '),
-        stat.owner !== null && el('a', { className: 'badge', href: `#sessions:${stat.owner}` }, `ephemeral of ${stat.owner}`),
+        stat.owner !== null && el('a', { className: 'badge', href: `#sessions:${stat.owner}` }, `ephemeral, owner ${stat.owner}`),
         stat.kind !== null && el('span', { className: 'badge' }, stat.kind)),
       this.#buttons(),
       this.#data(isNew),
       el('div', { className: 'cards' },
         el('section', { className: 'card' },
-          el('h2', {}, 'Access', session.who.length > 0 && acl !== null
+          el('h2', {}, 'ACL', session.who.length > 0 && acl !== null
             && el('button', { className: 'plain', type: 'button', onclick: () => this.#changeAcl() }, 'Change')),
           acl === null ? el('p', { className: 'empty' }, aclRefusal) : this.#acl(acl)),
         el('section', { className: 'card' }, el('h2', {}, 'Stat'), this.#stat(stat))));
@@ -120,7 +120,7 @@ export class Node {
 
   #buttons() {
     if (session.readOnly) {
-      return el('p', { className: 'buttons' }, el('small', {}, 'Without a quorum the server can only be read.'));
+      return el('p', { className: 'buttons' }, el('small', {}, 'The server has no quorum and is read-only.'));
     } else if (session.who.length === 0) {
       return el('p', { className: 'buttons' }, el('button', { type: 'button', onclick: askLogin }, 'Log in to edit'));
     }
@@ -159,7 +159,7 @@ export class Node {
       card.append(forms[chosen]());
     }
     if (data.cut) {
-      card.append(el('p', { className: 'empty' }, `These are the first ${bytes(raw.length)}.`));
+      card.append(el('p', { className: 'empty' }, `Showing the first ${bytes(raw.length)}.`));
     }
     return card;
   }
@@ -167,18 +167,22 @@ export class Node {
   #acl(acl) {
     const words = { c: 'create', d: 'delete', r: 'read', w: 'write', a: 'admin' };
     return el('table', {}, acl.map(({ scheme, id, permissions }) => el('tr', {},
-      el('th', {}, scheme === 'world' ? 'everybody' : `${scheme}: ${id}`),
-      el('td', {}, permissions.length === 5 ? 'everything' : [...permissions].map(letter => words[letter]).join(', ') || 'nothing'))));
+      el('th', {}, `${scheme}:${id}`),
+      el('td', {}, [...permissions].map(letter => words[letter]).join(', ') || 'none'))));
   }
 
   #stat(stat) {
     const row = (name, value) => el('tr', {}, el('th', {}, name), el('td', {}, value));
     return el('table', {},
-      row('created', `${moment(stat.ctime)}  ${stat.czxid}`),
-      row('changed', `${moment(stat.mtime)}  ${stat.mzxid}`),
-      row('children changed', stat.pzxid),
-      row('versions', `data ${count(stat.version)}, children ${count(stat.cversion)}, access ${count(stat.aversion)}`),
-      row('size', `${count(stat.bytes)} bytes`));
+      row('czxid', stat.czxid),
+      row('ctime', moment(stat.ctime)),
+      row('mzxid', stat.mzxid),
+      row('mtime', moment(stat.mtime)),
+      row('pzxid', stat.pzxid),
+      row('dataVersion', count(stat.version)),
+      row('cversion', count(stat.cversion)),
+      row('aclVersion', count(stat.aversion)),
+      row('dataLength', count(stat.bytes)));
   }
 
   #edit(text) {
@@ -190,7 +194,7 @@ export class Node {
     // A text area knows one kind of line end only.
     const [lineEnd = '\n', other] = new Set(text.match(/\r\n?|\n/g));
     if (other !== undefined) {
-      problem.textContent = 'The lines end in different ways. Saving ends them all like the first.';
+      problem.textContent = 'The data has mixed line endings. Saving converts them all to the ending of the first line.';
     }
     const end = () => {
       this.#editing = false;

@@ -39,7 +39,7 @@ export class Plot {
     const known = this.#points.filter(point => point !== null);
     const most = Math.max(...known, 0);
     this.#now.textContent = value === null ? '–' : this.#say(value);
-    this.#most.textContent = known.length > 1 ? `up to ${this.#say(most)}` : '';
+    this.#most.textContent = known.length > 1 ? `max ${this.#say(most)}` : '';
     const step = WIDTH / (Math.max(POINTS_MIN, this.#points.length) - 1);
     const left = WIDTH - (this.#points.length - 1) * step;
     const place = (point, index) => `${(left + index * step).toFixed(1)} ${(HEIGHT - 2 - (most === 0 ? 0 : (point ?? 0) / most) * (HEIGHT - 6)).toFixed(1)}`;

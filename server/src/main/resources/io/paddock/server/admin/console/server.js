@@ -37,9 +37,9 @@ export async function ask(question, parameters, body) {
       body,
     });
   } catch {
-    throw new Refusal('The server does not answer.', 'SILENT');
+    throw new Refusal('The server is unreachable.', 'SILENT');
   }
-  const answer = await response.json().catch(() => ({ error: `The server answered with status ${response.status}.` }));
+  const answer = await response.json().catch(() => ({ error: `The server returned HTTP status ${response.status}.` }));
   if (!response.ok) {
     throw new Refusal(answer.error, answer.code);
   }
@@ -86,7 +86,7 @@ export function seen() {
 
 /** Until the stream ends; answers why it did. */
 async function listen() {
-  let why = 'The server does not answer.';
+  let why = 'The server is unreachable.';
   try {
     const response = await fetch(url('live'), { headers: { 'x-paddock-console': 'none' } });
     if (!response.ok) {

@@ -13,7 +13,7 @@ export class Sessions {
     el('h1', {}, 'Sessions', this.#search),
     this.#sum,
     el('section', { className: 'card wide' }, el('table', { className: 'sessions' },
-      el('thead', {}, el('tr', {}, ['Client', 'Session', 'Since', 'Requests', 'Time to answer', 'Ephemerals', 'Watches'].map(name => el('th', {}, name)))),
+      el('thead', {}, el('tr', {}, ['Client', 'Session', 'Connected for', 'Requests', 'Latency', 'Ephemerals', 'Watches'].map(name => el('th', {}, name)))),
       this.#table)));
 
   /** `id` is a session that is to be shown with all it holds. */
@@ -37,11 +37,11 @@ export class Sessions {
       return;
     }
     const { all, matching, rows } = answer;
-    this.#sum.textContent = `${counted(all, 'session is', 'sessions are')} connected here`
+    this.#sum.textContent = `${counted(all, 'session is', 'sessions are')} connected to this server`
       + (rows.length < matching ? `, the newest ${rows.length} are shown.` : matching < all ? `, ${count(matching)} of them match.` : '.');
     const lines = rows.flatMap(row => (row.id === this.#open ? [this.#row(row), this.#details(held)] : [this.#row(row)]));
     if (held !== null && rows.every(row => row.id !== this.#open) && held.ephemeralCount > 0) {
-      lines.push(el('tr', {}, el('th', { colSpan: 7 }, `${held.id} is connected to another server, or comes back soon.`)), this.#details(held));
+      lines.push(el('tr', {}, el('th', { colSpan: 7 }, `${held.id} is connected to another server, or is reconnecting.`)), this.#details(held));
     }
     redraw(this.#table, ...lines);
   }
@@ -55,7 +55,7 @@ export class Sessions {
       el('th', {}, row.address),
       el('td', {}, el('button', { type: 'button', className: 'link', 'aria-expanded': row.id === this.#open, onclick: toggle }, row.id)),
       el('td', {}, ago(row.since)), el('td', {}, count(row.requests)),
-      el('td', {}, `${wholeMilliseconds(row.latency)}${row.latencyMax === 0 ? '' : `, up to ${milliseconds(row.latencyMax)}`}`),
+      el('td', {}, `${wholeMilliseconds(row.latency)}${row.latencyMax === 0 ? '' : `, max ${milliseconds(row.latencyMax)}`}`),
       el('td', {}, count(row.ephemerals)), el('td', {}, count(row.watches)));
   }
 

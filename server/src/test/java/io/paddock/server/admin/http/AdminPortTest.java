@@ -50,15 +50,15 @@ class AdminPortTest {
             GET / HTTP/1.1                                       | 404 | The commands are at /commands/.
             GET /commands/../secret HTTP/1.1                     | 200 | Unknown command: ../secret
             GET /commandsruok HTTP/1.1                           | 404 | The commands are at /commands/.
-            GET /commands/%zz HTTP/1.1                           | 400 | The URL has a broken escape.
+            GET /commands/%zz HTTP/1.1                           | 400 | The URL contains an invalid percent-encoding.
             GET /commands/nope HTTP/1.1                          | 200 | Unknown command: nope
             GET /commands/%22%3cb%3e%0a HTTP/1.1                 | 200 | Unknown command: \\"<b>\\n
             GET /commands/ruok/ HTTP/1.1                         | 200 | Unknown command: ruok/
-            PUT /commands/ruok HTTP/1.1                          | 405 | Commands are asked with GET.
-            POST /commands/ruok HTTP/1.1                         | 405 | This command is asked with GET
-            GET /commands/restore HTTP/1.1                       | 405 | This command is asked with POST
-            TRACE / HTTP/1.1                                     | 403 | TRACE is not answered.
-            one two three four                                   | 400 | This is no HTTP request.
+            PUT /commands/ruok HTTP/1.1                          | 405 | Method not allowed; use GET.
+            POST /commands/ruok HTTP/1.1                         | 405 | This command requires GET
+            GET /commands/restore HTTP/1.1                       | 405 | This command requires POST
+            TRACE / HTTP/1.1                                     | 403 | The TRACE method is not allowed.
+            one two three four                                   | 400 | Malformed HTTP request.
             """)
     void whatReachesNoCommandGetsAStatusAndASentence(String line, int status, String sentence) throws Exception {
         assertThat(ask(open("30000"), line + "\r\nConnection: close\r\n\r\n"))
@@ -211,8 +211,8 @@ class AdminPortTest {
         try (LogLines log = new LogLines(Exchange.class)) {
             assertThat(ask(open("30000"), "GET /commands/cons HTTP/1.1\r\n\r\n"))
                     .startsWith("HTTP/1.1 500 ")
-                    .contains("The log of the server says what failed.");
-            assertThat(log.lines()).containsExactly("WARN A request to the AdminServer was not answered");
+                    .contains("Internal error; see the server log.");
+            assertThat(log.lines()).containsExactly("WARN An AdminServer request failed");
         }
     }
 

@@ -76,7 +76,7 @@ class SnapshotCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "admin.snapshot.enabled, 503 admin.snapshot.enabled=false forbids it",
+        "admin.snapshot.enabled, 503 The snapshot command is disabled (admin.snapshot.enabled=false)",
         "serializeLastProcessedZxid.enabled, 500 With serializeLastProcessedZxid.enabled=false a snapshot could not be restored"
     })
     void whatIsSwitchedOffSaysBy(String key, String refusal) {

@@ -32,9 +32,10 @@ class PauseMonitorTest {
         monitor.woke(3);
 
         assertThat(log.lines()).hasSize(2);
-        assertThat(log.lines().get(0)).startsWith("INFO The process stood still for about 1001 ms; not for garbage");
+        assertThat(log.lines().get(0)).startsWith("INFO Detected a JVM or host pause of about 1001 ms; no garbage");
         assertThat(log.lines().get(1))
-                .isEqualTo("WARN The process stood still for about 10001 ms; garbage collection took 9000 ms of it");
+                .isEqualTo(
+                        "WARN Detected a JVM or host pause of about 10001 ms; garbage collection took 9000 ms of it");
     }
 
     @Test

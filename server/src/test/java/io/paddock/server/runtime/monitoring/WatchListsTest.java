@@ -25,7 +25,7 @@ class WatchListsTest {
 
         assertThatThrownBy(() -> lists.lend(WatchList::byPath))
                 .isInstanceOf(ReportTooLong.class)
-                .hasMessageContainingAll("2 MB", "Ask again later");
+                .hasMessageContainingAll("2 MB", "Try again later");
         LentMap.giveBack(first);
         LentMap.giveBack(first);
 
@@ -37,7 +37,8 @@ class WatchListsTest {
     void whoAsksForOneThatCanNeverFitIsToldWhatToDo() {
         watch(60_000);
 
-        assertThatThrownBy(() -> lists.lend(WatchList::bySession)).hasMessageContainingAll("2 MB", "wchs", "more heap");
+        assertThatThrownBy(() -> lists.lend(WatchList::bySession))
+                .hasMessageContainingAll("2 MB", "wchs", "increase the heap");
     }
 
     private void watch(int paths) {

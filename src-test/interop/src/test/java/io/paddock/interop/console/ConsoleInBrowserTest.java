@@ -47,10 +47,10 @@ class ConsoleInBrowserTest {
 
     @AfterAll
     static void stop() throws IOException, InterruptedException {
-        assertThat(browser.complaints()).isEmpty();
         browser.close();
         client.close();
         server.close();
+        assertThat(browser.complaints()).isEmpty();
     }
 
     private static void create(String path, String data) throws IOException {
@@ -86,7 +86,7 @@ class ConsoleInBrowserTest {
         go("/live/child");
         sees(ROWS, "live child");
         client.call(Op.DELETE, Requests.delete("/live/child", -1));
-        sees(DETAILS, "There is no such znode");
+        sees(DETAILS, "The znode does not exist");
     }
 
     @Test
@@ -162,7 +162,7 @@ class ConsoleInBrowserTest {
         create("/asked", "");
         String page = "document.querySelector('main').innerText";
         browser.value("location.hash = '#ensemble'");
-        sees(page, "stands alone");
+        sees(page, "standalone");
         sees(page, "znodes");
         browser.value("location.hash = '#activity'");
         sees(page, "127.0.0.1");

@@ -70,7 +70,7 @@ class ConsolePictures {
             browser.dark(dark);
             take("tree", "#tree:/services/checkout", "replicas", dark);
             take("large", "#tree:/users/u00500", "u00500", dark);
-            take("ensemble", "#ensemble", "follows", dark);
+            take("ensemble", "#ensemble", "follower", dark);
             take("activity", "#activity", "/users", dark);
             take("sessions", "#sessions", "0x", dark);
         }
@@ -79,7 +79,7 @@ class ConsolePictures {
             browser.dark(dark);
             take("phone-tree", "#tree", "services", dark);
             take("phone-node", "#tree:/services/checkout", "replicas", dark);
-            take("phone-ensemble", "#ensemble", "follows", dark);
+            take("phone-ensemble", "#ensemble", "follower", dark);
             take("phone-activity", "#activity", "/users", dark);
         }
         browser.size(1240, 780);

@@ -94,7 +94,7 @@ class ConsoleTest {
                     .isOne();
             assertThat(page.change("data", "y", "path", "/mine", "version", "0"))
                     .hasToString(
-                            "{\"error\":\"Somebody else has changed the znode meanwhile.\",\"code\":\"BAD_VERSION\",\"status\":409}");
+                            "{\"error\":\"Version conflict: another client changed the znode.\",\"code\":\"BAD_VERSION\",\"status\":409}");
             assertThat(page.change("acl", "auth::cdrwa", "path", "/mine").has("stat"))
                     .isTrue();
             assertThat(client.call(Op.GET_DATA, Requests.read("/mine", false)).err())
@@ -193,7 +193,7 @@ class ConsoleTest {
                     + "\r\nGET /console/api/node?path=nope" + head + "Connection: close\r\n\r\n");
             assertThat(answers)
                     .containsSubsequence(
-                            "\"path\":\"/zookeeper\"", "\"ruok\"", "HTTP/1.1 400 ", "is no path of a znode");
+                            "\"path\":\"/zookeeper\"", "\"ruok\"", "HTTP/1.1 400 ", "is not a valid znode path");
         }
     }
 
@@ -218,7 +218,7 @@ class ConsoleTest {
             }
             assertThat(raw(request("GET /console/api/live", "Host: localhost", "X-Paddock-Console: a")))
                     .startsWith("HTTP/1.1 503 ")
-                    .contains("32 pages are open already");
+                    .contains("32 console pages are open");
         } finally {
             for (Page page : pages) {
                 page.close();

@@ -73,7 +73,7 @@ class MemberBeansTest {
             Eventually.eventually(
                     LIMIT,
                     () -> assertThatThrownBy(() -> sendObserver(ensemble, Long.toString(leader)))
-                            .hasMessageContaining("is no observer master"));
+                            .hasMessageContaining("is not an observer master"));
         }
     }
 
