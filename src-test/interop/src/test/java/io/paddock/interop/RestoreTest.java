@@ -14,15 +14,19 @@ import io.paddock.testsupport.Requests;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -168,10 +172,31 @@ class RestoreTest {
                 assertThat(has(client, "/ours")).isTrue();
                 assertThat(restore(ours, snapshot).statusCode()).isEqualTo(200);
             }
+            assertUploadIsPrivate(ours, directory.resolve("ours/data/version-2"));
             try (RawClient client = RawClient.session(ours.port())) {
                 assertThat(has(client, "/theirs")).isTrue();
                 assertThat(has(client, "/ours")).isFalse();
             }
+        }
+    }
+
+    private static void assertUploadIsPrivate(ServerProcess server, Path data) throws IOException {
+        if (!data.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return;
+        }
+        URI url = URI.create(AdminHttp.urlOf(server));
+        String head = "POST /commands/restore HTTP/1.1\r\nAuthorization: ip\r\nContent-Length: 100\r\n\r\n";
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+            Eventually.eventually(Duration.ofSeconds(20), () -> {
+                try (DirectoryStream<Path> uploads = Files.newDirectoryStream(data, "restore-*.part")) {
+                    List<Path> files = new ArrayList<>();
+                    uploads.forEach(files::add);
+                    assertThat(files).hasSize(1);
+                    assertThat(Files.getPosixFilePermissions(files.get(0)))
+                            .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+                }
+            });
         }
     }
 }
