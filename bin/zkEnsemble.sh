@@ -7,13 +7,13 @@
 usage() {
   cat >&2 <<'TEXT'
 Usage: zkEnsemble.sh [--directory DIR] [--port PORT] {start|status|stop} [SERVER...]
-  start    writes what is missing in DIR (paddock-ensemble below the working directory), starts servers 1, 2 and 3, and
+  start    creates missing files in DIR (default: ./paddock-ensemble), starts servers 1, 2 and 3, and
            waits until they serve
-  status   says who leads, and why a server does not serve; exit code 1 if there is one that does not
-  stop     ends the servers; their data stays, remove DIR to forget it
-SERVER is 1, 2 or 3: only that one, for trying what happens without it.
-Clients connect to PORT (2181), PORT+1 and PORT+2. Servers talk to each other on PORT+10 to PORT+12, and elect on PORT+20
-to PORT+22.
+  status   shows each server's role, or why it is not serving; exits with 1 if any server is not serving
+  stop     stops the servers and keeps their data; remove DIR to delete the data
+SERVER is 1, 2 or 3 and limits the command to that server, for example to try a failover.
+Clients connect to PORT (2181), PORT+1 and PORT+2. The quorum ports are PORT+10 to PORT+12, and the election ports
+are PORT+20 to PORT+22.
 TEXT
 }
 
@@ -137,7 +137,7 @@ await_service() {
     ! runs "$server" || running=$((running + 1))
   done
   if [ "$running" -lt 2 ]; then
-    echo "It takes two of the three to serve: start another."
+    echo "A quorum needs 2 of the 3 servers: start another one."
     return
   fi
   while [ "${#waiting[@]}" -gt 0 ] && [ "$SECONDS" -lt "$end" ]; do

@@ -9,8 +9,8 @@ usage() {
   printf '     %-53s %s\n' -h "This text"
   printf '     %-53s %s\n' --help "This text"
   printf '     --configfile=%-40s %s\n' "$ZOOCFG" "ZooKeeper config file"
-  printf '     %-53s %s\n' "--myid=#" "Number of this server in its ensemble (1-255)"
-  printf '     %-53s %s\n' --force "Remove what the data directories hold"
+  printf '     %-53s %s\n' "--myid=#" "ID of this server in its ensemble (1-255)"
+  printf '     %-53s %s\n' --force "Delete the existing data"
   exit 1
 }
 
@@ -75,7 +75,7 @@ fi
 empty() {
   local kept=("$1"/quarantine-*)
   if [ -d "${kept[0]}" ]; then
-    echo "The folders quarantine-N in $1 stay: remove them when nobody needs them"
+    echo "Keeping the quarantine-N folders in $1; remove them when you no longer need them"
     find "$1/" -mindepth 1 -maxdepth 1 ! -name 'quarantine-*' -exec rm -rf {} +
   else
     rm -rf "$1"

@@ -253,7 +253,7 @@ await_start() {
     echo STARTED
   elif is_alive "$1"; then
     echo STARTED
-    echo "Process $1 runs but does not serve after $start_wait s; loading a large database takes time: $out_file" >&2
+    echo "Process $1 is running but not serving after $start_wait s. It may be loading a large database; see $out_file" >&2
   else
     wait "$1"
     code=$?
@@ -274,7 +274,7 @@ say_why() {
     places="$places and $ZOO_LOG_DIR/$log_file"
   fi
   printf '%s\n' "${reason:-$(tail -n 20 "$out_file")}" >&2
-  echo "The server ended with exit code $1. All that it said is in $places" >&2
+  echo "The server exited with exit code $1. Its full output is in $places" >&2
 }
 
 # errors_of FILE: the errors of the newest run in a log, without their dates.
@@ -325,7 +325,7 @@ stop_process() {
   local pid end
   pid=$(cat "$1")
   if ! is_server_of "$pid" "$2" "$3"; then
-    echo "Process '$pid' of $1 is gone, or has become another program." >&2
+    echo "Process '$pid' from $1 is not running, or is not this server." >&2
   elif ! kill "$pid"; then
     echo FAILED
     exit 1
@@ -334,7 +334,7 @@ stop_process() {
     while is_alive "$pid"; do
       if [ "$SECONDS" -ge "$end" ]; then
         echo FAILED
-        echo "Process $pid has not ended $stop_wait s after SIGTERM. What was answered is on disk: kill -9 loses none of it." >&2
+        echo "Process $pid is still running $stop_wait s after SIGTERM. Acknowledged writes are on disk, so kill -9 is safe." >&2
         exit 1
       fi
       sleep 0.05
@@ -364,8 +364,8 @@ status() {
   fi
   if $ssl; then
     printf '%s\n' "The client port is a TLS port." \
-      "To ask it, this command needs to know the trust store, and the key store if" \
-      "the server demands certificates. Set them in CLIENT_JVMFLAGS, for example" \
+      "To connect, this command needs the trust store, and the key store if" \
+      "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \
       "  -Dzookeeper.ssl.trustStore.location=<file>" \
       "  -Dzookeeper.ssl.trustStore.password=<password>" \
       "  -Dzookeeper.ssl.keyStore.location=<file>" \

@@ -178,13 +178,13 @@ public final class JaasLogin {
                 return;
             } catch (RefreshFailedException refused) {
                 refusal = new LoginException(
-                        "The ticket of " + principal() + " cannot be renewed: " + refused.getMessage());
+                        "The Kerberos ticket of " + principal() + " cannot be renewed: " + refused.getMessage());
             }
         }
         throw refusal != null
                 ? refusal
-                : new LoginException(
-                        "The ticket of " + principal() + " ends at " + (old == null ? null : old.getEndTime())
-                                + " and cannot be renewed: run kinit again, or use a key table (useKeyTab=true)");
+                : new LoginException("The Kerberos ticket of " + principal() + " expires at "
+                        + (old == null ? null : old.getEndTime())
+                        + " and cannot be renewed: run kinit again, or use a keytab (useKeyTab=true)");
     }
 }

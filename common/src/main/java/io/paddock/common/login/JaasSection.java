@@ -130,12 +130,12 @@ public final class JaasSection {
         for (AppConfigurationEntry module : modules) {
             if (module.getOptions().get("keyTab") instanceof String table) {
                 return new File(table).canRead()
-                        ? "the key table " + table + " has no key of "
+                        ? "the keytab " + table + " has no key for "
                                 + module.getOptions().get("principal") + "; klist -k lists its principals"
-                        : "the key table " + table + " is missing, or the user of this process may not read it";
+                        : "the keytab " + table + " is missing, or the user of this process may not read it";
             }
         }
-        return "there is no valid ticket, run kinit or use a key table (useKeyTab=true)";
+        return "there is no valid Kerberos ticket; run kinit or use a keytab (useKeyTab=true)";
     }
 
     /** What the login modules are asked through. */

@@ -27,13 +27,13 @@ public final class SaslFailure {
 
     private static String hint(String reason) {
         if (reason.contains("Clock skew")) {
-            return ": the clocks of the two machines differ by more than Kerberos allows, set them by NTP";
+            return ": the clocks of the two machines differ by more than Kerberos allows; synchronize them with NTP";
         } else if (reason.contains("Server not found in Kerberos database")) {
-            return ": the KDC does not know the principal of the server, check its name and host";
+            return ": the KDC does not know the server's principal; check its name and host";
         } else if (reason.contains("Failed to find any Kerberos tgt")) {
-            return ": there is no ticket, run kinit or use a key table (useKeyTab=true)";
+            return ": there is no Kerberos ticket; run kinit or use a keytab (useKeyTab=true)";
         } else if (reason.contains("GSSHeader did not find") || reason.contains("Defective Token ID")) {
-            return ": this side logs in by Kerberos (GSSAPI) and the other does not, give both the same mechanism";
+            return ": this side uses Kerberos (GSSAPI) and the other side does not; give both sides the same mechanism";
         }
         return "";
     }

@@ -15,8 +15,8 @@ class SaslFailureTest {
         kerberos.initCause(new IOException("Identifier doesn't match expected value (906)"));
         assertThat(SaslFailure.reason(new SaslException("GSS initiate failed", kerberos)))
                 .isEqualTo(
-                        "Clock skew too great (37): the clocks of the two machines differ by more than Kerberos allows, set"
-                                + " them by NTP");
+                        "Clock skew too great (37): the clocks of the two machines differ by more than Kerberos allows;"
+                                + " synchronize them with NTP");
     }
 
     @Test

@@ -105,10 +105,10 @@ public final class PeerLogins {
             return section;
         }
         String where = JaasSection.file() == null
-                ? "as no JAAS file is named by -D" + JaasSection.FILE_PROPERTY
+                ? "because -D" + JaasSection.FILE_PROPERTY + " is not set"
                 : "in '" + JaasSection.file() + "'";
         throw new LoginException("No JAAS configuration section named '" + name + "' was found " + where
-                + ", and quorum.auth.enableSasl=true needs it. Add it, or name another one by " + key);
+                + ". quorum.auth.enableSasl=true requires the section. Add it, or set " + key + " to another section");
     }
 
     /** With Kerberos anybody may have a ticket: only who is of the host of a member is one. */
@@ -182,7 +182,9 @@ public final class PeerLogins {
             renewalMs = own.renewalMs();
         } catch (LoginException refused) {
             renewalMs = nowMs + renewalPauseMs;
-            LOG.warn("This server may soon not be able to log in to others. {}", refused.getMessage());
+            LOG.warn(
+                    "Kerberos ticket renewal failed; authentication to other servers fails once the ticket expires. {}",
+                    refused.getMessage());
         }
     }
 }

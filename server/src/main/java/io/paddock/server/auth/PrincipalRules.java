@@ -48,7 +48,7 @@ final class PrincipalRules {
         while (at < matcher.regionEnd()) {
             matcher.region(at, matcher.regionEnd());
             if (!matcher.lookingAt()) {
-                throw new IllegalArgumentException("'" + text.strip().substring(at) + "' begins with no rule");
+                throw new IllegalArgumentException("'" + text.strip().substring(at) + "' does not start with a rule");
             }
             rules.add(rule(matcher));
             at = matcher.end();
@@ -66,7 +66,7 @@ final class PrincipalRules {
             while (place.find()) {
                 if (place.group(1).isEmpty() || Integer.parseInt(place.group(1)) > parts) {
                     throw new IllegalArgumentException("'" + text.group().strip() + "' names " + place.group()
-                            + ", and its principals have $0 to $" + parts);
+                            + ", but its principals have only $0 to $" + parts);
                 }
             }
             return new Rule(

@@ -66,7 +66,7 @@ public final class SaslExchange {
             throw new SaslException(answers.complaint(login, refused)); // All that its causes say.
         } catch (RuntimeException unexpected) {
             // Java's mechanisms do not look at all that a stranger may send: a number that is none, an empty name.
-            throw new SaslException(isComplete() ? "it is logged in already" : "what it sent cannot be read");
+            throw new SaslException(isComplete() ? "authentication is already complete" : "malformed SASL token");
         }
     }
 
@@ -127,8 +127,8 @@ public final class SaslExchange {
             }
             String shown = "user " + SaslFailure.shown(user);
             return users.containsKey(user)
-                    ? shown + " gave another password than " + login.section().where() + " has"
-                    : shown + " is not in " + login.section().where() + ", which would have an option user_<name>";
+                    ? shown + " sent a wrong password; see " + login.section().where()
+                    : shown + " is not in " + login.section().where() + "; add a user_<name> option there";
         }
     }
 }

@@ -20,7 +20,7 @@ final class AcceptPause extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        warning.warn("A client cannot be accepted: " + cause.getMessage()
+        warning.warn("Cannot accept a client connection: " + cause.getMessage()
                 + ". If too many files are open, raise the limit of this process (ulimit -n), or set maxCnxns");
         ChannelConfig config = context.channel().config();
         if (config.isAutoRead()) {

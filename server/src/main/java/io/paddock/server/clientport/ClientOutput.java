@@ -127,8 +127,8 @@ final class ClientOutput {
         }
         cutOff = !hasRoomForLongReply() && standsStill();
         return cutOff
-                ? "it has taken nothing of " + waitedBytes + " bytes for " + HOLD_SECONDS_MAX
-                        + " s, and long replies to other clients wait for that room"
+                ? "the client has read none of " + waitedBytes + " bytes for " + HOLD_SECONDS_MAX
+                        + " s, and large responses to other clients are waiting for that memory"
                 : null;
     }
 

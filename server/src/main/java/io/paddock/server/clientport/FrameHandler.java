@@ -262,12 +262,13 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements Located
                 return;
             }
             if (firstBytes && tls == null && length >>> TLS_SHIFT == TLS_BEGINNING) {
-                reject("it speaks TLS, and this port does not: secureClientPort does, or client.portUnification=true");
+                reject(
+                        "the client sent a TLS handshake to a plaintext port; use secureClientPort, or set client.portUnification=true");
                 return;
             }
             if (length < 0 || length > options.frameBytesMax()) {
-                reject("a frame announces " + length + " bytes, 0 to " + options.frameBytesMax()
-                        + " (jute.maxbuffer) are allowed");
+                reject("invalid packet length " + length + "; expected 0 to " + options.frameBytesMax()
+                        + " bytes (jute.maxbuffer)");
                 return;
             }
             firstBytes = false;

@@ -25,6 +25,6 @@ final class HandshakeWarnings {
     void warn(String client, String reason) {
         String known = byReason.containsKey(reason) || byReason.size() < REASONS_MAX ? reason : ANY_OTHER;
         byReason.computeIfAbsent(known, one -> new OccasionalWarning(log))
-                .warn("No TLS with " + client + ": " + reason);
+                .warn("TLS handshake with " + client + " failed: " + reason);
     }
 }

@@ -79,7 +79,7 @@ final class LoginDesk {
         } else if (logins.isOfAnotherMechanism(token)) {
             mechanisms.warn(
                     "Client " + client
-                            + " tries to log in by GSSAPI or PLAIN, and this server takes DIGEST-MD5 alone. Set that mechanism there, with a user and a password");
+                            + " tried SASL with GSSAPI or PLAIN, but this server accepts only DIGEST-MD5. Configure the client for DIGEST-MD5, with a user name and password");
         }
         return new LoginStep(step.err(), step.token(), step.identities());
     }

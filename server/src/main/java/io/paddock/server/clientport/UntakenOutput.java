@@ -44,11 +44,13 @@ final class UntakenOutput {
     String change(long bytesBefore, long bytesNow, boolean standsStill) {
         long sum = all.addAndGet(bytesNow - bytesBefore);
         if (bytesNow > eachBytesMax && (standsStill || sum > allBytesMax / BURST_PARTS)) {
-            return bytesNow + " bytes of events and answers wait behind output that it does not take, more than "
+            return bytesNow
+                    + " bytes of watch events and responses are queued for a client that is not reading; the limit is "
                     + eachBytesMax;
         } else if (bytesNow > BLAMELESS_BYTES && sum > allBytesMax) {
-            return bytesNow + " bytes of events and answers wait behind output that it does not take, and with those of"
-                    + " other such connections more than " + allBytesMax;
+            return bytesNow
+                    + " bytes of watch events and responses are queued for a client that is not reading, and all such connections together exceed the limit of "
+                    + allBytesMax;
         }
         return null;
     }

@@ -34,8 +34,8 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
                 settings.report(
                         severity,
                         settings.find(Keys.CERTIFICATE_ID),
-                        "A certificate has no " + type + " by which a client is known",
-                        SUBJECT + " for its subject, or " + ALTERNATIVE + " for an alternative name");
+                        "Unknown client certificate ID type " + type,
+                        SUBJECT + " for the subject, or " + ALTERNATIVE + " for an alternative name");
             }
             return null;
         }
@@ -43,15 +43,15 @@ public record AlternativeNameConfig(int kind, Pattern chosen, Pattern part, int 
             settings.report(
                     severity,
                     settings.find(Keys.CERTIFICATE_ID),
-                    "It is not said which kind of alternative name a client is known by",
-                    Keys.CERTIFICATE_NAME_KIND.name() + "=1 for mail, 2 for a host, 6 for a URI");
+                    "The type of the subject alternative name is missing or invalid",
+                    Keys.CERTIFICATE_NAME_KIND.name() + "=1 for an email address, 2 for a DNS name, 6 for a URI");
         }
         if (group < 0 || group > part.matcher("").groupCount()) {
             settings.report(
                     severity,
                     settings.find(Keys.CERTIFICATE_NAME_GROUP),
                     Keys.CERTIFICATE_NAME_PART.name() + " has no group " + group,
-                    "0 for all that it finds, or the number of a group in it");
+                    "0 for the whole match, or the number of a capturing group");
         }
         return new AlternativeNameConfig(kind, chosen, part, group);
     }

@@ -10,7 +10,7 @@ public record AuditConfig(boolean enabled) {
             settings.report(
                     Problem.Severity.ERROR,
                     settings.find(Keys.AUDIT_CLASS),
-                    "Other audit loggers cannot be loaded; audit events go to the logger " + DEFAULT_CLASS,
+                    "Custom audit loggers are not supported; audit events go to the logger " + DEFAULT_CLASS,
                     DEFAULT_CLASS);
         }
         return new AuditConfig(settings.flag(Keys.AUDIT_ENABLED));

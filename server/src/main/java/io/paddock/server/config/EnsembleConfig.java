@@ -135,9 +135,8 @@ public record EnsembleConfig(
             return null;
         }
         String meaning = Oracle.suits(ensemble)
-                ? "While this file begins with 1 this server goes on without the other voter. What it acknowledges then is"
-                        + " on one disk, and is lost if the other goes on alone next. If the files of both say 1, both may lead"
-                : "There is no oracle unless the voters are two, without groups";
+                ? "While this file begins with 1, this server continues without the other voter. Writes are then on one disk only, and are lost if the other server later continues by itself. If the files of both servers begin with 1, both may lead (split brain)"
+                : "The oracle is ignored, because it needs exactly 2 voters and no groups";
         settings.warn(at, meaning, null);
         try {
             return Path.of(at.value());

@@ -38,10 +38,10 @@ public record FeatureConfig(
             settings.report(
                     Problem.Severity.UNSTARTABLE,
                     at,
-                    "TTL nodes as 3.5.3 marked them would be taken for ephemerals of dead sessions and removed",
-                    "false: this server reads and writes TTL nodes as 3.5.4 and later do");
+                    "TTL nodes in the 3.5.3 format are not supported; the server would delete them as ephemerals of dead sessions",
+                    "false; Paddock uses the TTL format of 3.5.4 and later");
         } else {
-            settings.warn(at, "TTL nodes are marked as 3.5.4 and later mark them, whatever this says", null);
+            settings.warn(at, "This setting has no effect; Paddock uses the TTL format of 3.5.4 and later", null);
         }
     }
 }

@@ -8,7 +8,7 @@ import io.paddock.server.config.Problem.Severity;
  */
 final class Ineffective {
 
-    private static final String NOTHING_THERE = "Accepted, but this server has nothing that it would change";
+    private static final String NOTHING_THERE = "This setting has no effect in Paddock";
 
     private Ineffective() {}
 
@@ -22,13 +22,10 @@ final class Ineffective {
             inform(
                     settings,
                     Keys.THROTTLED_OP_WAIT,
-                    "Without request_throttle_max_requests no request waits, and none is throttled");
+                    "This setting has no effect without request_throttle_max_requests");
         }
         if (config.connectionThrottle().tokens() <= 0) {
-            inform(
-                    settings,
-                    Keys.CONNECTION_FREEZE,
-                    "Without connection_throttle_tokens no connect request is dropped at random");
+            inform(settings, Keys.CONNECTION_FREEZE, "This setting has no effect without connection_throttle_tokens");
         }
     }
 

@@ -29,7 +29,7 @@ public record ListenConfig(
             settings.warn(
                     Setting.missing(Keys.CLIENT_PORT.name(), settings.file()),
                     "clientPort is not set",
-                    "a port such as 2181: without one nobody can connect");
+                    "a port such as 2181; without a port no client can connect");
         }
         int ioThreads = settings.int32(Keys.IO_THREADS);
         if (ioThreads < 0

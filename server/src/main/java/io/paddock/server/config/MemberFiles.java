@@ -59,7 +59,7 @@ public final class MemberFiles {
         try {
             return EnsembleText.read(TextFile.read(next, StandardCharsets.UTF_8));
         } catch (MalformedRecord e) {
-            throw new IOException(next + " holds no members: " + e.getMessage(), e);
+            throw new IOException(next + " is not a valid ensemble configuration: " + e.getMessage(), e);
         }
     }
 

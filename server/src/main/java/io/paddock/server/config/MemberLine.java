@@ -77,14 +77,14 @@ record MemberLine(
             if (role != null && !role.equals(ownRole)) {
                 throw new BadLine(
                         "Multiple addresses should have similar roles: " + role + " vs " + ownRole,
-                        "the same role behind each address");
+                        "the same role after each address");
             }
             role = ownRole;
         }
         if (addresses.size() > 1 && !severalAddressesAllowed) {
             throw new BadLine(
                     "Multiple address feature is disabled, but multiple addresses were specified for sid " + id,
-                    "multiAddress.enabled=true, on all members");
+                    "multiAddress.enabled=true on all servers");
         }
         return new MemberLine(
                 at, id, addresses.stream().distinct().toList(), "observer".equals(role), client, secureClient);
@@ -94,7 +94,7 @@ record MemberLine(
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException notANumber) {
-            throw new BadLine("For input string: \"" + text + "\"", "the number of a member behind " + Keys.SERVER);
+            throw new BadLine("For input string: \"" + text + "\"", "a numeric server ID after " + Keys.SERVER);
         }
     }
 

@@ -102,9 +102,7 @@ final class MemberList {
 
     static void refuseWithoutId(Settings settings) {
         settings.refuse(
-                settings.find(Keys.DATA_DIR),
-                "myid file is missing",
-                "the number of this server in the file myid of dataDir");
+                settings.find(Keys.DATA_DIR), "myid file is missing", "this server's ID in the file myid in dataDir");
     }
 
     /** What a member must have beside the list (section 4.4). */

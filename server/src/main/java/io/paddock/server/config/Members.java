@@ -156,7 +156,7 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
             return true;
         } else if (participants == 1) {
             String text = "Invalid configuration, only one server specified (ignoring)";
-            settings.report(Severity.ERROR, first, text, "no server lines, for a server that is alone");
+            settings.report(Severity.ERROR, first, text, "no server lines for a standalone server");
             if (observers > 0) {
                 settings.refuse(first, "Observers w/o quorum is an invalid configuration", "no observers");
             }

@@ -22,7 +22,7 @@ public record ObserverConfig(int masterPort, boolean logs, int snapSyncsMax, int
         if (port < 0 || port > PORT_MAX) {
             settings.warn(
                     settings.find(Keys.OBSERVER_MASTER_PORT),
-                    "This is no port: observers connect to the leader",
+                    "This is not a valid port; observers connect to the leader",
                     "1 to 65535, or 0 for no observer masters");
             port = 0;
         }
@@ -39,7 +39,7 @@ public record ObserverConfig(int masterPort, boolean logs, int snapSyncsMax, int
         if (given > 0) {
             return given;
         }
-        settings.warn(settings.find(key), "No observer could catch up: this is reset to " + usual(key), "1 or more");
+        settings.warn(settings.find(key), "With this limit no observer could sync; using " + usual(key), "1 or more");
         return usual(key);
     }
 

@@ -83,7 +83,7 @@ final class PropertyLines {
     /** What the format allows and nobody means: files that are damaged, and Windows paths, whose backslashes are escapes. */
     private void checkMeaning(Setting setting, String entry, int firstLine) {
         if (entry.indexOf('\0') >= 0) {
-            String text = "This line has NUL characters: the file is damaged, or no text";
+            String text = "This line has NUL characters: the file may be corrupt";
             problems.add(new Problem(Problem.Severity.ERROR, setting, text, null));
         }
         if (DROPPED_BACKSLASH.matcher(entry).lookingAt()) {
@@ -91,7 +91,7 @@ final class PropertyLines {
             problems.add(new Problem(Problem.Severity.WARN, setting, text, "/ or \\\\ in a path"));
         }
         if (COMMENT_BEHIND.matcher(setting.value()).find()) {
-            String text = "What stands behind # is part of the value";
+            String text = "The text after # is part of the value";
             problems.add(new Problem(Problem.Severity.WARN, setting, text, "comments on lines of their own"));
         }
         if (setting.value().length() > 1
@@ -103,7 +103,7 @@ final class PropertyLines {
         for (int line = firstLine + 1; line <= next; line++) {
             Matcher swallowed = ENTRY.matcher(lines[line - 1]);
             if (swallowed.lookingAt() && Keys.isKnown(swallowed.group(1))) {
-                String text = "This line has no effect: the one before ends with a backslash, and so goes on here";
+                String text = "This line has no effect: it continues the previous line, which ends with a backslash";
                 Setting at = new Setting(swallowed.group(1), null, source, line);
                 problems.add(new Problem(Problem.Severity.WARN, at, text, null));
             }

@@ -167,10 +167,11 @@ public final class ServerConfigReader {
         Key key = Keys.named(entry.key());
         if (key == null) {
             if (!Keys.isKnown(entry.key())) {
-                settings.warn(entry, "Nothing reads this key" + suggestion(entry.key()), null);
+                settings.warn(entry, "Unknown key" + suggestion(entry.key()), null);
             }
         } else if (key.scope() == Key.Scope.BARE) {
-            settings.warn(entry, "In the file this has no effect; give the server -D" + key.name() + "=...", null);
+            settings.warn(
+                    entry, "This key has no effect in the file; start the server with -D" + key.name() + "=...", null);
         } else if (key.isStrict()) {
             settings.check(key);
         }
@@ -178,7 +179,7 @@ public final class ServerConfigReader {
 
     private static String suggestion(String key) {
         if (key.startsWith(Key.PREFIX) && Keys.isKnown(key.substring(Key.PREFIX.length()))) {
-            return "; in the file it is written without prefix: " + key.substring(Key.PREFIX.length());
+            return "; in the file, write it without the prefix: " + key.substring(Key.PREFIX.length());
         }
         Collection<String> names = Keys.all().stream().map(Key::name).toList();
         String closest = Spelling.closest(key, names);

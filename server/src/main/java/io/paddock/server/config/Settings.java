@@ -150,7 +150,7 @@ final class Settings {
                 String option = "Invalid option " + at.value() + " for " + key.name();
                 refuse(at, option + ". Choose 'true' or 'false.'", "true or false");
             } else {
-                warn(at, "Only the word true counts as true; this is false", "true or false");
+                warn(at, "This is not a boolean; using false", "true or false");
             }
         }
         return yes;

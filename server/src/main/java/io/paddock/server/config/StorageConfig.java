@@ -288,7 +288,7 @@ public record StorageConfig(
         settings.warn(
                 settings.find(Keys.SNAPSHOT_SIZE_FACTOR),
                 "snapshotSizeFactor is reset to " + SNAPSHOT_SIZE_FACTOR,
-                "a number up to 1; a negative one sends nothing from the log");
+                "a number up to 1; a negative number turns off syncing from the transaction log");
         return SNAPSHOT_SIZE_FACTOR;
     }
 

@@ -28,67 +28,77 @@ final class UnreadKeys {
     }
 
     private void addEnsemble() {
-        String probe =
-                "a probe of addresses; here all of a member are dialled at once, also when an idle connection does not answer";
+        String probe = "a reachability check; Paddock connects to all addresses of a server at once instead";
         member(
                 Scope.FILE,
                 Form.INT,
                 "connectToLearnerMasterLimit",
                 "0",
-                "the ticks that connecting to the leader may take");
-        member(Scope.FILE, Form.INT, "quorum.cnxn.threads.size", "20", "the number of threads that connect to members");
+                "the timeout for connecting to the leader, in ticks");
+        member(
+                Scope.FILE,
+                Form.INT,
+                "quorum.cnxn.threads.size",
+                "20",
+                "the number of threads that connect to other servers");
         member(Scope.FILE, Form.FLAG, "multiAddress.reachabilityCheckEnabled", "true", probe);
         member(Scope.FILE, Form.INT, "multiAddress.reachabilityCheckTimeoutMs", "1000", probe);
         member(Scope.BARE, Form.FLAG, "zookeeper.multiAddress.reachabilityCheckEnabled", "true", probe);
         member(Scope.BARE, Form.INT, "zookeeper.multiAddress.reachabilityCheckTimeoutMs", "1000", probe);
-        member("forceSnapshotSync", "false", "a snapshot for every learner, for tests");
-        member("leader.closeSocketAsync", "false", "a thread that closes sockets; here nothing waits for one");
-        member("learner.closeSocketAsync", "false", "a thread that closes sockets; here nothing waits for one");
-        member("learner.asyncSending", "false", "a thread that sends packets; here nothing waits for a socket");
-        member(Scope.BARE, Form.FLAG, "leader.nodelay", "true", "whether packets leave at once; here they always do");
-        member(Scope.BARE, Form.FLAG, "follower.nodelay", "true", "whether packets leave at once; here they always do");
+        member("forceSnapshotSync", "false", "a test switch that sends every learner a snapshot");
+        member("leader.closeSocketAsync", "false", "a switch for closing sockets asynchronously; Paddock always does");
+        member("learner.closeSocketAsync", "false", "a switch for closing sockets asynchronously; Paddock always does");
+        member("learner.asyncSending", "false", "a switch for sending packets asynchronously; Paddock always does");
+        member(Scope.BARE, Form.FLAG, "leader.nodelay", "true", "the TCP_NODELAY option; Paddock always sets it");
+        member(Scope.BARE, Form.FLAG, "follower.nodelay", "true", "the TCP_NODELAY option; Paddock always sets it");
     }
 
     private void addElection() {
-        member("fastleader.minNotificationInterval", "200", "the first pause of an election that hears nothing, in ms");
+        member(
+                "fastleader.minNotificationInterval",
+                "200",
+                "the initial interval for resending election notifications, in ms");
         member(
                 "fastleader.maxNotificationInterval",
                 "60000",
-                "the longest pause of an election that hears nothing, in ms");
+                "the maximum interval for resending election notifications, in ms");
         member(
                 "leader.maxTimeToWaitForEpoch",
                 "-1",
                 "how long a new leader waits for a quorum, in ms",
                 "maxTimeToWaitForEpoch");
-        member("leaderConnectDelayDuringRetryMs", "100", "the pause between two attempts to connect to a leader");
+        member("leaderConnectDelayDuringRetryMs", "100", "the delay between two attempts to connect to a leader");
     }
 
     private void addObservers() {
 
-        member("observer.reconnectDelayMs", "0", "the pause before an observer connects to a leader again");
-        member("observer.election.DelayMs", "200", "the pause before an observer looks for a leader");
+        member("observer.reconnectDelayMs", "0", "the delay before an observer reconnects to a leader");
+        member("observer.election.DelayMs", "200", "the delay before an observer looks for a leader");
         member(
                 "observerMaster.sizeLimit",
                 "33554432",
-                "what an observer master keeps for late observers; here that is paddock.commitLogBytes");
+                "the size of an observer master's transaction buffer; Paddock uses paddock.commitLogBytes");
     }
 
     private void addQueues() {
-        String processor = "for a queue of requests that this server does not have";
-        server("flushDelay", "0", "how long a group commit waits for company; here that is found out by itself");
-        server("maxWriteQueuePollTime", null, "how long a group commit waits for company");
-        server("intBufferStartingSizeBytes", "1024", "the size that a buffer for a request begins with");
-        server("maxResponseCacheSize", "400", "how many encoded replies are kept; here each is read from the tree");
+        String processor = "a setting of the commit processor, which Paddock does not have";
+        server("flushDelay", "0", "the delay of a group commit; Paddock adapts it automatically");
+        server("maxWriteQueuePollTime", null, "how long a group commit waits for more requests");
+        server("intBufferStartingSizeBytes", "1024", "the initial size of a request buffer");
+        server(
+                "maxResponseCacheSize",
+                "400",
+                "the size of the response cache; Paddock reads each response from the tree");
         server(
                 "maxGetChildrenResponseCacheSize",
                 "400",
-                "how many encoded lists of children are kept; here they are bounded by their bytes");
-        server("test.allowDiscontinuousProposals", "false", "for tests of ZooKeeper");
-        server("testingonly.initialZxid", null, "for tests of ZooKeeper");
+                "the size of the getChildren response cache; Paddock limits that cache by bytes");
+        server("test.allowDiscontinuousProposals", "false", "a setting for ZooKeeper's own tests");
+        server("testingonly.initialZxid", null, "a setting for ZooKeeper's own tests");
         server(
                 "request_throttle_stall_time",
                 "100",
-                "how often a request that waits looks again; here the next answer wakes it",
+                "the polling interval of a throttled request; Paddock does not poll",
                 "requestThrottleStallTime");
         member("forward_learner_requests_to_commit_processor_disabled", "false", processor);
         member("follower.skipLearnerRequestToNextProcessor", "false", processor);
@@ -99,14 +109,17 @@ final class UnreadKeys {
     }
 
     private void addNetwork() {
-        String watches = "for a watch manager that this server does not need";
-        server("nio.numWorkerThreads", null, "the number of threads that work beside those of nio.numSelectorThreads");
-        server("nio.directBufferBytes", "65536", "the size of a buffer for replies");
-        server("nio.shutdownTimeout", "5000", "how long worker threads may take to end");
+        String watches = "a setting of WatchManagerOptimized, which Paddock does not need";
+        server(
+                "nio.numWorkerThreads",
+                null,
+                "the number of NIO worker threads; Paddock uses only nio.numSelectorThreads");
+        server("nio.directBufferBytes", "65536", "the size of a response buffer");
+        server("nio.shutdownTimeout", "5000", "the shutdown timeout of the NIO worker threads");
         server(
                 "netty.advancedFlowControl.enabled",
                 "false",
-                "how a client is kept from sending too much",
+                "a switch for backpressure on clients; Paddock always applies it",
                 "advancedFlowControlEnabled");
         server("watcherCleanThreadsNum", "2", watches);
         server("watcherCleanThreshold", "1000", watches);
@@ -116,14 +129,14 @@ final class UnreadKeys {
     }
 
     private void addReports() {
-        String summaries = "for threads that count metrics; here who measures counts";
-        String packets = "a list of the last packets between servers, for the log";
-        String paths = "part of statistics of paths, which this release does not have";
+        String summaries = "a setting of the metrics worker threads, which Paddock does not have";
+        String packets = "a setting for logging the last packets between servers";
+        String paths = "a setting of the per-path request statistics, which Paddock does not have";
         server("metricsProvider.numWorkerThreads", "1", summaries);
         server("metricsProvider.maxQueueSize", "1000000", summaries);
         server("metricsProvider.workerShutdownTimeoutMs", "1000", summaries);
-        member("leader.ackLoggingFrequency", "1000", "how many acks are measured");
-        server("admin.httpVersion", "11", "the version of HTTP that the AdminServer speaks");
+        member("leader.ackLoggingFrequency", "1000", "the sampling rate of the ack latency metric");
+        server("admin.httpVersion", "11", "the HTTP version of the AdminServer");
         server("messageTracker.Enabled", "false", packets);
         server("messageTracker.BufferSize", "10", packets);
         server("pathStats.enabled", "false", paths);
@@ -132,21 +145,21 @@ final class UnreadKeys {
             server("pathStats." + name, null, paths);
         }
         // The scripts set the first one, as those of the original do.
-        server("jmx.log4j.disable", "true", "for a log library that ZooKeeper had before");
-        server("jmx.log4j.mbean", null, "for a log library that ZooKeeper had before");
+        server("jmx.log4j.disable", "true", "a setting of Log4j, which ZooKeeper no longer uses");
+        server("jmx.log4j.mbean", null, "a setting of Log4j, which ZooKeeper no longer uses");
     }
 
     private void addTls() {
-        String detection = "how long a thread waits for the first bytes; here none does";
+        String detection = "the timeout for detecting a TLS handshake; Paddock does not block on that";
         server("ssl.handshakeDetectionTimeoutMillis", "5000", detection);
         server("ssl.quorum.handshakeDetectionTimeoutMillis", "5000", detection);
-        String reload = "whether new certificates are taken up; here they always are";
+        String reload = "a switch for reloading certificates; Paddock always reloads them";
         server("client.certReload", "false", reload);
         member(Scope.FILE, Form.FLAG, "sslQuorumReloadCertFiles", "false", reload);
         server(
                 "netty.server.outstandingHandshake.limit",
                 "-1",
-                "how many handshakes may be under way; here they hold up nobody else",
+                "the limit on concurrent TLS handshakes; in Paddock they do not block other clients",
                 "outstandingHandshake.limit");
     }
 

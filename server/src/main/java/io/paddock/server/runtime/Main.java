@@ -83,7 +83,7 @@ public final class Main {
             LOG.info("Reading configuration from: {}", args[0]);
             result = ServerConfigReader.read(Path.of(args[0]), System.getProperties());
         } else if (args.length == 2 && args[0].equals("--embedded")) {
-            LOG.info("No configuration file: running on the embedded default, data in {}", args[1]);
+            LOG.info("No configuration file: using the built-in defaults, data in {}", args[1]);
             result = ServerConfigReader.embedded(Path.of(args[1]), System.getProperties());
         } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
             return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
@@ -154,7 +154,7 @@ public final class Main {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "paddock-shutdown"));
         } catch (IllegalStateException endsAlready) {
             // Nobody was served yet, so there is nothing to end in order. What is on disk is as after any end.
-            LOG.info("Told to end while starting");
+            LOG.info("Shutdown was requested during startup");
             return null;
         }
         report(server);
@@ -180,7 +180,7 @@ public final class Main {
 
     private static void stop(PaddockServer server) {
         try {
-            LOG.info("Stopping: what clients were told is made durable, then the connections close");
+            LOG.info("Stopping: flushing the transaction log, then closing client connections");
             server.stop();
             LOG.info("Stopped");
         } catch (InterruptedException e) {
@@ -194,8 +194,7 @@ public final class Main {
             if (cause instanceof StorageFailure failure) {
                 LOG.error("Severe unrecoverable error, from thread : {}: {}", thread, failure.getMessage());
             } else {
-                LOG.error(
-                        "Severe unrecoverable error, from thread : {}. This is a defect of the server.", thread, cause);
+                LOG.error("Severe unrecoverable error, from thread : {}. This is a bug in Paddock.", thread, cause);
             }
             LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
         } finally {

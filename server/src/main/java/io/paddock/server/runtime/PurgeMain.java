@@ -92,7 +92,7 @@ public final class PurgeMain {
             }
             return 0;
         } catch (IOException e) {
-            err.println("The files cannot be listed or read, no more was removed: " + e);
+            err.println("Purge stopped: cannot list or read the data files: " + e);
             return 1;
         }
     }

@@ -6,7 +6,8 @@ public final class UnavailableScheme extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     UnavailableScheme(String scheme) {
-        super("Authentication scheme " + scheme + " is not available. Turn it on with authProvider.<any>=<its class>,"
-                + " or take it out of enforce.auth.schemes (sasl also stands for sessionRequireClientSASLAuth).");
+        super(
+                "Authentication scheme " + scheme + " is not available. Enable it with authProvider.<name>=<class>,"
+                        + " or remove it from enforce.auth.schemes. sessionRequireClientSASLAuth=true also requires the sasl scheme.");
     }
 }

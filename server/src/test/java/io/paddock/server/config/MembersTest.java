@@ -169,8 +169,8 @@ class MembersTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             portUnification=true          | Without ssl.quorum.keyStore.location only plaintext connections are accepted
-            oraclePath=/tmp/oracle        | no oracle
-            observerMasterPort=70000      | This is no port
+            oraclePath=/tmp/oracle        | oracle is ignored
+            observerMasterPort=70000      | This is not a valid port
             """)
     void aFeatureThatServersWorkWithoutIsWarnedAbout(String line, String text) throws IOException {
         Files.writeString(directory.resolve("myid"), "1\n");
@@ -243,9 +243,9 @@ class MembersTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            connectToLearnerMasterLimit=5      | connectToLearnerMasterLimit=0    | the ticks that connecting to the leader may take
+            connectToLearnerMasterLimit=5      | connectToLearnerMasterLimit=0    | the timeout for connecting to the leader, in ticks
             maxTimeToWaitForEpoch=1            | leader.maxTimeToWaitForEpoch=-1  | how long a new leader waits for a quorum
-            observer.reconnectDelayMs=9        | observer.reconnectDelayMs=0      | the pause before an observer connects to a leader again
+            observer.reconnectDelayMs=9        | observer.reconnectDelayMs=0      | the delay before an observer reconnects to a leader
             """)
     void aKeyWithoutEffectIsNamedOnceUnlessItSaysTheDefault(String line, String usual, String meaning)
             throws IOException {
@@ -517,7 +517,7 @@ class MembersTest {
             ::1:2888:3888      ~ with an IPv6 address in brackets: [::1]:2888:3888
             a:2888:x           ~ a port from 0 to 65535 instead of "x"
             a:1:2:voter        ~ participant or observer
-            a:1:2|b:1:2        ~ multiAddress.enabled=true, on all members
+            a:1:2|b:1:2        ~ multiAddress.enabled=true on all servers
             """)
     void whatIsWrongWithALineSaysWhatWouldBeRight(String line, String expected) throws IOException {
         assertThat(read("clientPort=1\nserver.1=" + line).problems())

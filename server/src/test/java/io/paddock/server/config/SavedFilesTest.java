@@ -78,8 +78,8 @@ class SavedFilesTest {
             dataDir=C:\\zk\\data       | zoo.cfg:1: A single backslash is dropped here (dataDir=C:zkdata; expected / or \\\\ in a path)
             dataDir=C:\\temp           | zoo.cfg:1: This path contains a control character
             dataDir=C:\\users          | zoo.cfg:1: Error processing
-            dataDir=/data\\            | zoo.cfg:2: This line has no effect: the one before ends with a backslash
-            dataDir=/data # here      | zoo.cfg:1: What stands behind # is part of the value (dataDir=/data # here; expected comments
+            dataDir=/data\\            | zoo.cfg:2: This line has no effect: it continues the previous line
+            dataDir=/data # here      | zoo.cfg:1: The text after # is part of the value (dataDir=/data # here; expected comments
             dataDir="/data"           | zoo.cfg:1: The quotes are part of the value
             dataDir=/data%00           | zoo.cfg:1: This line has NUL characters
             dataDir=/data%nmyid=1%a0   | (myid=1\\u00a0)
@@ -100,7 +100,7 @@ class SavedFilesTest {
         ConfigResult result = ServerConfigReader.read(file, new Properties());
         assertThat(result.problems())
                 .extracting(Problem::text)
-                .containsExactly("Nothing reads this key; did you mean clientPort?");
+                .containsExactly("Unknown key; did you mean clientPort?");
         ServerConfig config = ((ConfigResult.Accepted) result).config();
         assertThat(config.storage().dataDir()).isEqualTo(Path.of("/a:b c\\de"));
         assertThat(config.listen().clientAddress().getPort()).isEqualTo(2181);

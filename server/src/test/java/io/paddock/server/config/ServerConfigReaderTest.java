@@ -94,36 +94,36 @@ class ServerConfigReaderTest {
             snapCount=many                    | WARN  | This is not a whole number in range; the default 100000 is used
             autopurge.snapRetainCount=1       | WARN  | Invalid autopurge.snapRetainCount: 1. Defaulting to 3
             autopurge.purgeInterval=0         | INFO  | Purge task is not scheduled.
-            extendedTypesEnabled=yes          | WARN  | Only the word true counts as true; this is false
+            extendedTypesEnabled=yes          | WARN  | This is not a boolean; using false
             maxCnxns=-5                       | WARN  | maxCnxns is negative; no limit is set
             largeRequestThreshold=0           | WARN  | largeRequestThreshold must be positive or -1; no request counts as large
             nio.sessionlessCnxnTimeout=-1     | WARN  | sessionlessCnxnTimeout must be positive; the default 10000 is used
-            clientport=2182                   | WARN  | Nothing reads this key; did you mean clientPort?
-            autopurge.purgeinterval=1         | WARN  | Nothing reads this key; did you mean autopurge.purgeInterval?
-            snapCuont=7                       | WARN  | Nothing reads this key; did you mean snapCount?
-            my.own.thing=7                    | WARN  | Nothing reads this key
-            zookeeper.snapCount=77            | WARN  | Nothing reads this key; in the file it is written without prefix: snapCount
-            jute.maxbuffer=4194304            | WARN  | In the file this has no effect; give the server -Djute.maxbuffer=...
-            nio.numWorkerThreads=4            | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is the number of threads that work beside those of nio.numSelectorThreads
-            flushDelay=5                      | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is how long a group commit waits for company; here that is found out by itself
-            requestThrottleStallTime=10       | INFO  | Accepted, but this server has nothing that it would change: in ZooKeeper it is how often a request that waits looks again; here the next answer wakes it
-            throttled_op_wait_time=10         | INFO  | Without request_throttle_max_requests no request waits, and none is throttled
-            connection_throttle_freeze_time=1 | INFO  | Without connection_throttle_tokens no connect request is dropped at random
-            emulate353TTLNodes=true           | WARN  | TTL nodes are marked as 3.5.4 and later mark them, whatever this says
-            metricsProvider.httpport=7        | WARN  | Nothing reads this key; did you mean metricsProvider.httpPort?
+            clientport=2182                   | WARN  | Unknown key; did you mean clientPort?
+            autopurge.purgeinterval=1         | WARN  | Unknown key; did you mean autopurge.purgeInterval?
+            snapCuont=7                       | WARN  | Unknown key; did you mean snapCount?
+            my.own.thing=7                    | WARN  | Unknown key
+            zookeeper.snapCount=77            | WARN  | Unknown key; in the file, write it without the prefix: snapCount
+            jute.maxbuffer=4194304            | WARN  | This key has no effect in the file; start the server with -Djute.maxbuffer=...
+            nio.numWorkerThreads=4            | INFO  | This setting has no effect in Paddock: in ZooKeeper it is the number of NIO worker threads; Paddock uses only nio.numSelectorThreads
+            flushDelay=5                      | INFO  | This setting has no effect in Paddock: in ZooKeeper it is the delay of a group commit; Paddock adapts it automatically
+            requestThrottleStallTime=10       | INFO  | This setting has no effect in Paddock: in ZooKeeper it is the polling interval of a throttled request; Paddock does not poll
+            throttled_op_wait_time=10         | INFO  | This setting has no effect without request_throttle_max_requests
+            connection_throttle_freeze_time=1 | INFO  | This setting has no effect without connection_throttle_tokens
+            emulate353TTLNodes=true           | WARN  | This setting has no effect; Paddock uses the TTL format of 3.5.4 and later
+            metricsProvider.httpport=7        | WARN  | Unknown key; did you mean metricsProvider.httpPort?
             client.portUnification=true       | WARN  | Without ssl.keyStore.location only plaintext connections are accepted
             nio.numSelectorThreads=0          | WARN  | numSelectorThreads must be at least 1; using the default
             nio.numSelectorThreads=many       | WARN  | This is not a whole number in range; the default 0 is used
             watchManagerName=a.B              | WARN  | Custom watch managers are not supported; using the built-in watch manager
             metricsProvider.className=a.B     | ERROR | Custom metrics providers are not supported; using the default provider
             metricsProvider.httpPort=x        | WARN  | This is not a whole number in range; the default 7000 is used
-            metricsProvider.exportJvmInfo=no  | WARN  | Only the word true counts as true; this is false
+            metricsProvider.exportJvmInfo=no  | WARN  | This is not a boolean; using false
             connectionDropIncrease=often      | WARN  | This is not a number; using the default 0.02
             dataLogDir=/a\\tb                 | WARN  | This path contains a control character
-            ssl.x509.clientCertIdType=mail    | WARN  | A certificate has no mail by which a client is known
-            ssl.x509.clientCertIdType=SAN     | WARN  | It is not said which kind of alternative name a client is known by
+            ssl.x509.clientCertIdType=mail    | WARN  | Unknown client certificate ID type mail
+            ssl.x509.clientCertIdType=SAN     | WARN  | The type of the subject alternative name is missing or invalid
             tickTime=-1                       | WARN  | tickTime is negative; using 3000
-            audit.impl.class=a.B              | ERROR | Other audit loggers cannot be loaded; audit events go to the logger org.apache.zookeeper.audit.Slf4jAuditLogger
+            audit.impl.class=a.B              | ERROR | Custom audit loggers are not supported; audit events go to the logger org.apache.zookeeper.audit.Slf4jAuditLogger
             """)
     void aDoubtfulEntryIsAcceptedAndReportedOnce(String entry, Severity severity, String text) throws IOException {
         ConfigResult result = read(SMALLEST + entry);

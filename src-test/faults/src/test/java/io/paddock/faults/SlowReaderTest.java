@@ -94,7 +94,7 @@ class SlowReaderTest {
                 other.isServed();
                 Printed printed = Printed.by(server);
                 assertThat(printed.errors()).isEmpty();
-                assertThat(printed.warnings()).anyMatch(line -> line.contains("that it does not take"));
+                assertThat(printed.warnings()).anyMatch(line -> line.contains("a client that is not reading"));
                 RawClient.Session session = deaf.get(0).session();
                 try (RawClient back = RawClient.resume(server.port(), session, 0)) {
                     assertThat(back.session().id()).as("its session lives").isEqualTo(session.id());

@@ -38,7 +38,7 @@ class ForeignAddressTest {
                         "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")
                 .config("metricsProvider.httpHost", "127.0.0.1")
                 .config("metricsProvider.httpPort", "0")
-                .config("standaloneEnabled", "false")
+                .config("standaloneEnabled", Boolean.toString(!key.equals("server.1")))
                 .config("server.1", "127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one())
                 .config(key, value);
         Files.writeString(Files.createDirectories(setup.dataDir()).resolve("myid"), "1");

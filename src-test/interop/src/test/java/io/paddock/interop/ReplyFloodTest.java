@@ -116,7 +116,8 @@ class ReplyFloodTest {
 
             Eventually.eventually(
                     Duration.ofSeconds(25),
-                    () -> assertThat(server.log()).contains("long replies to other clients wait for that room"));
+                    () -> assertThat(server.log())
+                            .contains("large responses to other clients are waiting for that memory"));
             assertThat(other.call(Op.GET_DATA, Requests.read("/long", false)).err())
                     .isZero();
         }

@@ -98,7 +98,7 @@ public final class ClientListeners {
         InetSocketAddress nextSecure = ofSecure.apply(secure.wanted);
         if (nextSecure != null && secure.tls == null) {
             LOG.error(
-                    "Clients with TLS are to connect to {}, as the members say, but this server was started without stores for them."
+                    "Cannot open the secure client port {} of the new ensemble configuration: this server was started without a key store."
                             + " Its ports stay as they are. Set ssl.keyStore.location and ssl.trustStore.location, and restart it",
                     nextSecure);
             return;
@@ -154,7 +154,7 @@ public final class ClientListeners {
             move.listener.bound = null;
             move.listener.wanted = null;
             LOG.error(
-                    "The client port {} cannot be opened again: {}. Free it, and restart this server",
+                    "Cannot reopen the client port {}: {}. Free the port and restart this server",
                     move.from,
                     e.getMessage());
         }
@@ -162,7 +162,7 @@ public final class ClientListeners {
 
     private InetSocketAddress bind(Listener listener, InetSocketAddress address) throws IOException {
         if (address != null && address.isUnresolved()) {
-            throw new IOException("the name " + address.getHostString() + " is unknown");
+            throw new IOException("DNS lookup of " + address.getHostString() + " failed");
         }
         for (int tries = 1; ; tries++) {
             try {

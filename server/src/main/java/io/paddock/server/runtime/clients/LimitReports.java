@@ -77,32 +77,31 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void replyOverFrameLimit(OpCode type, Path path, int bytes) {
-        longReplies.warn("The reply to " + type + (path == null ? "" : " of " + path) + " has " + bytes
-                + " bytes and was sent whole, but clients whose jute.maxbuffer is " + frameBytesMax
-                + " as here close the connection and never get it. Give the clients a larger jute.maxbuffer, or keep less"
-                + " in this znode.");
+        longReplies.warn(
+                "The reply to " + type + (path == null ? "" : " of " + path) + " has " + bytes
+                        + " bytes. It was sent, but a client with this server's jute.maxbuffer (" + frameBytesMax
+                        + ") closes the connection instead of reading it. Raise jute.maxbuffer on the clients, or store less in this znode.");
     }
 
     @Override
     public void replyRefused(int bytes) {
-        longReplies.warn("A multiRead asked for more than " + bytes + " bytes, and its connection was closed. Let the"
-                + " client ask for less at once, or give the server a larger heap.");
+        longReplies.warn("Closed a connection whose multiRead response would exceed " + bytes
+                + " bytes. Read less in one request, or give the server a larger heap.");
     }
 
     @Override
     public void overtakenReadRefused() {
         longReplies.warn(
-                "A znode became long while many reads of it waited between writes. Their replies would grow by more than a"
-                        + " 16th of the heap, so a connection was closed. Let clients have fewer requests under way, or give the server a larger heap.");
+                "Closed a connection: a znode grew while many reads of it were queued, and the responses would grow by more than 1/16 of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
     }
 
     @Override
     public void watchersCutOff(Collection<Connection> watchers) {
-        cutOff.warn("Znodes change faster than their watchers can be told, so the " + watchers.size()
-                + " connections with the most events were closed, among them that of "
-                + ClientPort.remoteOf(watchers.iterator().next())
-                + ". Their sessions stay. Let persistent watches cover"
-                + " less, or spread their clients over more servers.");
+        cutOff.warn(
+                "Watch events are produced faster than clients read them. Closed the " + watchers.size()
+                        + " connections with the most events, including "
+                        + ClientPort.remoteOf(watchers.iterator().next())
+                        + ". Their sessions remain valid. Narrow the persistent watches, or spread the clients over more servers.");
     }
 
     @Override

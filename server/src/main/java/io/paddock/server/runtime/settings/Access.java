@@ -37,7 +37,9 @@ public record Access(
     public static Access of(AccessConfig config, SaslConfig sasl, TlsConfig tls) {
         AuthOptions options = AuthOptions.of(config, tls.clients() != null, tls.clientName() == null);
         for (String provider : AuthOptions.unknownProviders(config)) {
-            LOG.warn("Problems loading {}: providers of others cannot be used, their scheme does not exist", provider);
+            LOG.warn(
+                    "Problems loading {}: custom authentication providers are not supported, so its scheme is not available",
+                    provider);
         }
         AuthPackets packets = new AuthPackets(options);
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();
@@ -84,9 +86,9 @@ public record Access(
                 String shown = scheme != null && scheme.matches("digest|ip|sasl|x509|world|auth|ensemble")
                         ? "scheme " + scheme
                         : "an unknown scheme";
-                refused.warn("Client " + address(identities) + " failed to authenticate by " + shown
-                        + ": this server does not have it for addauth, or does not take what came with it, or the identities of"
-                        + " the connection would be longer than " + AuthPackets.IDENTITIES_BYTES_MAX + " bytes");
+                refused.warn("Client " + address(identities) + " failed to authenticate with " + shown
+                        + ": the scheme is not available for addauth, the credentials are invalid, or the connection's identities would exceed "
+                        + AuthPackets.IDENTITIES_BYTES_MAX + " bytes");
             }
             return new Verdict(
                     decision.outcome() == Decision.Outcome.ACCEPTED,
@@ -102,7 +104,7 @@ public record Access(
                         + identities.stream().map(AuthId::scheme).distinct().toList()
                         + " does not match with any of the expected authentication scheme " + enforced
                         + ", closing session. Client "
-                        + address(identities) + " has to log in before its first request");
+                        + address(identities) + " must authenticate before its first request");
             }
             return may;
         }

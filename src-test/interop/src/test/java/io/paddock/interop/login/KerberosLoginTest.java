@@ -132,7 +132,7 @@ class KerberosLoginTest {
                 .open()) {
             ClientException failure = (ClientException)
                     client.exists("/").handle((stat, why) -> why).join();
-            assertThat(failure).hasMessageContaining("the KDC does not know the principal of the server");
+            assertThat(failure).hasMessageContaining("the KDC does not know the server's principal");
         }
     }
 
@@ -140,7 +140,7 @@ class KerberosLoginTest {
     @CsvSource({
         "none.keytab, true,  none.keytab is missing",
         "none.keytab, false, none.keytab is missing",
-        "Bob.keytab,  false, Bob.keytab has no key of zookeeper/localhost"
+        "Bob.keytab,  false, Bob.keytab has no key for zookeeper/localhost"
     })
     void aKeyTableWithoutTheKeyIsNamedAtOnce(String table, boolean initiator, String complaint) throws Exception {
         String section = """

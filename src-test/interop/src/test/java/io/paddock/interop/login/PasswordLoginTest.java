@@ -133,7 +133,7 @@ class PasswordLoginTest {
                         .contains("Client /127.0.0.1:", "section Server of " + jaas.path())
                         .contains(
                                 section.equals("Wrong")
-                                        ? "user 'bob' gave another password"
+                                        ? "user 'bob' sent a wrong password"
                                         : "user 'carol' is not in");
                 assertThat(server.log()).doesNotContain("-secret").doesNotContain("\tat ");
             }
@@ -194,7 +194,7 @@ class PasswordLoginTest {
                 ClientException failure = (ClientException)
                         stranger.exists("/").handle((stat, why) -> why).join();
                 assertThat(failure.error()).isEqualTo(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
-                assertThat(server.log()).contains("scheme [sasl], closing session. Client 127.0.0.1 has to log in");
+                assertThat(server.log()).contains("scheme [sasl], closing session. Client 127.0.0.1 must authenticate");
             }
         }
     }
@@ -204,7 +204,7 @@ class PasswordLoginTest {
         try (RawClient client = RawClient.session(ours.port())) {
             client.call(OpCode.SASL.code(), Requests.sasl("\0bob\0bob-secret".getBytes(StandardCharsets.UTF_8)));
             assertThat(ours.log())
-                    .contains("this server takes DIGEST-MD5 alone")
+                    .contains("this server accepts only DIGEST-MD5")
                     .doesNotContain("bob-secret");
         }
     }
@@ -215,7 +215,7 @@ class PasswordLoginTest {
                 Client.builder(ours.connectString()).auth("hunter2", "digest").open()) {
             assertThat(client.exists("/").handle((stat, why) -> why).join()).isNotNull();
             assertThat(ours.log())
-                    .contains("Client 127.0.0.1 failed to authenticate by an unknown scheme")
+                    .contains("Client 127.0.0.1 failed to authenticate with an unknown scheme")
                     .doesNotContain("hunter2");
         }
     }

@@ -121,7 +121,7 @@ class PeerLoginTest {
             assertThat(ensemble.mode(3)).isNull();
             assertThat(ensemble.server(1).log() + ensemble.server(2).log())
                     .contains(
-                            "SASL authentication failed: user 'peer' gave another password than section QuorumServer of "
+                            "SASL authentication failed: user 'peer' sent a wrong password; see section QuorumServer of "
                                     + jaas);
         }
     }

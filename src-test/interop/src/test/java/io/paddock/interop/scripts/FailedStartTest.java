@@ -28,7 +28,7 @@ class FailedStartTest extends WithOneServer {
                 .contains("zoo.cfg:6: For input string: \"soon\"")
                 .contains("zoo.cfg:7: For input string: \"many\"")
                 .contains("Invalid config, exiting abnormally\n")
-                .contains("The server ended with exit code 2. All that it said is in "
+                .contains("The server exited with exit code 2. Its full output is in "
                         + paddock.outFile(paddock.home().resolve("logs")) + "\n");
         assertThat(server.pidFile()).doesNotExist();
     }

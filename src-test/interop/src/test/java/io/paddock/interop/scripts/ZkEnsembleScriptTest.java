@@ -48,13 +48,13 @@ class ZkEnsembleScriptTest {
         assertThat(alone.exitCode()).isZero();
         assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock-ensemble/server1/data")))
                 .isEqualTo("rwx------");
-        assertThat(alone.out()).contains("It takes two of the three to serve: start another.");
+        assertThat(alone.out()).contains("A quorum needs 2 of the 3 servers: start another one.");
 
         Outcome all = ensemble("--port", port, "start");
         assertThat(all.exitCode()).isZero();
         assertThat(all.out())
                 .contains("already running")
-                .doesNotContain("It takes two")
+                .doesNotContain("A quorum needs")
                 .doesNotContain("Not serving yet");
         assertThat(ensemble("status").exitCode()).isZero(); // Its start has waited for that.
         eventually(

@@ -98,7 +98,7 @@ class ZkServerInitializeScriptTest {
         Outcome forced = initialize("--force", "--configfile=" + server.file(), "--myid", "2");
 
         assertThat(forced.exitCode()).isZero();
-        assertThat(forced.out()).contains("quarantine-N in " + data + " stay");
+        assertThat(forced.out()).contains("Keeping the quarantine-N folders in " + data);
         assertThat(kept).exists();
         assertThat(data.toFile().list()).containsExactly("quarantine-2");
     }

@@ -95,7 +95,7 @@ class ZkServerScriptTest extends WithOneServer {
         Outcome stop = paddock.zkServer("stop", server.file().toString());
         assertThat(stop.exitCode()).isZero();
         assertThat(stop.out()).isEqualTo("Stopping zookeeper ... STOPPED\n");
-        assertThat(stop.err()).contains("Process '" + process.pid() + "'").contains("is gone");
+        assertThat(stop.err()).contains("Process '" + process.pid() + "'").contains("is not running");
         assertThat(server.pidFile()).doesNotExist();
     }
 
@@ -167,7 +167,7 @@ class ZkServerScriptTest extends WithOneServer {
         assertThat(start.exitCode()).isZero();
         assertThat(start.out()).isEqualTo("Starting zookeeper ... STARTED\n");
         assertThat(start.err())
-                .contains("Process " + server.pid() + " runs but does not serve after 0 s; loading a large database");
+                .contains("Process " + server.pid() + " is running but not serving after 0 s. It may be loading");
         Eventually.eventually(
                 Duration.ofSeconds(60),
                 () -> assertThat(FourLetterWord.ask(server.port(), "srvr")).contains("Mode: standalone"));

@@ -108,7 +108,7 @@ class OurClientOverTlsTest {
             assertRefused(setup.connectString(), tls, "failed hostname verification");
             assertThat(whoAmI(setup.connectString(), tls.withoutNameCheck())).isEqualTo("ip:127.0.0.1");
             assertRefused("localhost:" + server.port(), tls, "closed the connection during the TLS handshake");
-            assertThat(server.log()).contains("it speaks TLS, and this port does not");
+            assertThat(server.log()).contains("sent a TLS handshake to a plaintext port");
         }
         Instant yesterday = Instant.now().minus(1, ChronoUnit.DAYS);
         setup.store(
