@@ -1,7 +1,6 @@
 package io.paddock.server.runtime;
 
 import io.paddock.common.NameMemory;
-import io.paddock.common.tls.TlsProblem;
 import io.paddock.server.admin.jmx.OnDemandBuilder;
 import io.paddock.server.auth.UnusableLogin;
 import io.paddock.server.clientport.ClientPort;
@@ -135,9 +134,6 @@ public final class Main {
         } catch (UnavailableScheme | UnusableLogin e) {
             LOG.error("{}", e.getMessage());
             System.err.println(USAGE);
-            return ExitCode.INVALID_INVOCATION;
-        } catch (TlsProblem e) {
-            LOG.error("Invalid config, exiting abnormally: {}", e.getMessage());
             return ExitCode.INVALID_INVOCATION;
         } catch (UnusableDirectory e) {
             LOG.error("{}", e.getMessage());
