@@ -87,9 +87,13 @@ public final class MemberFiles {
             Files.copy(file, beside(".bak"));
         }
         Peer self = members.peer(sid);
+        Peer former = before.peer(sid);
+        // The new line may name a host that this server cannot bind, such as a service address.
+        boolean losesWildcard = former != null && former.hasWildcard() && self != null && !self.hasWildcard();
+        String listenOnAll = Keys.QUORUM_LISTEN_ON_ALL.name();
         Set<String> kept = new HashSet<>();
         String rest = PropertyLines.without(text, key -> {
-            boolean replaced = isReplaced(key, self);
+            boolean replaced = isReplaced(key, self) || (losesWildcard && key.equals(listenOnAll));
             if (!replaced) {
                 kept.add(key);
             }
@@ -97,7 +101,8 @@ public final class MemberFiles {
         });
         String path = TextFile.propertyValue(dynamic.toString());
         String all = rest + (rest.isEmpty() || rest.endsWith("\n") ? "" : "\n")
-                + (self == null ? clients(before.peer(sid), kept) : "")
+                + (self == null ? clients(former, kept) : "")
+                + (losesWildcard ? listenOnAll + "=true\n" : "")
                 + Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path + "\n";
         replace(file, TextFile.forProperties(all), StandardCharsets.ISO_8859_1);
         keys = kept;

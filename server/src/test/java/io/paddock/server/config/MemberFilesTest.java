@@ -49,6 +49,18 @@ class MemberFilesTest {
         assertThat(files.namesSecureClientPort()).isTrue();
     }
 
+    /** The host that the others use may be a service address or behind NAT, which this server cannot bind. */
+    @Test
+    void aServerWhoseWildcardIsReplacedByAHostStillListensOnAllAddressesAfterARestart() throws IOException {
+        Path file = written("quorumListenOnAllIPs=false\n");
+        MemberFiles files = new MemberFiles(file, 1);
+        files.activate(CHANGED, EnsembleText.read(MEMBERS.replace("10.0.0.1", "0.0.0.0")));
+        files.activate(CHANGED, CHANGED);
+        assertThat(Files.readAllLines(file))
+                .filteredOn(line -> line.startsWith("quorumListenOnAllIPs"))
+                .containsExactly("quorumListenOnAllIPs=true");
+    }
+
     @Test
     void aRestartBeginsWithWhatWasInForce() throws IOException {
         String settings = "# Ours: do not touch\nreconfigEnabled=true\ninitLimit=10\nsyncLimit=5\ndataDir="
