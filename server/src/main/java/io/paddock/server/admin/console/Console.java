@@ -98,7 +98,7 @@ public final class Console implements WebPages {
             }
             gate.checkOrigin(request);
             String question = path.substring(QUESTIONS.length());
-            Sender sender = Sender.of(channel).behindProxy(request.headers(), access);
+            Sender sender = Sender.of(channel).unidentifiedBehindProxy(request.headers(), access);
             if (question.equals("live")) {
                 tree.checkPossible(sender);
                 return CompletableFuture.completedFuture(visits.begin(sender.address(), port).stream());

@@ -37,17 +37,30 @@ public record Sender(InetSocketAddress address, InetAddress serverAddress, List<
      * {@code X-Forwarded-For}. The client can write all the addresses before it.
      */
     public Sender behindProxy(HttpHeaders headers, AccessConfig access) {
-        List<String> lines = headers.getAll(FORWARDED_FOR);
-        if (!access.trustForwardedFor() || lines.isEmpty()) {
+        if (!isForwarded(headers, access)) {
             return this;
         }
+        List<String> lines = headers.getAll(FORWARDED_FOR);
         String line = lines.get(lines.size() - 1);
         String last = line.substring(line.lastIndexOf(',') + 1).strip();
         InetAddress client = NetUtil.createInetAddressFromIpAddressString(last);
-        return new Sender(
-                new InetSocketAddress(client == null ? UNKNOWN : client, address.getPort()),
-                serverAddress,
-                certificates);
+        return from(client == null ? UNKNOWN : client);
+    }
+
+    /**
+     * Returns this sender without its address if it is a proxy. A session must not get the {@code ip} permissions of the proxy. It
+     * must not get those of the forwarded address either: a local process can write the header, and the client port ignores it.
+     */
+    public Sender unidentifiedBehindProxy(HttpHeaders headers, AccessConfig access) {
+        return isForwarded(headers, access) ? from(UNKNOWN) : this;
+    }
+
+    private static boolean isForwarded(HttpHeaders headers, AccessConfig access) {
+        return access.trustForwardedFor() && headers.contains(FORWARDED_FOR);
+    }
+
+    private Sender from(InetAddress client) {
+        return new Sender(new InetSocketAddress(client, address.getPort()), serverAddress, certificates);
     }
 
     private static List<X509Certificate> certificates(Channel channel) {

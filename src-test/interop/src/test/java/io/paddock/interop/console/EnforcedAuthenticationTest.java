@@ -58,11 +58,11 @@ class EnforcedAuthenticationTest {
     }
 
     @Test
-    void aBrowserBehindATrustedProxyDoesNotGetTheProxysIpPermissions() throws Exception {
+    void aForwardedRequestGetsNeitherTheProxysNorTheForwardedIpPermissions() throws Exception {
         try (ConsoleServer server = new ConsoleServer("IPAuthenticationProvider.usexforwardedfor=true");
                 Client client = Client.open(server.connectString());
                 Page direct = new Page(server.url());
-                Page proxied = new Page(server.url(), "X-Forwarded-For", "127.0.0.1, 192.0.2.7")) {
+                Page proxied = new Page(server.url(), "X-Forwarded-For", "192.0.2.7, 127.0.0.1")) {
             client.blocking().setAcl("/", List.of(new Acl(Acl.ALL, new AuthId("ip", "127.0.0.1"))), -1);
 
             assertThat(direct.ask("children", "path", "/").has("rows")).isTrue();
