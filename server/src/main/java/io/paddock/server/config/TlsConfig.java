@@ -5,9 +5,8 @@ import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.common.tls.TlsSettings.ClientCertificate;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Who speaks TLS, and with what (operations, section 5).
@@ -33,7 +32,7 @@ public record TlsConfig(
 
     private static final String SCHEME = "x509";
     private static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
-    private static final Set<String> MEANS_FALSE = Set.of("no", "off", "0");
+    private static final Pattern MEANS_FALSE = Pattern.compile("(?i)[\"']?(false|no|off|0)[\"']?;?\\s*(#.*)?");
 
     /** With handshakes at any time. */
     public TlsConfig(
@@ -161,7 +160,7 @@ public record TlsConfig(
             case "allowReverseDnsLookup" -> "false";
             // ZooKeeper reads every other value as false. That is kept only where the operator clearly meant it.
             case "hostnameVerification", "clientHostnameVerification", "crl", "ocsp" ->
-                String.valueOf(!MEANS_FALSE.contains(invalid.strip().toLowerCase(Locale.ROOT)));
+                String.valueOf(!MEANS_FALSE.matcher(invalid.strip()).matches());
             default -> null;
         };
     }

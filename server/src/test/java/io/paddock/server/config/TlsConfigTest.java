@@ -66,7 +66,16 @@ class TlsConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"yes, true", "ture, true", "no, false", "OFF, false", "0, false"})
+    @CsvSource({
+        "yes, true",
+        "ture, true",
+        "no, false",
+        "OFF, false",
+        "0, false",
+        "false # not here, false",
+        "\"false\", false",
+        "true # false, true"
+    })
     void anInvalidBooleanTurnsACheckOffOnlyIfItClearlyMeansThat(String value, boolean checks) throws IOException {
         TlsSettings tls = tls(read(
                         WORKING,
