@@ -74,11 +74,8 @@ if [ ! -f "$data/myid" ]; then
 fi
 
 # The AdminServer answers at the container's address, without the commands that download or replace all znodes. Keys in
-# zoo.cfg and later flags override these defaults. An operator who sets the address gets the server's own defaults.
-if ! grep -qs '^[[:space:]]*admin\.serverAddress' "$folder/zoo.cfg" \
-  && [[ "${SERVER_JVMFLAGS-} ${JVMFLAGS-}" != *-Dzookeeper.admin.serverAddress=* ]]; then
-  defaults="-Dzookeeper.admin.serverAddress=0.0.0.0 -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false"
-  export SERVER_JVMFLAGS="$defaults ${SERVER_JVMFLAGS-}"
-fi
+# zoo.cfg and later flags override these defaults.
+defaults="-Dzookeeper.admin.serverAddress=0.0.0.0 -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false"
+export SERVER_JVMFLAGS="$defaults ${SERVER_JVMFLAGS-}"
 
 exec "$@"

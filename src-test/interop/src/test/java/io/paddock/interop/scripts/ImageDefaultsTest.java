@@ -39,18 +39,10 @@ class ImageDefaultsTest extends WithOneServer {
     @Test
     void theAdminServerIsReachableWithoutSnapshotAndRestore() throws IOException {
         environment.put("SERVER_JVMFLAGS", "-Dlater=flag");
+        environment.put("ZOO_CFG_EXTRA", "admin.serverAddress=0.0.0.0");
         assertThat(serverFlags())
                 .isEqualTo("-Dzookeeper.admin.serverAddress=0.0.0.0 -Dzookeeper.admin.snapshot.enabled=false"
                         + " -Dzookeeper.admin.restore.enabled=false -Dlater=flag\n");
-    }
-
-    @Test
-    void anOperatorWhoSetsTheAdminAddressKeepsTheServersDefaults() throws IOException {
-        environment.put("JVMFLAGS", "-Dzookeeper.admin.serverAddress=127.0.0.1");
-        assertThat(serverFlags()).doesNotContain("admin");
-        environment.remove("JVMFLAGS");
-        Files.writeString(conf.resolve("zoo.cfg"), "admin.serverAddress=127.0.0.1\n");
-        assertThat(serverFlags()).doesNotContain("admin");
     }
 
     @Test
