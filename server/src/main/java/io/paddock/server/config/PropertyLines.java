@@ -83,8 +83,9 @@ final class PropertyLines {
     /** What the format allows and nobody means: files that are damaged, and Windows paths, whose backslashes are escapes. */
     private void checkMeaning(Setting setting, String entry, int firstLine) {
         if (entry.indexOf('\0') >= 0) {
+            // A crash can replace the end of a file with NULs. The lost lines may be the members or the access rules.
             String text = "This line has NUL characters: the file may be corrupt";
-            problems.add(new Problem(Problem.Severity.ERROR, setting, text, null));
+            problems.add(new Problem(Problem.Severity.INVALID, setting, text, null));
         }
         if (DROPPED_BACKSLASH.matcher(entry).lookingAt()) {
             String text = "A single backslash is dropped here";

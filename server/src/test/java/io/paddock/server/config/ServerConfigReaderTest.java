@@ -330,9 +330,12 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void nulCharactersAreReportedAndTheServerStarts() throws IOException {
-        assertThat(accepted(SMALLEST + "tickTime=1234\0\n\0\0\0").sessions().tickMs())
-                .isEqualTo(1234);
+    void aFileWhoseEndWasReplacedByNulCharactersIsRefused() throws IOException {
+        Path file = Files.writeString(directory.resolve("torn.cfg"), SMALLEST + "\0\0\0");
+        assertThat(ServerConfigReader.read(file, new Properties()).problems())
+                .filteredOn(problem -> problem.severity().refuses())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.sentence()).contains("NUL characters"));
     }
 
     @Test
