@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Three servers on this machine, as a demonstration: each with its own configuration, data and log below one folder. An
-# ensemble for work has its servers on machines of their own, see docs/operations/ensemble.md.
+# ensemble for work has its servers on machines of their own, see docs/start/first-ensemble.md.
 
 [ -n "${BASH_VERSION-}" ] || exec bash "$0" "$@" # For "sh zk....sh" where sh is another shell.
 

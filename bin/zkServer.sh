@@ -139,10 +139,13 @@ find_command() {
   local name=zookeeper-$USER-server-$HOSTNAME
   out_file=$ZOO_LOG_DIR/$name.out
   log_file=${ZOO_LOG_FILE:-$name.log}
-  # Process 1 of a container ignores its own kill -9, so the JVM is also told to exit. It creates heap dumps with mode 600.
+  # Process 1 of a container ignores its own kill -9, so there the JVM is told to exit. Elsewhere that exit code, 3, would tell
+  # a supervisor not to restart the server. The JVM creates heap dumps with mode 600.
+  local exit_flag=
+  [ $$ != 1 ] || exit_flag=-XX:+ExitOnOutOfMemoryError
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file"
-    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" -XX:+ExitOnOutOfMemoryError
+    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" $exit_flag
     $native_access "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}"
     -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
