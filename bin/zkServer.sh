@@ -365,7 +365,7 @@ status() {
     printf '%s\n' "$mode"
     return
   fi
-  if $ssl; then
+  if $ssl && [ "$code" -ne 0 ]; then
     printf '%s\n' "The client port is a TLS port." \
       "To connect, this command needs the trust store, and the key store if" \
       "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \

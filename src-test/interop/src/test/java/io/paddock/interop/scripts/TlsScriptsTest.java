@@ -13,6 +13,8 @@ import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,30 @@ class TlsScriptsTest {
         Outcome status = paddock.zkServer(
                 Map.of("CLIENT_JVMFLAGS", flags), "status", secure.file().toString());
         assertThat(status.out()).endsWith("Mode: standalone\n");
+    }
+
+    @Test
+    void statusOfAMemberWithoutQuorumDoesNotBlameWorkingStores() throws IOException {
+        Installed.Configured member = paddock.configured("member");
+        Files.writeString(Files.createDirectories(member.data()).resolve("myid"), "1");
+        List<String> lines = new ArrayList<>(List.of(
+                "dataDir=" + member.data(),
+                "initLimit=10\nsyncLimit=5\nadmin.enableServer=false",
+                "secureClientPortAddress=127.0.0.1\nsecureClientPort=" + member.port(),
+                "ssl.keyStore.location=" + own.resolveSibling("server.pem"),
+                "ssl.trustStore.location=" + trusted));
+        for (int id = 1; id <= 3; id++) {
+            lines.add("server." + id + "=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
+        }
+        Files.write(member.file(), lines);
+        String flags = "-Dzookeeper.ssl.keyStore.location=" + own + " -Dzookeeper.ssl.trustStore.location=" + trusted;
+        Map<String, String> variables = Map.of("CLIENT_JVMFLAGS", flags);
+        assertThat(paddock.zkServer(variables, "start", member.file().toString())
+                        .exitCode())
+                .isZero();
+        Outcome status = paddock.zkServer(variables, "status", member.file().toString());
+        assertThat(status.err()).contains("not currently serving");
+        assertThat(status.out()).doesNotContain("trust store");
     }
 
     @Test
