@@ -34,12 +34,14 @@ public final class BackupMain {
     private final PrintStream out;
     private final PrintStream err;
     private final BackupFolder.Locking locking;
+    private final FileTimes fileTimes;
 
     BackupMain(PrintStream out, PrintStream err) {
-        this(out, err, file -> file.tryLock() != null);
+        this(out, err, file -> file.tryLock() != null, FileTimes::ofFileSystem);
     }
 
-    BackupMain(PrintStream out, PrintStream err, BackupFolder.Locking locking) {
+    BackupMain(PrintStream out, PrintStream err, BackupFolder.Locking locking, FileTimes fileTimes) {
+        this.fileTimes = fileTimes;
         this.locking = locking;
         this.out = out;
         this.err = err;
@@ -88,7 +90,7 @@ public final class BackupMain {
             assert lock != null;
             Pace pace = new Pace(call.megabytesPerSecond() << 20);
             Taking.Taken taken = new Taking(
-                            folder, call.directories(), call.committedZxid(), call.committedAtMs(), pace)
+                            folder, call.directories(), call.committedZxid(), call.committedAtMs(), pace, fileTimes)
                     .run(call.whole());
             out.println(Taking.summary(taken));
             if (call.keep() > 0) {

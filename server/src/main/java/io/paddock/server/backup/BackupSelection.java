@@ -22,25 +22,18 @@ final class BackupSelection {
         return moment.isTime() ? byTime(backups, moment) : byZxid(backups, moment);
     }
 
-    /**
-     * The period that starts last wins. Periods of different histories overlap only after a restore was undone, and then the
-     * restored history is the one that started later.
-     */
     private static Backup byTime(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
-        Backup best = null;
-        long bestFromMs = Long.MIN_VALUE;
+        List<Backup> covering = new ArrayList<>();
         for (Backup backup : backups) {
-            Period period = Period.of(backup);
-            if (period.contains(moment.timeMs()) && period.fromMs() >= bestFromMs) {
-                best = backup;
-                bestFromMs = period.fromMs();
+            if (Period.of(backup).contains(moment.timeMs())) {
+                covering.add(backup);
             }
         }
-        if (best == null) {
+        if (covering.isEmpty()) {
             throw new BackupProblem(
                     "No backup covers " + moment + ", so the state at that time is unknown." + choices(backups));
         }
-        return best;
+        return covering.size() == 1 ? covering.get(0) : unambiguous(covering, moment);
     }
 
     private static Backup byZxid(List<Backup> backups, Moment moment) throws BackupProblem, IOException {
@@ -64,7 +57,10 @@ final class BackupSelection {
         throw new BackupProblem("No backup contains zxid " + moment + "." + choices(backups));
     }
 
-    /** A server that starts again with an empty data directory uses the same zxids for other transactions. */
+    /**
+     * A server that starts again with an empty data directory uses the same zxids for other transactions. The times of two
+     * histories can overlap in backups of earlier releases, and in backups that were copied into one folder.
+     */
     private static Backup unambiguous(List<Backup> holding, Moment moment) throws BackupProblem, IOException {
         Backup newest = holding.get(holding.size() - 1);
         List<Backup> usable = new ArrayList<>();
@@ -78,8 +74,9 @@ final class BackupSelection {
             }
         }
         if (digests.stream().distinct().count() > 1) {
-            throw new BackupProblem("Zxid " + moment + " is ambiguous: the backups have different states for it."
-                    + " Use --time, or name the folder of one backup:" + lines(usable));
+            throw new BackupProblem((moment.isTime() ? "The time " : "Zxid ") + moment
+                    + " is ambiguous: the backups have different states for it." + " Use "
+                    + (moment.isTime() ? "--zxid" : "--time") + ", or name the folder of one backup:" + lines(usable));
         }
         return usable.isEmpty() ? newest : usable.get(usable.size() - 1);
     }
@@ -99,10 +96,18 @@ final class BackupSelection {
 
     /** Returns the folder of a backup and the range of zxids and times that it can restore. */
     static String describe(Backup backup) throws IOException {
-        Period period = Period.of(backup);
-        return backup.folder() + "  " + Zxid.toHex(backup.manifest().first().zxid()) + " ("
-                + (period.isEmpty() ? "unknown" : period.start()) + ") to "
-                + Zxid.toHex(backup.manifest().last().zxid()) + " (" + (period.isEmpty() ? "unknown" : period.end())
-                + ")";
+        List<Period.Range> ranges = Period.of(backup).ranges().stream()
+                .filter(range -> !range.isEmpty())
+                .toList();
+        StringBuilder text = new StringBuilder(backup.folder() + "  "
+                + Zxid.toHex(backup.manifest().first().zxid()) + " ("
+                + (ranges.isEmpty() ? "unknown" : ranges.get(0).start()) + ") to "
+                + Zxid.toHex(backup.manifest().last().zxid()) + " ("
+                + (ranges.isEmpty() ? "unknown" : ranges.get(ranges.size() - 1).end()) + ")");
+        for (int i = 1; i < ranges.size(); i++) {
+            text.append(", not between " + ranges.get(i - 1).end() + " and "
+                    + ranges.get(i).start());
+        }
+        return text.toString();
     }
 }

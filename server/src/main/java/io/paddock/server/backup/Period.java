@@ -11,21 +11,53 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * The times for which a backup knows the state of the server, in ms since 1970, both inclusive. It may be empty.
+ * The times for which a backup knows the state of the server.
  *
  * <p>The period starts when the snapshot was the server's state. The znodes of a snapshot do not tell that time: a deletion or
  * a restore leaves no timestamp in them. The period ends when the server last confirmed that the backup has all its
- * transactions.
+ * transactions. It has a gap wherever the server may have run on other files.
  *
- * <p>The file {@code PERIOD} holds one line: start, end, and the SHA-256 of both and the manifest. It is separate from the
- * manifest because earlier releases refuse a manifest with an unknown line. If the file is missing, corrupt or belongs to another
- * manifest, the times of the first and the last transaction count, which is always safe.
+ * <p>The file {@code PERIOD} holds one line: the last zxid, the start and end of each range, and the SHA-256 of these numbers and
+ * the snapshot's checksum. It is separate from the manifest because earlier releases refuse a manifest with an unknown line. It
+ * stays valid when the manifest grows. If the file is missing or corrupt, the times of the first and the last transaction count.
+ *
+ * @param ranges in ascending order; at least one, and only the last can be empty
  */
-record Period(long fromMs, long untilMs) {
+record Period(List<Range> ranges) {
 
     static final String NAME = "PERIOD";
+
+    /** Times in ms since 1970, both inclusive. */
+    record Range(long fromMs, long untilMs) {
+
+        boolean contains(long timeMs) {
+            return fromMs <= timeMs && timeMs <= untilMs;
+        }
+
+        boolean isEmpty() {
+            return fromMs > untilMs;
+        }
+
+        /** The start, rounded up to a second if the range contains that: users pass the printed time to {@code --time}. */
+        Instant start() {
+            Instant rounded = Instant.ofEpochMilli(fromMs + 999).truncatedTo(ChronoUnit.SECONDS);
+            return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(fromMs);
+        }
+
+        /** The end, rounded down likewise. */
+        Instant end() {
+            Instant rounded = Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS);
+            return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(untilMs);
+        }
+    }
+
+    Period(long fromMs, long untilMs) {
+        this(List.of(new Range(fromMs, untilMs)));
+    }
 
     /** Reads the period of a backup. */
     static Period of(Backup backup) throws IOException {
@@ -33,18 +65,30 @@ record Period(long fromMs, long untilMs) {
         String text = Files.exists(file)
                 ? Files.readString(file, StandardCharsets.ISO_8859_1).strip()
                 : "";
-        if (text.matches("-?[0-9]{1,18} -?[0-9]{1,18} [0-9a-f]{64}")) {
-            String[] fields = text.split(" ", -1);
-            Period stored = new Period(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
-            if (stored.text(backup.manifest()).strip().equals(text)) {
-                return stored;
+        Period stored = parse(text, backup.manifest());
+        return stored != null ? stored : ofTransactions(backup);
+    }
+
+    /** Returns null if the text is corrupt, belongs to another backup, or is newer than the manifest. */
+    private static Period parse(String text, Manifest manifest) {
+        String[] fields = text.split(" ", -1);
+        try {
+            long lastZxid = Long.parseLong(fields[0]);
+            List<Range> ranges = new ArrayList<>();
+            for (int i = 1; i + 2 < fields.length; i += 2) {
+                ranges.add(new Range(Long.parseLong(fields[i]), Long.parseLong(fields[i + 1])));
             }
+            Period period = new Period(List.copyOf(ranges));
+            boolean intact =
+                    !ranges.isEmpty() && period.text(manifest, lastZxid).strip().equals(text);
+            return intact && lastZxid <= manifest.last().zxid() ? period : null;
+        } catch (NumberFormatException corrupt) {
+            return null;
         }
-        return ofTransactions(backup);
     }
 
     /** The end excludes the last transaction's millisecond, in which the server may have made more. */
-    static Period ofTransactions(Backup backup) throws IOException {
+    private static Period ofTransactions(Backup backup) throws IOException {
         Manifest manifest = backup.manifest();
         try (TxnLogReader log = TxnLogReader.following(
                 new FileDisk(), backup.files(), manifest.first().zxid())) {
@@ -58,27 +102,40 @@ record Period(long fromMs, long untilMs) {
     }
 
     boolean contains(long timeMs) {
-        return fromMs <= timeMs && timeMs <= untilMs;
+        return ranges.stream().anyMatch(range -> range.contains(timeMs));
     }
 
-    boolean isEmpty() {
-        return fromMs > untilMs;
+    /** False if the backup has neither a stored period nor a readable transaction. */
+    boolean isKnown() {
+        return last().fromMs() != Long.MAX_VALUE;
+    }
+
+    Range last() {
+        return ranges.get(ranges.size() - 1);
+    }
+
+    /** Returns this period and the given times. The start of the period never moves back. */
+    Period plus(long fromMs, long untilMs) {
+        List<Range> all = new ArrayList<>(ranges);
+        Range last = all.remove(all.size() - 1);
+        if (!last.isEmpty() && fromMs > last.untilMs() + 1) {
+            all.add(last);
+            all.add(new Range(fromMs, untilMs));
+        } else {
+            long startMs = last.isEmpty() ? Math.max(last.fromMs(), fromMs) : last.fromMs();
+            all.add(new Range(startMs, Math.max(last.untilMs(), untilMs)));
+        }
+        return new Period(List.copyOf(all));
     }
 
     String text(Manifest manifest) {
-        String times = fromMs + " " + untilMs + " ";
-        return times + Sha256.of((times + manifest.text()).getBytes(StandardCharsets.UTF_8)) + "\n";
+        return text(manifest, manifest.last().zxid());
     }
 
-    /** The start, rounded up to a second if the period contains that: users pass the printed time to {@code --time}. */
-    Instant start() {
-        Instant rounded = Instant.ofEpochMilli(fromMs + 999).truncatedTo(ChronoUnit.SECONDS);
-        return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(fromMs);
-    }
-
-    /** The end, rounded down likewise. */
-    Instant end() {
-        Instant rounded = Instant.ofEpochMilli(untilMs).truncatedTo(ChronoUnit.SECONDS);
-        return contains(rounded.toEpochMilli()) ? rounded : Instant.ofEpochMilli(untilMs);
+    private String text(Manifest manifest, long lastZxid) {
+        StringBuilder numbers = new StringBuilder(lastZxid + " ");
+        ranges.forEach(range -> numbers.append(range.fromMs() + " " + range.untilMs() + " "));
+        String signed = numbers + manifest.files().get(0).sha256();
+        return numbers + Sha256.of(signed.getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 }

@@ -27,6 +27,9 @@ import java.util.TreeSet;
 /**
  * Copies the history of a server that may run, roll its log, remove old files and be cut back by its leader meanwhile. Used
  * once.
+ *
+ * <p>A log does not show that the server ran on other files for a while, as it does between a restore and its undo. So a take
+ * covers only the time since the server's snapshots have been in place, and no time that the folder has for another history.
  */
 final class Taking {
 
@@ -47,17 +50,28 @@ final class Taking {
     private final long committedZxid;
     private final long committedAtMs;
     private final Pace pace;
+    private final FileTimes fileTimes;
+
+    /** A new backup covers no earlier time. */
+    private long earliestMs;
 
     /**
      * @param committedZxid nothing beyond it is copied
      * @param committedAtMs when that was the last committed transaction; 0 if unknown
      */
-    Taking(BackupFolder folder, DataDirs source, long committedZxid, long committedAtMs, Pace pace) {
+    Taking(
+            BackupFolder folder,
+            DataDirs source,
+            long committedZxid,
+            long committedAtMs,
+            Pace pace,
+            FileTimes fileTimes) {
         this.folder = folder;
         this.source = source;
         this.committedZxid = committedZxid;
         this.committedAtMs = committedAtMs;
         this.pace = pace;
+        this.fileTimes = fileTimes;
     }
 
     /** @param whole begin a new backup even if the newest one could be gone on with */
@@ -95,6 +109,8 @@ final class Taking {
     /** Adds what is new. Null if a new backup is due: this one has become too long, or the server's history has left it. */
     private Taken goOnWith(Backup backup) throws BackupProblem, IOException {
         Manifest manifest = backup.manifest();
+        Period period = Period.of(backup);
+        startAfter(period);
         long snapshotBytes = Files.size(backup.snapshot().path());
         boolean tooLong = backup.bytes() - snapshotBytes > Math.max(LOG_BYTES_MIN, 2 * snapshotBytes);
         // Without a transaction to be known again by, only an unbroken row of numbers tells that nothing is missing.
@@ -103,11 +119,9 @@ final class Taking {
         if (unsure || backup.wasUsed()) {
             return null;
         }
-        Period period;
         Added added;
         try {
-            period = Period.of(backup);
-            if (manifest.lastChecksum() == 0 && !serverStillHas(backup, period)) {
+            if (manifest.lastChecksum() == 0 && !(period.isKnown() && serverStillHas(backup))) {
                 return null;
             }
             added = addLog(backup.files(), manifest.last(), manifest.lastChecksum());
@@ -123,21 +137,39 @@ final class Taking {
         }
         Backup longer = new Backup(
                 backup.folder(), new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files)));
-        longer.write(new Period(period.fromMs(), Math.max(period.untilMs(), untilMs(added))));
+        Period extended = period.plus(oldestSnapshotMs(), untilMs(added));
+        longer.write(extended);
+        if (added.superseded) {
+            startAfter(extended);
+        } else if (extended.isKnown()) {
+            earliestMs = extended.last().fromMs(); // The history is the same, so the periods may overlap.
+        }
         return tooLong || added.superseded ? null : new Taken(longer, false, added.count);
     }
 
-    /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
-    private boolean serverStillHas(Backup backup, Period period) throws BackupProblem, IOException {
-        Path original = source.snapshots().resolve(backup.snapshot().name());
-        return period.fromMs() != Long.MAX_VALUE
-                && writtenMs(original) <= period.fromMs()
-                && Sha256.of(original, pace)
-                        .equals(backup.manifest().files().get(0).sha256());
+    private void startAfter(Period period) {
+        if (period.isKnown()) {
+            earliestMs = Math.max(period.last().fromMs(), period.last().untilMs() + 1);
+        }
     }
 
-    private static long writtenMs(Path file) throws IOException {
-        return Files.getLastModifiedTime(file).toMillis();
+    /** Returns since when the server has had these files. Later snapshots prove nothing: the server writes them itself. */
+    private long oldestSnapshotMs() throws IOException {
+        long oldestMs = System.currentTimeMillis();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, source.snapshots())) {
+            try {
+                oldestMs = Math.min(oldestMs, fileTimes.inPlaceSinceMs(snapshot.path()));
+            } catch (NoSuchFileException purged) {
+                // The remaining snapshots give a later time, which is safe.
+            }
+        }
+        return oldestMs;
+    }
+
+    /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
+    private boolean serverStillHas(Backup backup) throws BackupProblem, IOException {
+        Path original = source.snapshots().resolve(backup.snapshot().name());
+        return Sha256.of(original, pace).equals(backup.manifest().files().get(0).sha256());
     }
 
     /** Returns the end of the period. A server may apply a transaction before its own log has it; then the copy is not current. */
@@ -159,7 +191,7 @@ final class Taking {
                 SnapshotFile copy = copy(snapshot, files);
                 SnapshotReader.Facts facts = factsOf(copy, problems);
                 if (facts != null) {
-                    return finish(unfinished, copy, facts, writtenMs(snapshot.path()));
+                    return finish(unfinished, copy, facts, fileTimes.inPlaceSinceMs(snapshot.path()));
                 }
                 Files.delete(copy.path());
             }
@@ -182,7 +214,7 @@ final class Taking {
         return null;
     }
 
-    private Taken finish(Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts, long writtenMs)
+    private Taken finish(Path unfinished, SnapshotFile snapshot, SnapshotReader.Facts facts, long inPlaceMs)
             throws BackupProblem, IOException {
         Point first = new Point(snapshot.zxid(), facts.newestTimeMs());
         Added added = addLog(snapshot.path().getParent(), first, 0);
@@ -197,10 +229,7 @@ final class Taking {
         }
         Manifest manifest = new Manifest(first, added.last, added.lastChecksum, List.copyOf(files));
         Backup backup = new Backup(unfinished, manifest);
-        // The snapshot was the server's state when it was written, or at the latest just before the next transaction.
-        long fromMs = Math.min(
-                Math.max(writtenMs, first.timeMs()),
-                Period.ofTransactions(backup).fromMs());
+        long fromMs = Math.max(earliestMs, Math.max(inPlaceMs, first.timeMs()));
         backup.write(new Period(fromMs, untilMs(added)));
         return new Taken(new Backup(folder.finish(unfinished), manifest), true, added.count);
     }

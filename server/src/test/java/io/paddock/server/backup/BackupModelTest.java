@@ -22,19 +22,19 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random writes, snapshots, purges, backups and restores against a model that remembers every state of the server. A restore to
+ * Random writes, snapshots, purges, backups, restores and moved files against a model that remembers every state of the server. A restore to
  * a time or zxid must give the state of that moment, or refuse and say why. The moment of a backup must never be refused.
  *
  * <p>{@code -Drounds=500} runs longer, {@code -Dseed=N} repeats a run.
@@ -71,7 +71,9 @@ class BackupModelTest {
         private final List<String> trace = new ArrayList<>();
         private final List<State> states = new ArrayList<>();
         private final List<Long> backupTimes = new ArrayList<>();
-        private final Set<Path> datedSnapshots = new HashSet<>();
+        /** The ctime of each snapshot, which a test cannot set. */
+        private final Map<Path, Long> changeTimes = new HashMap<>();
+
         private History server;
         private long nowMs = History.START_MS;
         private int directories;
@@ -88,8 +90,8 @@ class BackupModelTest {
         void steps() throws IOException {
             take();
             for (int step = 0; step < STEPS; step++) {
-                nowMs += 1 + random.nextInt(3000);
-                switch (random.nextInt(20)) {
+                advance();
+                switch (random.nextInt(24)) {
                     case 0, 1 -> snapshot();
                     case 2 -> purge();
                     case 3 -> elect();
@@ -98,6 +100,9 @@ class BackupModelTest {
                     case 9 -> replaceServer();
                     case 10 -> restoreOverHttp();
                     case 11, 12 -> probe();
+                    case 13, 14 -> restoreAndUndo();
+                    case 15 -> restoreFromSnapshotFile();
+                    case 16 -> chmod();
                     default -> write();
                 }
             }
@@ -109,6 +114,10 @@ class BackupModelTest {
                         .as("the time of a backup: %s", error)
                         .isTrue();
             }
+        }
+
+        private void advance() {
+            nowMs += 1 + random.nextInt(3000);
         }
 
         private void write() throws IOException {
@@ -137,7 +146,7 @@ class BackupModelTest {
         private void snapshot() throws IOException {
             note("snapshot");
             server.snapshot();
-            datedSnapshots.remove(snapshots().get(0).path());
+            changeTimes.remove(snapshots().get(0).path());
             dateSnapshots();
         }
 
@@ -178,9 +187,86 @@ class BackupModelTest {
                     .as(error)
                     .isTrue();
             server = target;
+            changeTimes.clear();
             server.restart();
             assertThat(server.tree.digest()).isEqualTo(digestAt(timeMs));
             record();
+        }
+
+        /** Follows the manual: moves the restored files out and the former files back. */
+        private void restoreAndUndo() throws IOException {
+            List<Path> both = List.of(server.directories.snapshots(), server.directories.logs());
+            String former = IntStream.iterate(1, number -> number + 1)
+                    .mapToObj(number -> "before-restore-" + number)
+                    .filter(name -> both.stream().noneMatch(directory -> Files.exists(directory.resolve(name))))
+                    .findFirst()
+                    .orElseThrow();
+            restore(server);
+            long otherHistoryMs = writeAndMaybeTake();
+            note("undo");
+            for (Path directory : both) {
+                moveFiles(directory, newDirectory());
+                if (Files.exists(directory.resolve(former))) {
+                    moveFiles(directory.resolve(former), directory);
+                }
+            }
+            startWithMovedFiles(otherHistoryMs);
+        }
+
+        /** Downloads a snapshot, and later moves it into the emptied data directory. */
+        private void restoreFromSnapshotFile() throws IOException {
+            snapshot();
+            Path snapshot = snapshots().get(0).path();
+            Path download = Files.createDirectories(newDirectory());
+            Files.copy(snapshot, download.resolve(snapshot.getFileName()));
+            long otherHistoryMs = writeAndMaybeTake();
+            note("snapshot file");
+            moveFiles(server.directories.snapshots(), newDirectory());
+            moveFiles(server.directories.logs(), newDirectory());
+            moveFiles(download, server.directories.snapshots());
+            startWithMovedFiles(otherHistoryMs);
+        }
+
+        /** Returns the time of the write. */
+        private long writeAndMaybeTake() throws IOException {
+            advance();
+            write();
+            long writtenMs = nowMs;
+            if (random.nextBoolean()) {
+                take();
+            }
+            advance();
+            return writtenMs;
+        }
+
+        private void startWithMovedFiles(long otherHistoryMs) throws IOException {
+            touchSnapshots();
+            server.restart();
+            record();
+            advance();
+            if (random.nextBoolean()) {
+                write();
+            }
+            take();
+            probeTime(otherHistoryMs);
+        }
+
+        private static void moveFiles(Path from, Path to) throws IOException {
+            Files.createDirectories(to);
+            try (Stream<Path> files = Files.list(from)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Files.move(file, to.resolve(file.getFileName()));
+                }
+            }
+        }
+
+        private void chmod() throws IOException {
+            note("chmod");
+            touchSnapshots();
+        }
+
+        private void touchSnapshots() throws IOException {
+            snapshots().forEach(snapshot -> changeTimes.put(snapshot.path(), nowMs));
         }
 
         /** A new machine starts empty or from a backup. Either way it uses zxids again that another history has used. */
@@ -269,7 +355,9 @@ class BackupModelTest {
             ByteArrayOutputStream err = new ByteArrayOutputStream();
             int code = new BackupMain(
                             new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-                            new PrintStream(err, true, StandardCharsets.UTF_8))
+                            new PrintStream(err, true, StandardCharsets.UTF_8),
+                            file -> true,
+                            changeTimes::get)
                     .run(all.toArray(String[]::new));
             error = err.toString(StandardCharsets.UTF_8);
             return code == 0;
@@ -291,9 +379,7 @@ class BackupModelTest {
         /** Gives new snapshot files the model's time. */
         private void dateSnapshots() throws IOException {
             for (SnapshotFile snapshot : snapshots()) {
-                if (datedSnapshots.add(snapshot.path())) {
-                    Files.setLastModifiedTime(snapshot.path(), FileTime.fromMillis(nowMs));
-                }
+                changeTimes.putIfAbsent(snapshot.path(), nowMs);
             }
         }
 

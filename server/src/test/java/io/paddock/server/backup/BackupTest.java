@@ -44,6 +44,7 @@ class BackupTest {
     private History server;
     private java.nio.file.Path backups;
     private DataDirs target;
+    private long snapshotsInPlaceMs = History.START_MS;
 
     @BeforeEach
     void begin() throws IOException {
@@ -161,6 +162,58 @@ class BackupTest {
                 .startsWith("No backup covers ");
         server.create(1);
         assertThat(take().out()).contains(": 1 transactions, up to 0x100000004 ");
+    }
+
+    @Test
+    void aFileThatKeepsItsMtimeIsInPlaceSinceItWasMoved() throws IOException {
+        java.nio.file.Path download = Files.createFile(folder.resolve("download"));
+        long createdMs = Files.getLastModifiedTime(download).toMillis();
+        Files.setLastModifiedTime(download, FileTime.fromMillis(0));
+        assertThat(FileTimes.ofFileSystem(Files.move(download, folder.resolve("snapshot.3"))))
+                .isGreaterThanOrEqualTo(createdMs);
+    }
+
+    /** A chmod looks like files that were moved away and back. */
+    @Test
+    void aChmodLeavesAGapAndLosesNoCoveredTime() throws IOException {
+        fillWithTwoEpochs();
+        byte[] earlierPeriod = Files.readAllBytes(backup().resolve("PERIOD"));
+        snapshotsInPlaceMs = History.START_MS + 70_000;
+        server.nextTimeMs(History.START_MS + 80_000);
+        server.create(1);
+        call(server.directories, Zxid.toHex(server.zxid()) + "@" + (History.START_MS + 90_000), "take", backups);
+        assertThat(restoreAt("00:01:00").out()).contains(" znodes of 0x100000003, ");
+        assertThat(restoreAt("00:01:05").err())
+                .contains("(2026-01-01T00:01:30Z), not between 2026-01-01T00:01:00Z and 2026-01-01T00:01:10Z");
+        assertThat(restoreAt("00:01:30").out()).contains(" znodes of 0x100000004, ");
+        // A crash after the manifest was written must not close the gap.
+        Files.write(backup().resolve("PERIOD"), earlierPeriod);
+        assertThat(restoreAt("00:01:05").err()).startsWith("No backup covers ");
+    }
+
+    /** Renaming a whole data directory changes no time of its files. */
+    @Test
+    void aNewBackupCoversNoTimeOfAnotherHistory() throws IOException {
+        fillWithTwoEpochs();
+        History other = new History(folder.resolve("other")).connect();
+        call(other.directories, "2@" + (History.START_MS + 90_000), "take", backups);
+        call(other.directories, "2@" + (History.START_MS + 95_000), "take", backups, "--full");
+        assertThat(restoreAt("00:01:00").out()).contains(" znodes of 0x100000003, ");
+        assertThat(restoreAt("00:01:30").out()).contains(" znodes of 0x2, ");
+    }
+
+    @Test
+    void aTimeForWhichTwoBackupsDisagreeIsRefused() throws IOException {
+        fillWithTwoEpochs();
+        java.nio.file.Path first = Files.move(backup(), folder.resolve("first"));
+        History other = new History(folder.resolve("other")).connect();
+        call(other.directories, "2@" + (History.START_MS + 90_000), "take", backups);
+        Files.move(first, backups.resolve("first"));
+        assertThat(restoreAt("00:01:00").err()).startsWith("The time 2026-01-01T00:01:00Z is ambiguous");
+    }
+
+    private Outcome restoreAt(String time) {
+        return call(target, "", "restore", backups, "--time", "2026-01-01T" + time + "Z");
     }
 
     @Test
@@ -402,11 +455,11 @@ class BackupTest {
         return call(server.directories, Zxid.toHex(server.zxid()), "take", backups);
     }
 
-    private static Outcome call(DataDirs server, String zxid, Object... words) {
+    private Outcome call(DataDirs server, String zxid, Object... words) {
         return call(file -> file.tryLock() != null, server, zxid, words);
     }
 
-    private static Outcome call(BackupFolder.Locking locking, DataDirs server, String zxid, Object... words) {
+    private Outcome call(BackupFolder.Locking locking, DataDirs server, String zxid, Object... words) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Stream<Object> first =
@@ -414,7 +467,8 @@ class BackupTest {
         int code = new BackupMain(
                         new PrintStream(out, false, StandardCharsets.UTF_8),
                         new PrintStream(err, false, StandardCharsets.UTF_8),
-                        locking)
+                        locking,
+                        file -> snapshotsInPlaceMs)
                 .run(Stream.concat(first, Stream.of(words))
                         .map(Object::toString)
                         .toArray(String[]::new));

@@ -1,0 +1,20 @@
+package io.paddock.server.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+
+/** Tells since when a file has been in its place. Tests replace it, because no program can set a file's ctime. */
+interface FileTimes {
+
+    /** Returns a time in ms since which the file has not been written, moved or replaced. */
+    long inPlaceSinceMs(Path file) throws IOException;
+
+    /** A move, {@code cp -p} and {@code rsync -a} keep the mtime, but they set the ctime. So do chmod and chown. */
+    static long ofFileSystem(Path file) throws IOException {
+        boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        FileTime changed = (FileTime) Files.getAttribute(file, unix ? "unix:ctime" : "creationTime");
+        return Math.max(changed.toMillis(), Files.getLastModifiedTime(file).toMillis());
+    }
+}
