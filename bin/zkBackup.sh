@@ -34,6 +34,11 @@ find_applied() {
   fi
   case $answer in
     '' | *"Mode: standalone"*) ;;
+    *"Mode: read-only"*)
+      echo "Error: the server on port $port is read-only because it has no quorum." >&2
+      echo "Its data can be outdated, and its log can hold uncommitted transactions. Take the backup on a member of the quorum." >&2
+      exit 1
+      ;;
     # A member can be behind the quorum for syncLimit ticks before it stops serving.
     *) [ -z "$applied" ] || applied_at=$((applied_at - $(cfg_number syncLimit 5) * $(cfg_number tickTime 3000))) ;;
   esac

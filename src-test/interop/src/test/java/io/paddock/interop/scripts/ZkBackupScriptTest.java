@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -68,6 +73,26 @@ class ZkBackupScriptTest extends WithOneServer {
         Outcome refused = backup("take", paddock.base().resolve("backups"));
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.err()).startsWith("Error: the server does not answer on port " + server.port());
+        assertThat(paddock.base().resolve("backups")).doesNotExist();
+    }
+
+    @Test
+    void aReadOnlyMemberIsNotCopied() throws IOException {
+        List<Integer> ports = FreePorts.some(4);
+        Files.writeString(Files.createDirectories(server.data()).resolve("myid"), "1\n");
+        Files.writeString(
+                server.file(),
+                "tickTime=200\ninitLimit=10\nsyncLimit=5\nserver.1=127.0.0.1:%d:%d\nserver.2=127.0.0.1:%d:%d\n"
+                        .formatted(ports.toArray()),
+                StandardOpenOption.APPEND);
+        String file = server.file().toString();
+        paddock.zkServer(Map.of("JVMFLAGS", "-Dreadonlymode.enabled=true"), "start", file);
+        Eventually.eventually(Duration.ofSeconds(60), () -> {
+            assertThat(paddock.zkServer("status", file).out()).contains("Mode: read-only");
+        });
+        Outcome refused = backup("take", paddock.base().resolve("backups"));
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).startsWith("Error: the server on port " + server.port() + " is read-only");
         assertThat(paddock.base().resolve("backups")).doesNotExist();
     }
 
