@@ -32,12 +32,13 @@ final class LogChop {
         }
         out.line(LogDump.headerLine(log));
         Path target = file.resolveSibling(file.getFileName() + ".chopped" + zxid);
-        try (LogCopy copy = new LogCopy(new FileDisk(), target, log.header())) {
+        try (LogCopy copy = new LogCopy(FileDisk.ownerOnly(), target, log.header())) {
             if (!copyUpTo(zxid, copy)) {
                 out.line("Got exception: Failed to chop " + file.getFileName());
                 return Failure.MISUSED;
             }
             copy.finish();
+            LogDump.keepOwner(file, target, console);
         }
         out.line("Chopping at " + Long.toHexString(zxid) + " new log has " + count + " records");
         return 0;

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.NoSuchElementException;
 import java.util.Scanner;
 
@@ -55,13 +57,27 @@ final class LogDump {
             throw new Failure(Failure.FAILED, "Recovery file " + target + " already exists or not writable");
         }
         begin();
-        try (LogCopy copy = new LogCopy(new FileDisk(), target, log.header())) {
+        try (LogCopy copy = new LogCopy(FileDisk.ownerOnly(), target, log.header())) {
             int code = dump(copy);
             if (code == 0) {
                 copy.finish();
+                keepOwner(file, target, console);
                 out.line("Recovery file " + target + " has been written with " + fixed + " fixed CRC error(s)");
             }
             return code;
+        }
+    }
+
+    /** The copy is private, so the server's user could not read a copy that root has made. */
+    static void keepOwner(Path original, Path copy, Console console) {
+        try {
+            Files.getFileAttributeView(copy, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setOwner(Files.getOwner(original));
+        } catch (IOException e) {
+            console.err()
+                    .println(
+                            "Warning: cannot give " + copy + " to the owner of " + original
+                                    + ". Only you can read the copy. If the server runs as another user, chown it before you use it.");
         }
     }
 

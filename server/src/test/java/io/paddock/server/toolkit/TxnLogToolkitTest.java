@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,6 +37,22 @@ class TxnLogToolkitTest {
         assertThat(look.err()).isEmpty();
         assertThat(look.out()).doesNotContain("CRC").endsWith("\nEOF reached after 14 txns.\n");
         assertThat(log).hasBinaryContent(before);
+    }
+
+    @Test
+    void copiesOfALogArePrivateToItsOwner() throws IOException {
+        Path log = Called.copy("flip-payload/data/version-2/log.1", folder);
+        if (Files.getAttribute(log, "unix:uid").equals(0)) {
+            Files.setAttribute(log, "unix:uid", 4321);
+        }
+        Called.program(TxnLogToolkit::run, "-ry", log);
+        Called.program(TxnLogToolkit::run, "-c", "-z", "6", log);
+        for (String suffix : List.of(".fixed", ".chopped6")) {
+            assertThat(Files.getPosixFilePermissions(Path.of(log + suffix)))
+                    .as(suffix)
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(Files.getOwner(Path.of(log + suffix))).isEqualTo(Files.getOwner(log));
+        }
     }
 
     @Test
