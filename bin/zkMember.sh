@@ -25,11 +25,20 @@ else
   . "$ZOOBINDIR/zkEnv.sh"
 fi
 
-# ask_ensemble STEP ARGUMENT...
-ask_ensemble() (
+# exec_step STEP ARGUMENT...: replaces the calling shell with the JVM.
+exec_step() {
   JVMFLAGS="$CLIENT_JVMFLAGS $JVMFLAGS"
   run_tool io.paddock.client.cli.ensemble.MemberMain "$@"
-)
+}
+
+# ask_ensemble STEP ARGUMENT...
+ask_ensemble() (exec_step "$@")
+
+# join_step STEP ARGUMENT...: bash runs a trap at once during "wait", but otherwise only after the foreground command has ended.
+join_step() {
+  exec_step "$@" <&0 &
+  wait $!
+}
 
 # Sets data_dir; local, where clients connect to the server of this machine; and ssl, whether with TLS.
 find_server() {
@@ -58,8 +67,13 @@ is_served() {
 
 # end_join ARGUMENT...: runs when a join exits, also after a signal. The rollback file exists only while a rollback is safe.
 end_join() {
-  local code=$?
+  local code=$? step
   trap - EXIT
+  # A step that still runs could write files, or make the server a voter, during the rollback.
+  for step in $(jobs -pr); do
+    kill "$step" 2>/dev/null
+    wait "$step" 2>/dev/null
+  done
   if [ "$code" -ne 0 ] && [ "$stage" = found-running ]; then
     echo "A server was already running on the client port, so the join has stopped nothing and has kept the new files." \
       "Fix the error and run the join again." >&2
@@ -85,19 +99,20 @@ join() {
   trap 'end_join "${join_arguments[@]}"' EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
-  ask_ensemble prepare "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
+  join_step prepare "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
   find_server
   local pid=
   if is_ours || is_served; then
     stage=found-running
   else
     stage=started
+    # In the foreground, so that the pid file exists before a rollback.
     # The server's environment need not hold the password.
     (unset ZOO_AUTH && "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG") || exit
     pid=$(cat "${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}")
   fi
   PADDOCK_JOIN_PID=$pid PADDOCK_JOIN_ELAPSED=$SECONDS \
-    ask_ensemble vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
+    join_step vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
 }
 
 case $1 in

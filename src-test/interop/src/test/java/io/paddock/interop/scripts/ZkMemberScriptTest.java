@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.CertificateBuilder;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.Reconfiguration;
 import io.paddock.testsupport.AclEntry;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -177,6 +182,54 @@ class ZkMemberScriptTest {
             assertThat(second.file().getParent()).isDirectoryNotContaining("glob:**/zoo.cfg.*");
             try (Client client = Client.open("127.0.0.1:" + first.port())) {
                 assertThat(client.blocking().getConfig().text()).doesNotContain(":observer");
+            }
+        }
+    }
+
+    @Test
+    void sigtermStopsAMoveAndTheRollbackNamesTheRemovedMember() throws Exception {
+        try (Installed here = Installed.below(folder)) {
+            List<Integer> ports = FreePorts.some(6);
+            Installed.Configured first = first(here, ports.get(0), ports.get(1));
+            String old = "127.0.0.1:" + ports.get(2) + ":" + ports.get(3);
+            try (Client client = Client.open("127.0.0.1:" + first.port())) {
+                client.blocking()
+                        .reconfig(Reconfiguration.incremental(
+                                List.of("server.2=" + old + ":observer;127.0.0.1:" + FreePorts.one()), List.of()));
+                // The ensemble has no TLS, so only the signal can end this join before its timeout.
+                Path keys = TestAuthority.in(folder.resolve("stores"))
+                        .keyStore("own.pem", new CertificateBuilder().subject("CN=second"));
+                Installed.Configured second =
+                        here.configured("second", "sslQuorum=true", "ssl.quorum.keyStore.location=" + keys);
+                Process join = here.process(
+                                Map.of(),
+                                here.script("zkMember.sh"),
+                                "--config",
+                                second.file().getParent().toString(),
+                                "join",
+                                "--id",
+                                "2",
+                                "--timeout",
+                                "20",
+                                "--ports",
+                                ports.get(4) + ":" + ports.get(5),
+                                "127.0.0.1:" + first.port())
+                        .redirectErrorStream(true)
+                        .start();
+                try (BufferedReader output = join.inputReader(StandardCharsets.UTF_8)) {
+                    Eventually.eventually(Duration.ofSeconds(60), () -> {
+                        assertThat(join.descendants())
+                                .anyMatch(step ->
+                                        step.info().commandLine().orElse("").contains("MemberMain vote "));
+                    });
+                    join.toHandle().destroy(); // Process.destroy would also close the output.
+                    assertThat(String.join("\n", output.lines().toList()))
+                            .doesNotContain("did not finish")
+                            .contains("Restored the server's files", "Server 2 at " + old + " stays removed");
+                }
+                assertThat(join.waitFor()).isEqualTo(143);
+                assertThat(second.pidFile()).doesNotExist();
+                assertThat(client.blocking().getConfig().text()).doesNotContain("server.2");
             }
         }
     }

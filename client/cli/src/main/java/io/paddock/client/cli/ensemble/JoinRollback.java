@@ -7,8 +7,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 
 /**
  * Records the files of a server before a join, and puts them back if the join fails.
@@ -21,6 +24,8 @@ final class JoinRollback {
 
     private static final String CONFIG = "config:";
     private static final String DATA = "data:";
+    private static final String MODE = "mode:";
+    private static final String REMOVED = "removed";
     private static final String HAD_DATA = "hadData";
 
     private final Path record;
@@ -29,11 +34,21 @@ final class JoinRollback {
         this.record = record;
     }
 
-    /** Call it before the first change. */
-    void save(ServerFile server) throws IOException {
+    /**
+     * Call it before the first change of a file.
+     *
+     * @param removed the member that this join has removed from the ensemble, for the user; null if there is none
+     */
+    void save(ServerFile server, String removed) throws IOException {
         Properties saved = new Properties();
+        if (removed != null) {
+            saved.setProperty(REMOVED, removed);
+        }
         for (Path file : server.configFiles()) {
             saved.setProperty(CONFIG + file, Files.readString(file, StandardCharsets.ISO_8859_1));
+            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                saved.setProperty(MODE + file, PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+            }
         }
         for (Path file : server.dataFiles()) {
             saved.setProperty(DATA + file, "");
@@ -64,8 +79,12 @@ final class JoinRollback {
         return record.resolveSibling(record.getFileName() + ".suspended");
     }
 
-    /** Restores the configuration files. If the server had no data before, deletes the data that it has received. */
-    void restore(ServerFile server) throws IOException {
+    /**
+     * Restores the configuration files. If the server had no data before, deletes the data that it has received.
+     *
+     * @return the member that the join has removed, or null
+     */
+    String restore(ServerFile server) throws IOException {
         Properties saved = new Properties();
         try (InputStream in = Files.newInputStream(record)) {
             saved.load(in);
@@ -83,9 +102,23 @@ final class JoinRollback {
                 if (!Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
                     Files.writeString(file, text, StandardCharsets.ISO_8859_1);
                 }
+                // Only now: until its text is restored, the file may hold the super user's password hash.
+                restoreMode(file, saved.getProperty(MODE + file));
             }
         }
         deleteNew(server.configFiles(), CONFIG, saved);
+        return saved.getProperty(REMOVED);
+    }
+
+    private static void restoreMode(Path file, String mode) throws IOException {
+        if (mode == null) {
+            return;
+        }
+        Set<PosixFilePermission> permissions = PosixFilePermissions.fromString(mode);
+        if (!Files.getPosixFilePermissions(file)
+                .equals(permissions)) { // Only the owner may set a mode, even the same one.
+            Files.setPosixFilePermissions(file, permissions);
+        }
     }
 
     private static void deleteNew(List<Path> files, String prefix, Properties saved) throws IOException {

@@ -123,8 +123,13 @@ public final class MemberMain {
     /** The script has stopped the server. */
     private void rollBack(ServerFile file, JoinArguments arguments) throws IOException, InterruptedException {
         Long id = file.id();
-        rollback().restore(file);
+        String removed = rollback().restore(file);
         out.println("Restored the server's files to their state before the join");
+        if (removed != null) {
+            out.println(
+                    removed
+                            + " stays removed from the ensemble, which now has one member fewer. Run the join again to replace it");
+        }
         if (file.provesItsHost() && id != null) {
             abortOn(
                     new CompletableFuture<Void>().completeOnTimeout(null, REACHED_WITHIN.toSeconds(), TimeUnit.SECONDS),
@@ -234,15 +239,16 @@ public final class MemberMain {
         }
         ClientPorts clients = file.clients(members.get(id));
         String line = line(id, "observer", arguments) + clients.inLine(sayWhereTlsIs(members.values()));
-        if (members.containsKey(id)) {
-            move(id, new KnownPlace(members.get(id)), line, ensemble);
+        KnownPlace former = members.containsKey(id) ? new KnownPlace(members.get(id)) : null;
+        if (former != null) {
+            move(id, former, line, ensemble);
         }
-        boolean listed = members.containsKey(id) && !new KnownPlace(members.get(id)).isAnother(line);
+        boolean listed = former != null && !former.isAnother(line);
         List<String> ofLastTry = file.provesItsHost() ? Placeholder.among(members.values(), line) : List.of();
         ofLastTry.forEach(number -> members.remove(Long.valueOf(number)));
         members.put(id, line);
         if (!listed) {
-            rollback().save(file);
+            rollback().save(file, former == null ? null : "Server " + id + " at " + former);
         }
         // Members resend the election messages that they had queued for a lost server, with the configuration of that
         // time.

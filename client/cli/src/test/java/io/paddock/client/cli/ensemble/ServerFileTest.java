@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,7 +63,7 @@ class ServerFileTest {
         Path data = Files.createDirectories(folder.resolve("data/version-2"));
         Files.writeString(data.resolve("notes"), "");
         JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
-        rollback.save(file);
+        rollback.save(file, null);
         file.write(3, List.of("server.3=a:1:2:observer"), file.clients(null), 0x1ff, Map.of());
         assertThat(folder.resolve("zoo.cfg.dynamic.1ff")).exists();
         Files.writeString(data.resolve("snapshot.5"), "");
@@ -74,12 +75,25 @@ class ServerFileTest {
     }
 
     @Test
+    void aRollbackRestoresTheModeOfTheConfiguration() throws Exception {
+        ServerFile file = file();
+        var mode = PosixFilePermissions.fromString("rw-rw-r--");
+        Path config = Files.setPosixFilePermissions(folder.resolve("zoo.cfg"), mode);
+        JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
+        rollback.save(file, null);
+        file.write(2, List.of(), file.clients(null), 1, Map.of(MemberCredentials.SUPER_DIGEST, "super:hash"));
+        rollback.restore(file);
+        assertThat(config).content().doesNotContain("super:hash");
+        assertThat(Files.getPosixFilePermissions(config)).isEqualTo(mode);
+    }
+
+    @Test
     void aRollbackKeepsAllDataOfAServerThatHadSome() throws Exception {
         ServerFile file = file("dataLogDir=" + folder.resolve("logs"));
         Path logs = Files.createDirectories(folder.resolve("logs/version-2"));
         Files.writeString(logs.resolve("log.1"), "");
         JoinRollback rollback = new JoinRollback(folder.resolve("rollback"));
-        rollback.save(file);
+        rollback.save(file, null);
         Files.writeString(logs.resolve("log.9"), "");
         rollback.restore(file);
         assertThat(file.dataFiles()).containsExactly(logs.resolve("log.1"), logs.resolve("log.9"));
