@@ -168,7 +168,7 @@ class SubtreeCommandsTest {
     }
 
     @Test
-    void aCommandThatFailsInPartOrInWholeExitsWithOne() throws IOException {
+    void aFailedCommandExitsWithOneButASkippedZnodeIsNoFailure() throws IOException {
         run("create /app/hidden x", "create /app/hidden/child", "setAcl /app/hidden ip:10.0.0.1:r");
         run("create /kept x world:anyone:cr", "create /kept/child");
         ShellOutcome deleteAll = run("deleteall /kept");
@@ -178,12 +178,14 @@ class SubtreeCommandsTest {
                 "deleteall /kept -b 0",
                 "setAcl -R /kept world:anyone:r",
                 "setquota -n x /app",
-                "du /app",
-                "find /app",
-                "tree /app",
                 "addauth nosuch me",
                 "close;create /new")) {
             assertThat(run(lines.split(";", -1)).exitCode()).as(lines).isEqualTo(1);
+        }
+        for (String line : List.of("du /app", "find /app", "tree /app")) {
+            ShellOutcome skipped = run(line);
+            assertThat(skipped.err()).contains("Insufficient permission : /app/hidden");
+            assertThat(skipped.exitCode()).as(line).isZero();
         }
     }
 

@@ -13,7 +13,6 @@ import io.paddock.client.cli.output.View;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code du}: how many znodes and bytes of data each subtree holds. */
 public final class DuCommand implements Command {
@@ -59,7 +58,6 @@ public final class DuCommand implements Command {
         int depthMax = in.number("d", 1);
         Output output = in.pagedOutput();
         Map<String, Total> totals = new LinkedHashMap<>();
-        AtomicBoolean incomplete = new AtomicBoolean();
         Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -77,7 +75,6 @@ public final class DuCommand implements Command {
             @Override
             public void refused(Step step, RefusedException failure) {
                 output.error("Insufficient permission : " + step.path());
-                incomplete.set(true);
             }
 
             @Override
@@ -86,8 +83,5 @@ public final class DuCommand implements Command {
             }
         });
         totals.values().forEach(output::show);
-        if (incomplete.get()) {
-            throw CommandFailure.alreadyReported();
-        }
     }
 }

@@ -13,7 +13,6 @@ import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code find}: the znodes of a subtree with a name, an owner or an age. */
 public final class FindCommand implements Command {
@@ -53,7 +52,6 @@ public final class FindCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Filter filter = Filter.of(in, System.currentTimeMillis());
         Output output = in.pagedOutput();
-        AtomicBoolean incomplete = new AtomicBoolean();
         Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -66,7 +64,6 @@ public final class FindCommand implements Command {
             @Override
             public void refused(Step step, RefusedException failure) {
                 output.error("Insufficient permission : " + step.path());
-                incomplete.set(true);
             }
 
             @Override
@@ -74,8 +71,5 @@ public final class FindCommand implements Command {
                 return output.isBroken();
             }
         });
-        if (incomplete.get()) {
-            throw CommandFailure.alreadyReported();
-        }
     }
 }

@@ -13,7 +13,6 @@ import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.common.Stat;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code tree}: a subtree as a drawing, each znode with its size. */
 public final class TreeCommand implements Command {
@@ -72,7 +71,6 @@ public final class TreeCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int depthMax = in.number("L", Integer.MAX_VALUE);
         Output output = in.pagedOutput();
-        AtomicBoolean incomplete = new AtomicBoolean();
         Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -83,7 +81,6 @@ public final class TreeCommand implements Command {
             @Override
             public void refused(Step step, RefusedException failure) {
                 output.error("Insufficient permission : " + step.path());
-                incomplete.set(true);
             }
 
             @Override
@@ -91,8 +88,5 @@ public final class TreeCommand implements Command {
                 return output.isBroken();
             }
         });
-        if (incomplete.get()) {
-            throw CommandFailure.alreadyReported();
-        }
     }
 }
