@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -137,7 +138,9 @@ final class Taking {
         }
         Backup longer = new Backup(
                 backup.folder(), new Manifest(manifest.first(), added.last, added.lastChecksum, List.copyOf(files)));
-        Period extended = period.plus(oldestSnapshotMs(), untilMs(added));
+        // If the history continues in spite of a restore, that restore was undone.
+        long sinceMs = Math.max(oldestSnapshotMs(), added.superseded ? 0 : lastRestoreMs());
+        Period extended = period.plus(sinceMs, untilMs(added));
         longer.write(extended);
         if (added.superseded) {
             startAfter(extended);
@@ -164,6 +167,17 @@ final class Taking {
             }
         }
         return oldestMs;
+    }
+
+    /** Returns when a restore or its undo last changed a folder of former files. A restore over HTTP moves no snapshot. */
+    private long lastRestoreMs() throws IOException {
+        long lastMs = 0;
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(source.snapshots(), "before-restore-*")) {
+            for (Path former : folders) {
+                lastMs = Math.max(lastMs, fileTimes.inPlaceSinceMs(former));
+            }
+        }
+        return lastMs;
     }
 
     /** Whether the server has the very snapshot of a backup without a log. Two restores can give two states the same zxid. */
@@ -229,7 +243,7 @@ final class Taking {
         }
         Manifest manifest = new Manifest(first, added.last, added.lastChecksum, List.copyOf(files));
         Backup backup = new Backup(unfinished, manifest);
-        long fromMs = Math.max(earliestMs, Math.max(inPlaceMs, first.timeMs()));
+        long fromMs = Math.max(Math.max(earliestMs, lastRestoreMs()), Math.max(inPlaceMs, first.timeMs()));
         backup.write(new Period(fromMs, untilMs(added)));
         return new Taken(new Backup(folder.finish(unfinished), manifest), true, added.count);
     }

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +70,7 @@ class BackupModelTest {
         private final List<String> trace = new ArrayList<>();
         private final List<State> states = new ArrayList<>();
         private final List<Long> backupTimes = new ArrayList<>();
-        /** The ctime of each snapshot, which a test cannot set. */
+        /** The ctime of each entry of the snapshot directory, which a test cannot set. */
         private final Map<Path, Long> changeTimes = new HashMap<>();
 
         private History server;
@@ -91,7 +90,7 @@ class BackupModelTest {
             take();
             for (int step = 0; step < STEPS; step++) {
                 advance();
-                switch (random.nextInt(24)) {
+                switch (random.nextInt(25)) {
                     case 0, 1 -> snapshot();
                     case 2 -> purge();
                     case 3 -> elect();
@@ -103,6 +102,7 @@ class BackupModelTest {
                     case 13, 14 -> restoreAndUndo();
                     case 15 -> restoreFromSnapshotFile();
                     case 16 -> chmod();
+                    case 17 -> restoreOverHttpAndUndo();
                     default -> write();
                 }
             }
@@ -195,21 +195,19 @@ class BackupModelTest {
 
         /** Follows the manual: moves the restored files out and the former files back. */
         private void restoreAndUndo() throws IOException {
-            List<Path> both = List.of(server.directories.snapshots(), server.directories.logs());
-            String former = IntStream.iterate(1, number -> number + 1)
-                    .mapToObj(number -> "before-restore-" + number)
-                    .filter(name -> both.stream().noneMatch(directory -> Files.exists(directory.resolve(name))))
-                    .findFirst()
-                    .orElseThrow();
+            List<Path> before = dataFiles();
             restore(server);
+            List<Path> kept = dataFiles().stream()
+                    .filter(file -> isKept(file) && !before.contains(file))
+                    .toList();
             long otherHistoryMs = writeAndMaybeTake();
             note("undo");
-            for (Path directory : both) {
-                moveFiles(directory, newDirectory());
-                if (Files.exists(directory.resolve(former))) {
-                    moveFiles(directory.resolve(former), directory);
-                }
+            moveFiles(server.directories.snapshots(), newDirectory());
+            moveFiles(server.directories.logs(), newDirectory());
+            for (Path file : kept) {
+                Files.move(file, file.getParent().resolveSibling(file.getFileName()));
             }
+            touchSnapshots();
             startWithMovedFiles(otherHistoryMs);
         }
 
@@ -224,7 +222,43 @@ class BackupModelTest {
             moveFiles(server.directories.snapshots(), newDirectory());
             moveFiles(server.directories.logs(), newDirectory());
             moveFiles(download, server.directories.snapshots());
+            touchSnapshots();
             startWithMovedFiles(otherHistoryMs);
+        }
+
+        /** This restore leaves the older files in place, so its undo only has to delete the new files. */
+        private void restoreOverHttpAndUndo() throws IOException {
+            List<Path> before = dataFiles();
+            restoreOverHttp();
+            long otherHistoryMs = writeAndMaybeTake();
+            note("undo");
+            for (Path file : dataFiles()) {
+                if (!before.contains(file)) {
+                    Files.delete(file);
+                    changeTimes.remove(file);
+                    changeTimes.put(file.getParent(), nowMs);
+                }
+            }
+            startWithMovedFiles(otherHistoryMs);
+        }
+
+        private List<Path> dataFiles() throws IOException {
+            try (Stream<Path> snapshots = Files.walk(server.directories.snapshots());
+                    Stream<Path> logs = Files.walk(server.directories.logs())) {
+                return Stream.concat(snapshots, logs)
+                        .filter(Files::isRegularFile)
+                        .toList();
+            }
+        }
+
+        private static boolean isKept(Path file) {
+            return file.getParent().getFileName().toString().startsWith("before-restore-");
+        }
+
+        private static List<Path> entries(Path directory) throws IOException {
+            try (Stream<Path> entries = Files.list(directory)) {
+                return entries.toList();
+            }
         }
 
         /** Returns the time of the write. */
@@ -240,7 +274,6 @@ class BackupModelTest {
         }
 
         private void startWithMovedFiles(long otherHistoryMs) throws IOException {
-            touchSnapshots();
             server.restart();
             record();
             advance();
@@ -378,9 +411,7 @@ class BackupModelTest {
 
         /** Gives new snapshot files the model's time. */
         private void dateSnapshots() throws IOException {
-            for (SnapshotFile snapshot : snapshots()) {
-                changeTimes.putIfAbsent(snapshot.path(), nowMs);
-            }
+            entries(server.directories.snapshots()).forEach(entry -> changeTimes.putIfAbsent(entry, nowMs));
         }
 
         private List<SnapshotFile> snapshots() throws IOException {
