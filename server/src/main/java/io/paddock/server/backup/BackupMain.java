@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -74,6 +75,9 @@ public final class BackupMain {
             return MISUSED;
         } catch (BackupProblem | StorageProblem e) {
             err.println(e.getMessage());
+        } catch (AccessDeniedException e) {
+            err.println("Permission denied: " + e.getFile()
+                    + ". Run the command as the server's user, and make that user the owner of the backup directory.");
         } catch (IOException e) {
             err.println("A file could not be read or written: " + e);
         } catch (OutOfMemoryError e) {

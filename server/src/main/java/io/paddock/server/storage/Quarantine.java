@@ -32,7 +32,7 @@ public final class Quarantine {
     static final String FOLDER = "quarantine-";
 
     private static final String DIVERGED = "The trees differ after ";
-    private static final String UNPROVEN = "Not proven right by its disk. ";
+    private static final String UNPROVEN = "The data on disk could not be verified. ";
     private static final String UNFINISHED = ".tmp";
     private static final int REASON_BYTES_MAX = 16 << 10;
 
