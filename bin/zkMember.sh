@@ -69,6 +69,7 @@ is_served() {
 end_join() {
   local code=$? step
   trap - EXIT
+  trap '' INT TERM HUP # A second signal must not interrupt the rollback.
   # A step that still runs could write files, or make the server a voter, during the rollback.
   for step in $(jobs -pr); do
     kill "$step" 2>/dev/null

@@ -7,16 +7,15 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Reconfiguration;
 import io.paddock.testsupport.AclEntry;
-import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.TestAuthority;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -210,19 +209,17 @@ class ZkMemberScriptTest {
                                 "--id",
                                 "2",
                                 "--timeout",
-                                "20",
+                                "120",
                                 "--ports",
                                 ports.get(4) + ":" + ports.get(5),
                                 "127.0.0.1:" + first.port())
                         .redirectErrorStream(true)
                         .start();
                 try (BufferedReader output = join.inputReader(StandardCharsets.UTF_8)) {
-                    Eventually.eventually(Duration.ofSeconds(60), () -> {
-                        assertThat(join.descendants())
-                                .anyMatch(step ->
-                                        step.info().commandLine().orElse("").contains("MemberMain vote "));
-                    });
+                    readUntil(output, "Synchronizing with the leader");
                     join.toHandle().destroy(); // Process.destroy would also close the output.
+                    readUntil(output, "Stopping");
+                    join.toHandle().destroy(); // A second signal must not interrupt the rollback.
                     assertThat(String.join("\n", output.lines().toList()))
                             .doesNotContain("did not finish")
                             .contains("Restored the server's files", "Server 2 at " + old + " stays removed");
@@ -231,6 +228,15 @@ class ZkMemberScriptTest {
                 assertThat(second.pidFile()).doesNotExist();
                 assertThat(client.blocking().getConfig().text()).doesNotContain("server.2");
             }
+        }
+    }
+
+    private static void readUntil(BufferedReader output, String text) throws IOException {
+        StringBuilder read = new StringBuilder();
+        while (read.indexOf(text) < 0) {
+            int next = output.read();
+            assertThat(next).as("the output ended before '%s': %s", text, read).isNotNegative();
+            read.append((char) next);
         }
     }
 
