@@ -70,8 +70,9 @@ class WildcardOwnLineTest {
             assertThat(ensemble.server(1).log())
                     .contains("wildcard address for server 3")
                     .doesNotContain(" ERROR ");
-            assertThat(Files.readString(ensemble.directoryOf(1).resolve("zoo.cfg.dynamic.100000000")))
-                    .contains("server.3=127.0.0.13:");
+            String dynamicFile = Files.readString(ensemble.directoryOf(1).resolve("zoo.cfg"))
+                    .replaceFirst("(?s).*dynamicConfigFile=(\\S+).*", "$1");
+            assertThat(Path.of(dynamicFile)).content().contains("server.3=127.0.0.13:");
             restartThirdAsPaddock(ensemble);
         }
     }
