@@ -12,7 +12,8 @@ export ZOO_LOG_DIR=${ZOO_LOG_DIR:-/logs}
 # root, refuses that and may still be usable: require_writable reports the directories that matter.
 if [ "${1-}" = zkServer.sh ] && [ "$(id -u)" = 0 ]; then
   mkdir -p "$data" "$logs" "$ZOO_LOG_DIR" 2>/dev/null || true
-  chown -R 1000:1000 "$data" "$logs" "$ZOO_LOG_DIR" "$folder" 2>/dev/null || true
+  # Only the files that need it: zkBackup.sh takes a snapshot whose owner was set for replaced data.
+  find -H "$data" "$logs" "$ZOO_LOG_DIR" "$folder" ! -uid 1000 -exec chown -h 1000:1000 {} + 2>/dev/null || true
   exec setpriv --reuid=1000 --regid=1000 --clear-groups "$0" "$@"
 fi
 
