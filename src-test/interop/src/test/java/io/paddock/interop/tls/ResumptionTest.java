@@ -67,7 +67,7 @@ class ResumptionTest {
         responder.close();
     }
 
-    /** Its clock stands still, so it resumes for as long as the other side lets it. */
+    /** Its clock never advances, so it resumes for as long as the other side lets it. */
     private TlsContext resuming(String protocol) throws TlsProblem {
         keys.put("enabledProtocols", protocol);
         keys.put("ocsp", "false");
