@@ -56,47 +56,6 @@ public record EnsembleConfig(
 
     private static final int BIND_RETRIES = 3;
 
-    /** With the defaults of the last two. */
-    public EnsembleConfig(
-            Ensemble ensemble,
-            Ensemble proposed,
-            int votersMin,
-            MemberFiles files,
-            int initLimit,
-            int syncLimit,
-            boolean listenOnAllAddresses,
-            int connectMsMax,
-            int identifyMsMax,
-            boolean keepAlive,
-            int electionPortBindRetries,
-            boolean leaderServes,
-            long leaderSilenceMs,
-            long newEnsembleWaitMs,
-            long catchUpBytesMax,
-            ObserverConfig observers,
-            Path oracle) {
-        this(
-                ensemble,
-                proposed,
-                votersMin,
-                files,
-                initLimit,
-                syncLimit,
-                listenOnAllAddresses,
-                connectMsMax,
-                identifyMsMax,
-                keepAlive,
-                electionPortBindRetries,
-                leaderServes,
-                leaderSilenceMs,
-                newEnsembleWaitMs,
-                catchUpBytesMax,
-                observers,
-                oracle,
-                true,
-                true);
-    }
-
     /** @param ensemble null for a server that is alone: then there is no such configuration */
     static EnsembleConfig read(Settings settings, Ensemble ensemble, long sid) {
         if (ensemble == null) {
