@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -172,6 +173,18 @@ class RoomsTest {
                     .as("above %s", room)
                     .containsAll(targets));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keys, config config.parse config.members", "parse, config config.members", "members, config"})
+    void aSubpackageOfConfigUsesOnlyThoseBelowIt(String subpackage, String above) {
+        String[] closed = Stream.of(above.split(" ")).map(SERVER::concat).toArray(String[]::new);
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "config." + subpackage)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(closed))
+                .check(OURS);
     }
 
     static Stream<String> shellRooms() {

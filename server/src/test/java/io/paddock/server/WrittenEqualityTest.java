@@ -21,7 +21,7 @@ class WrittenEqualityTest {
             strings = {
                 "common.Acl",
                 "common.AuthId",
-                "server.config.MemberLine$Address",
+                "server.config.members.MemberLine$Address",
                 "server.election.Candidacy",
                 "server.election.Vote",
                 "server.peerport.Endpoint",

@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Settings;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;

@@ -3,6 +3,11 @@ package io.paddock.server.config;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.keys.TlsKeys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.util.List;
 
 /**
@@ -79,11 +84,11 @@ public record AdminConfig(
 
     private static boolean canListen(Settings settings) {
         int port = settings.int32(Keys.ADMIN_PORT);
-        if (port >= 0 && port <= ListenConfig.PORT_MAX) {
+        if (port >= 0 && port <= Settings.PORT_MAX) {
             return true;
         }
         String text = "port out of range:" + port + "; " + NOT_STARTED;
-        settings.warn(settings.find(Keys.ADMIN_PORT), text, "0 to " + ListenConfig.PORT_MAX);
+        settings.warn(settings.find(Keys.ADMIN_PORT), text, "0 to " + Settings.PORT_MAX);
         return false;
     }
 

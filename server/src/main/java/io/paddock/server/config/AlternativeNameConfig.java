@@ -1,5 +1,9 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Settings;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 

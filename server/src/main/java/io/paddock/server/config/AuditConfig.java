@@ -1,9 +1,13 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Settings;
+
 /** The audit log (operations, section 13.3): whether it is written. Only the logger of the original is known. */
 public record AuditConfig(boolean enabled) {
 
-    static final String DEFAULT_CLASS = "org.apache.zookeeper.audit.Slf4jAuditLogger";
+    static final String DEFAULT_CLASS = Keys.AUDIT_CLASS.fallback();
 
     static AuditConfig read(Settings settings) {
         if (!settings.text(Keys.AUDIT_CLASS).equals(DEFAULT_CLASS)) {

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.parse.Problem;
 import java.util.List;
 
 /** What came of reading a configuration. Problems are in the order of the file, those of no line first. */

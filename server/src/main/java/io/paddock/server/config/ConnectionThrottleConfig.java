@@ -1,5 +1,10 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * The token bucket for new sessions (server semantics, section 12). Weights are already corrected: the global and the
  * renewal weight are positive and not below the local one.

@@ -1,5 +1,10 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.members.MemberFiles;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;

@@ -1,5 +1,10 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * Switches that change what the server does (server semantics, section 13), and the pace of the container sweep.
  *

@@ -1,6 +1,10 @@
 package io.paddock.server.config;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 
 /**
  * Tells of keys that are known and change nothing, in the file or with {@code -D}: some tune what only the original has,

@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * How much clients may take (server semantics, section 12). Zero or less means no limit where that is said.
  *

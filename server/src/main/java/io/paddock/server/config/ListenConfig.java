@@ -1,5 +1,9 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -18,8 +22,6 @@ public record ListenConfig(
         int backlog,
         int ioThreads,
         boolean tcpKeepAlive) {
-
-    static final int PORT_MAX = 65535;
 
     /** @param own what the member list says about the ports of this server */
     static ListenConfig read(Settings settings, OwnPorts own) {
@@ -63,8 +65,8 @@ public record ListenConfig(
             return null;
         }
         int port = settings.int32(portKey, 0);
-        if (port < 0 || port > PORT_MAX) {
-            settings.refuse(settings.find(portKey), "port out of range:" + port, "0 to " + PORT_MAX);
+        if (port < 0 || port > Settings.PORT_MAX) {
+            settings.refuse(settings.find(portKey), "port out of range:" + port, "0 to " + Settings.PORT_MAX);
             return null;
         }
         if (host == null) {

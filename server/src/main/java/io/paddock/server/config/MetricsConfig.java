@@ -1,5 +1,10 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * Where metrics go besides {@code mntr}. The class names of the original's providers are kept as names of ours.
  *
@@ -9,7 +14,7 @@ package io.paddock.server.config;
  */
 public record MetricsConfig(Provider provider, String httpHost, int httpPort, boolean jvmInfo, boolean totalNames) {
 
-    static final String DEFAULT_PROVIDER = "org.apache.zookeeper.metrics.impl.DefaultMetricsProvider";
+    static final String DEFAULT_PROVIDER = Keys.METRICS_CLASS.fallback();
 
     /** Who gets the numbers. */
     public enum Provider {
@@ -43,10 +48,10 @@ public record MetricsConfig(Provider provider, String httpHost, int httpPort, bo
         Setting at = settings.find(Keys.METRICS_PORT);
         try {
             int port = Integer.parseInt(settings.text(Keys.METRICS_PORT));
-            if (port >= 0 && port <= ListenConfig.PORT_MAX) {
+            if (port >= 0 && port <= Settings.PORT_MAX) {
                 return port;
             }
-            settings.refuse(at, "port out of range:" + port, "0 to " + ListenConfig.PORT_MAX);
+            settings.refuse(at, "port out of range:" + port, "0 to " + Settings.PORT_MAX);
         } catch (NumberFormatException notANumber) {
             settings.refuse(at, notANumber.getMessage(), "a whole number");
         }

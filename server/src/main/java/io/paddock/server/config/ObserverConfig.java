@@ -1,5 +1,9 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * How observers are served, and what they keep (operations, section 2.2).
  *

@@ -1,5 +1,9 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.members.MemberLine;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

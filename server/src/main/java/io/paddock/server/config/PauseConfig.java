@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /** The watch for pauses of the whole process: how often it looks, and from when on it reports. */
 public record PauseConfig(boolean enabled, long sleepMs, long infoMs, long warnMs) {
 

@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * How the servers of an ensemble log in to each other (quorum protocol, section 4.8; operations, section 6).
  *

@@ -1,6 +1,10 @@
 package io.paddock.server.config;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Peer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

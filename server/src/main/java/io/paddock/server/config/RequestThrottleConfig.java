@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * The queue in front of the pipeline (server semantics, section 12).
  *

@@ -1,5 +1,8 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * How others log in by SASL (operations, sections 3.4 and 6). The JAAS file itself is read when the server starts.
  *

@@ -1,7 +1,15 @@
 package io.paddock.server.config;
 
 import io.paddock.common.TextFile;
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.members.Members;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.PropertyLines;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
+import io.paddock.server.config.parse.Spelling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,12 +125,13 @@ public final class ServerConfigReader {
     static ServerConfig config(Settings settings, String text) {
         checkClassNames(settings);
         Members members = Members.read(settings);
+        OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId());
         AccessConfig access = AccessConfig.read(settings);
         ServerConfig config = new ServerConfig(
                 text,
                 members.serverId(),
-                ListenConfig.read(settings, members.own()),
-                TlsConfig.read(settings, members),
+                ListenConfig.read(settings, own),
+                TlsConfig.read(settings, members, own),
                 StorageConfig.read(settings),
                 SessionConfig.read(settings),
                 LimitConfig.read(settings),
@@ -137,7 +146,7 @@ public final class ServerConfigReader {
                 PauseConfig.read(settings),
                 AuditConfig.read(settings),
                 EnsembleConfig.read(settings, members.ensemble(), members.serverId()));
-        PortConflicts.report(settings, config, members.own());
+        PortConflicts.report(settings, config, own);
         return config;
     }
 

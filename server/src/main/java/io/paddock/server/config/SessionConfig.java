@@ -1,5 +1,9 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
+
 /**
  * How long a client may be silent.
  *

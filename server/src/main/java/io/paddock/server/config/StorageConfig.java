@@ -1,6 +1,8 @@
 package io.paddock.server.config;
 
-import java.nio.file.InvalidPathException;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -61,7 +63,7 @@ public record StorageConfig(
     }
 
     static StorageConfig read(Settings settings) {
-        Path dataDir = directory(settings, Keys.DATA_DIR);
+        Path dataDir = settings.directory(Keys.DATA_DIR);
         if (dataDir == null) {
             settings.refuse(
                     Setting.missing(Keys.DATA_DIR.name(), settings.file()),
@@ -69,7 +71,7 @@ public record StorageConfig(
                     "the directory for snapshots and logs");
             dataDir = Path.of("");
         }
-        Path dataLogDir = directory(settings, Keys.DATA_LOG_DIR);
+        Path dataLogDir = settings.directory(Keys.DATA_LOG_DIR);
         return new StorageConfig(
                 dataDir,
                 dataLogDir == null ? dataDir : dataLogDir,
@@ -92,29 +94,6 @@ public record StorageConfig(
                 settings.flag(Keys.UNCACHED_LOG),
                 snapshotSizeFactor(settings),
                 settings.flag(Keys.TRUST_MISSING_ACLS));
-    }
-
-    /** The directory of this key, null if there is none. */
-    static Path directory(Settings settings, Key key) {
-        Setting at = settings.find(key);
-        if (at == null || at.value().isEmpty()) {
-            return null;
-        }
-        Path path;
-        try {
-            path = Path.of(at.value());
-        } catch (InvalidPathException e) {
-            settings.refuse(
-                    at, "This is not a valid path: " + e.getReason(), "a path that the server's locale can encode");
-            return Path.of("");
-        }
-        if (at.value().chars().anyMatch(Character::isISOControl)) {
-            settings.warn(at, "This path contains a control character", "each backslash written twice");
-        }
-        if (!path.isAbsolute()) {
-            settings.warn(at, "The path is relative: it depends on where the server is started", "an absolute path");
-        }
-        return path;
     }
 
     private static int snapshotTxns(Settings settings) {

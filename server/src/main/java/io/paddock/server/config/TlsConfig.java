@@ -4,6 +4,12 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.common.tls.TlsSettings.ClientCertificate;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.keys.TlsKeys;
+import io.paddock.server.config.members.Members;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -46,9 +52,9 @@ public record TlsConfig(
         this(clients, clientUnification, clientName, servers, serversDial, serverUnification, nativeEngine, false);
     }
 
-    static TlsConfig read(Settings settings, Members members) {
+    static TlsConfig read(Settings settings, Members members, OwnPorts own) {
         boolean member = members.ensemble() != null;
-        Setting inLine = members.own().secure() == null ? null : members.own().at();
+        Setting inLine = own.secure() == null ? null : own.at();
         Setting secure =
                 settings.int32(Keys.SECURE_CLIENT_PORT, -1) >= 0 ? settings.find(Keys.SECURE_CLIENT_PORT) : inLine;
         boolean clientUnification = settings.flag(Keys.CLIENT_UNIFICATION);

@@ -1,9 +1,9 @@
 package io.paddock.server.embedded;
 
 import io.paddock.server.config.ConfigResult;
-import io.paddock.server.config.Problem;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.config.parse.Problem;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

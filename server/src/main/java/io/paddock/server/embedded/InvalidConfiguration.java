@@ -1,6 +1,6 @@
 package io.paddock.server.embedded;
 
-import io.paddock.server.config.Problem;
+import io.paddock.server.config.parse.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,6 +2,12 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.PropertyLines;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

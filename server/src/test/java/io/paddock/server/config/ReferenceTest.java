@@ -3,7 +3,10 @@ package io.paddock.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.Word;
-import io.paddock.server.config.Key.Scope;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Key.Scope;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.keys.TlsKeys;
 import io.paddock.server.metrics.Metric;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.config.parse.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,10 @@ package io.paddock.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.common.tls.TlsSettings.ClientCertificate;
+import io.paddock.server.config.members.MembersTest;
+import io.paddock.server.config.parse.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.config.EnsembleConfig;
-import io.paddock.server.config.MemberFiles;
+import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;

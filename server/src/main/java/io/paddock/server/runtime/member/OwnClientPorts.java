@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.member;
 
-import io.paddock.server.config.MemberFiles;
+import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.runtime.clients.ClientListeners;
 import java.net.InetSocketAddress;

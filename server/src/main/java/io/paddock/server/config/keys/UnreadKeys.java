@@ -1,12 +1,12 @@
-package io.paddock.server.config;
+package io.paddock.server.config.keys;
 
-import io.paddock.server.config.Key.Form;
-import io.paddock.server.config.Key.Scope;
+import io.paddock.server.config.keys.Key.Form;
+import io.paddock.server.config.keys.Key.Scope;
 import java.util.List;
 
 /**
  * Keys of the original that this server knows and does not read, each with what it says there. Who sets one to something else than
- * its default is told ({@link Ineffective}).
+ * its default is told ({@code Ineffective}).
  */
 final class UnreadKeys {
 

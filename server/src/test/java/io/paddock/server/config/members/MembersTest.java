@@ -1,8 +1,14 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.ConfigResult;
+import io.paddock.server.config.ListenConfig;
+import io.paddock.server.config.ObserverConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import java.io.IOException;
@@ -20,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MembersTest {
+public class MembersTest {
 
     private static final String MEMBER = "clientPort=1\ninitLimit=10\nsyncLimit=5\n";
     private static final String ONLY_ONE = "Invalid configuration, only one server specified (ignoring)";

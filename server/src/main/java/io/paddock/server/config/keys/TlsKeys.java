@@ -1,12 +1,12 @@
-package io.paddock.server.config;
+package io.paddock.server.config.keys;
 
 import java.util.List;
 
 /** The keys that stand behind each prefix of TLS (operations, section 5.1). Their defaults are those of {@code TlsSettings}. */
-final class TlsKeys {
+public final class TlsKeys {
 
-    static final String CLIENTS = "ssl.";
-    static final String SERVERS = "ssl.quorum.";
+    public static final String CLIENTS = "ssl.";
+    public static final String SERVERS = "ssl.quorum.";
 
     private static final List<String> NAMES = List.of(
             "keyStore.location",

@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.server.config.keys;
 
 import java.util.List;
 
@@ -11,11 +11,11 @@ import java.util.List;
  * @param ensemble true if only a member of an ensemble reads it
  * @param meaning what it is in the original, if this server does not read it; else null
  */
-record Key(
+public record Key(
         String name, Scope scope, Form form, String fallback, List<String> aliases, boolean ensemble, String meaning) {
 
     /** Where a key may be set. */
-    enum Scope {
+    public enum Scope {
         /** Only in the file. Values are read strictly: what is wrong refuses the configuration. */
         FILE,
         /** In the file, or as {@code -Dzookeeper.<name>}. Read with Java's tolerant rules: wrong values are the default. */
@@ -26,7 +26,7 @@ record Key(
         BARE
     }
 
-    enum Form {
+    public enum Form {
         INT,
         LONG,
         REAL,
@@ -34,10 +34,10 @@ record Key(
         TEXT
     }
 
-    static final String PREFIX = "zookeeper.";
+    public static final String PREFIX = "zookeeper.";
 
     /** One of the keys that begin so and go on with anything. */
-    static Key under(String prefix, String rest) {
+    public static Key under(String prefix, String rest) {
         return new Key(prefix + rest, Scope.PREFIXED, Form.TEXT, null, List.of(), false, null);
     }
 
@@ -48,7 +48,7 @@ record Key(
     }
 
     /** ZooKeeper hands the options of a metrics provider to that provider without looking at them. */
-    boolean isStrict() {
+    public boolean isStrict() {
         return scope == Scope.FILE && !name.startsWith(Keys.METRICS_PROVIDER);
     }
 }

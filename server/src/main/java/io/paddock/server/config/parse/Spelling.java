@@ -1,15 +1,15 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
 import java.util.Collection;
 import java.util.Locale;
 
 /** Guesses which known word was meant by an unknown one. */
-final class Spelling {
+public final class Spelling {
 
     private Spelling() {}
 
     /** The known word with the fewest changed letters (case aside), or null if none is near. The first of equals wins. */
-    static String closest(String word, Collection<String> known) {
+    public static String closest(String word, Collection<String> known) {
         String best = null;
         int bestDistance = 1 + Math.max(1, word.length() / 4);
         for (String candidate : known) {

@@ -1,8 +1,11 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
@@ -51,7 +54,7 @@ public final class MemberFiles {
     }
 
     /** The members that were proposed when the server was last up; null if there were none. */
-    Ensemble proposed() throws IOException {
+    public Ensemble proposed() throws IOException {
         Path next = beside(".dynamic.next");
         if (!Files.exists(next)) {
             return null;

@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
 import java.util.ArrayList;
 import java.util.List;

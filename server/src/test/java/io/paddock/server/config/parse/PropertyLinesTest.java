@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
+import io.paddock.server.config.keys.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  * does not. Same rules as there: comments, continued lines, escapes, three separators. In addition keys and values are
  * trimmed at both ends (operations, section 1.1).
  */
-final class PropertyLines {
+public final class PropertyLines {
 
     /** Before a letter that makes no escape with it. */
     private static final Pattern DROPPED_BACKSLASH =
@@ -35,14 +36,14 @@ final class PropertyLines {
     }
 
     /** All entries in file order, duplicates included. What cannot be meant so goes to {@code problems}. */
-    static List<Setting> parse(String text, String source, List<Problem> problems) {
+    public static List<Setting> parse(String text, String source, List<Problem> problems) {
         PropertyLines reader = new PropertyLines(text, source, problems);
         reader.readAll();
         return reader.settings;
     }
 
     /** The text without the entries of these keys. All else stands there as before, comments and order too. */
-    static String without(String text, Predicate<String> keys) {
+    public static String without(String text, Predicate<String> keys) {
         PropertyLines reader = new PropertyLines(text, "", new ArrayList<>());
         List<String> kept = new ArrayList<>();
         while (reader.next < reader.lines.length) {

@@ -1,6 +1,8 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.parse.Problem.Severity;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,7 +19,9 @@ import java.util.function.Function;
  * All that was set, in the file and with {@code -D}, and the problems found on the way. The file beats {@code -D}, and in
  * the file the last entry of a key wins (operations, section 1). Owned by the one reading that made it.
  */
-final class Settings {
+public final class Settings {
+
+    public static final int PORT_MAX = 65535;
 
     private final String file;
     private final Path path;
@@ -26,12 +30,13 @@ final class Settings {
     private final List<Problem> problems;
     private final Set<Key> asked = new HashSet<>();
 
-    Settings(String file, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
+    public Settings(String file, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
         this(file, null, entries, systemProperties, problems);
     }
 
     /** @param path where the file is; null if the settings come from somewhere else */
-    Settings(String file, Path path, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
+    public Settings(
+            String file, Path path, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
         this.file = file;
         this.path = path;
         for (Setting entry : entries) {
@@ -41,26 +46,26 @@ final class Settings {
         this.problems = problems;
     }
 
-    String file() {
+    public String file() {
         return file;
     }
 
     /** Null without a file. */
-    Path path() {
+    public Path path() {
         return path;
     }
 
     /** The entries of the file that count, one per key. */
-    Collection<Setting> entries() {
+    public Collection<Setting> entries() {
         return entries.values();
     }
 
-    boolean wasAsked(Key key) {
+    public boolean wasAsked(Key key) {
         return asked.contains(key);
     }
 
     /** Where this key is set, or null. */
-    Setting find(Key key) {
+    public Setting find(Key key) {
         asked.add(key);
         if (key.scope() != Key.Scope.BARE) {
             Setting entry = firstOf(key, entries::get);
@@ -79,25 +84,25 @@ final class Settings {
         };
     }
 
-    boolean isSet(Key key) {
+    public boolean isSet(Key key) {
         return find(key) != null;
     }
 
     /** The text of a key; its fallback, which may be null, if it is not set. */
-    String text(Key key) {
+    public String text(Key key) {
         Setting at = find(key);
         return at == null ? key.fallback() : at.value();
     }
 
-    int int32(Key key) {
+    public int int32(Key key) {
         return (int) whole(key, Long.parseLong(key.fallback()), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    int int32(Key key, int computedDefault) {
+    public int int32(Key key, int computedDefault) {
         return (int) whole(key, computedDefault, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    long int64(Key key) {
+    public long int64(Key key) {
         return whole(key, Long.parseLong(key.fallback()), Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
@@ -123,7 +128,7 @@ final class Settings {
     }
 
     /** A real number. What cannot be read ends the start, as it always did. */
-    double real(Key key) {
+    public double real(Key key) {
         Setting at = find(key);
         if (at != null) {
             try {
@@ -139,7 +144,7 @@ final class Settings {
         return Double.parseDouble(key.fallback());
     }
 
-    boolean flag(Key key) {
+    public boolean flag(Key key) {
         Setting at = find(key);
         if (at == null) {
             return Boolean.parseBoolean(key.fallback());
@@ -156,11 +161,33 @@ final class Settings {
         return yes;
     }
 
+    /** The directory of this key, null if there is none. */
+    public Path directory(Key key) {
+        Setting at = find(key);
+        if (at == null || at.value().isEmpty()) {
+            return null;
+        }
+        Path path;
+        try {
+            path = Path.of(at.value());
+        } catch (InvalidPathException e) {
+            refuse(at, "This is not a valid path: " + e.getReason(), "a path that the server's locale can encode");
+            return Path.of("");
+        }
+        if (at.value().chars().anyMatch(Character::isISOControl)) {
+            warn(at, "This path contains a control character", "each backslash written twice");
+        }
+        if (!path.isAbsolute()) {
+            warn(at, "The path is relative: it depends on where the server is started", "an absolute path");
+        }
+        return path;
+    }
+
     /**
      * Values of all keys {@code <prefix><anything>}, by what follows the prefix, sorted. For keys that the file may set
      * without and {@code -D} with {@code zookeeper.}.
      */
-    SortedMap<String, String> allUnder(String prefix) {
+    public SortedMap<String, String> allUnder(String prefix) {
         SortedMap<String, String> found = new TreeMap<>();
         String propertyPrefix = Key.PREFIX + prefix;
         for (String name : systemProperties.stringPropertyNames()) {
@@ -177,7 +204,7 @@ final class Settings {
     }
 
     /** Reads a value only to complain about it if its form is wrong. */
-    void check(Key key) {
+    public void check(Key key) {
         switch (key.form()) {
             case INT -> int32(key, 0);
             case LONG -> whole(key, 0, Long.MIN_VALUE, Long.MAX_VALUE);
@@ -186,16 +213,16 @@ final class Settings {
         }
     }
 
-    void refuse(Setting at, String text, String expected) {
+    public void refuse(Setting at, String text, String expected) {
         report(Severity.INVALID, at, text, expected);
     }
 
-    void warn(Setting at, String text, String expected) {
+    public void warn(Setting at, String text, String expected) {
         report(Severity.WARN, at, text, expected);
     }
 
     /** Several subjects may look at one key; what they say about it is kept once. */
-    void report(Severity severity, Setting at, String text, String expected) {
+    public void report(Severity severity, Setting at, String text, String expected) {
         Problem problem = new Problem(severity, at, text, expected);
         if (!problems.contains(problem)) {
             problems.add(problem);
@@ -203,7 +230,7 @@ final class Settings {
     }
 
     /** A system property by its full name, or null. */
-    Setting property(String name) {
+    public Setting property(String name) {
         String value = systemProperties.getProperty(name);
         return value == null ? null : Setting.property(name, value);
     }

@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ public record Setting(String key, String value, String source, int line) {
     private static final List<String> SECRETS = List.of("passw", "pasw", "secret", "provider.superd");
 
     /** A key that should be in the file and is not. */
-    static Setting missing(String key, String file) {
+    public static Setting missing(String key, String file) {
         return new Setting(key, null, file, 0);
     }
 

@@ -1,7 +1,10 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.config.ConfigResult;
+import io.paddock.server.config.EnsembleConfig;
+import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import java.io.IOException;

@@ -1,5 +1,8 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -15,7 +18,7 @@ import java.util.Objects;
  * @param client where clients connect, null if the line does not say; its host is null for all interfaces
  * @param secureClient the same for those that speak TLS
  */
-record MemberLine(
+public record MemberLine(
         Setting at, long id, List<Address> addresses, boolean observer, HostPort client, HostPort secureClient) {
 
     record Address(String host, int quorumPort, int electionPort) {
@@ -35,7 +38,7 @@ record MemberLine(
         }
     }
 
-    record HostPort(String host, int port) {}
+    public record HostPort(String host, int port) {}
 
     /** Says what is wrong with a line, in the words of the original, and what would be right. */
     static final class BadLine extends Exception {
@@ -171,7 +174,7 @@ record MemberLine(
     private static int port(String host, String text) throws BadLine {
         try {
             int port = Integer.parseInt(text);
-            if (port >= 0 && port <= ListenConfig.PORT_MAX) {
+            if (port >= 0 && port <= Settings.PORT_MAX) {
                 return port;
             }
         } catch (NumberFormatException notANumber) {
@@ -179,7 +182,7 @@ record MemberLine(
         }
         throw new BadLine(
                 "Address unresolved: " + host + ":" + text,
-                "a port from 0 to " + ListenConfig.PORT_MAX + " instead of \"" + text + "\"");
+                "a port from 0 to " + Settings.PORT_MAX + " instead of \"" + text + "\"");
     }
 
     private static BadLine badForm(Setting at) {

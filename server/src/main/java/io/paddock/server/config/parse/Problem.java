@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.server.config.parse;
 
 /**
  * One thing about a configuration that its operator should know. The text keeps the words that the original server used

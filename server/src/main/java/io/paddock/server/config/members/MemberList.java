@@ -1,6 +1,9 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Group;
 import io.paddock.server.ensemble.Peer;

@@ -1,7 +1,13 @@
-package io.paddock.server.config;
+package io.paddock.server.config.members;
 
 import io.paddock.common.TextFile;
-import io.paddock.server.config.Problem.Severity;
+import io.paddock.server.config.keys.Key;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.config.parse.Problem.Severity;
+import io.paddock.server.config.parse.PropertyLines;
+import io.paddock.server.config.parse.Setting;
+import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
@@ -20,12 +26,12 @@ import java.util.OptionalLong;
  * What the configuration says about an ensemble (operations, section 4).
  *
  * @param serverId the number in {@code dataDir/myid}, or 0
- * @param own where this server's own line says that clients connect
+ * @param lines the {@code server.N} lines that are valid
  * @param ensemble null for a server that is alone
  */
-record Members(long serverId, OwnPorts own, Ensemble ensemble) {
+public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) {
 
-    static Members read(Settings settings) {
+    public static Members read(Settings settings) {
         checkEnsembleKeys(settings);
         Collection<Setting> entries = memberEntries(settings);
         List<MemberLine> lines = lines(settings, entries);
@@ -53,7 +59,7 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
                         settings, ensemble, idFile, serverId, asked ? observer : isObserver(ensemble, serverId));
             }
         }
-        return new Members(serverId, OwnPorts.read(settings, lines, serverId), ensemble);
+        return new Members(serverId, lines, ensemble);
     }
 
     private static boolean isObserver(Ensemble ensemble, long serverId) {
@@ -189,7 +195,7 @@ record Members(long serverId, OwnPorts own, Ensemble ensemble) {
     }
 
     private static Path idFile(Settings settings) {
-        Path dataDir = StorageConfig.directory(settings, Keys.DATA_DIR);
+        Path dataDir = settings.directory(Keys.DATA_DIR);
         return dataDir == null ? null : dataDir.resolve("myid");
     }
 
