@@ -36,6 +36,7 @@ class RoomsTest {
 
     /** Deterministic rooms: no Netty, files, clocks, threads, locks or luck of their own. */
     private static final Map<String, Set<String>> CORE = arrows("""
+            flow     ->
             ensemble ->
             election -> ensemble
             tree     ->
@@ -49,11 +50,11 @@ class RoomsTest {
     private static final Map<String, Set<String>> EDGES = arrows("""
             config     -> ensemble
             metrics    -> config
-            storage    -> tree, txn, zab, config, metrics
+            buffers    -> flow
+            storage    -> flow, buffers, tree, txn, zab, config, metrics
             auth       -> tree, config, metrics
             tls        -> metrics
-            buffers    ->
-            clientport -> session, auth, tls, buffers, config, metrics
+            clientport -> flow, session, auth, tls, buffers, config, metrics
             peerport   -> zab, election, ensemble, storage, auth, tls, buffers, config, metrics
             admin      -> ensemble, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
@@ -111,6 +112,21 @@ class RoomsTest {
     @Test
     void theCoreTouchesNoNetworkFileClockThreadLockNorLuck() {
         pure(SERVER).forEach(rule -> rule.check(OURS));
+    }
+
+    @Test
+    void onlyJvmMemoryReadsTheMemoryLimitsExceptToPrintThem() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + ".")
+                .and()
+                .haveNameNotMatching(".*\\.(buffers.JvmMemory|admin.EnvironmentText|backup.BackupMain|toolkit.Console)")
+                .should()
+                .callMethod(Runtime.class, "maxMemory")
+                .orShould()
+                .callMethod("io.netty.util.internal.PlatformDependent", "maxDirectMemory")
+                .because("every share of the memory belongs in MemoryBudget, which adds the shares up")
+                .check(OURS);
     }
 
     @Test

@@ -19,7 +19,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.paddock.server.auth.ClientLogins;
-import io.paddock.server.buffers.DirectMemory;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.session.Connection;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardMeter;
@@ -119,6 +119,7 @@ public final class ClientPort {
      */
     public ClientPort(
             ClientPortOptions options,
+            MemoryBudget memory,
             Supplier<ShardMeter> meters,
             WordPort words,
             ClientLogins logins,
@@ -130,7 +131,7 @@ public final class ClientPort {
         this.desk = new LoginDesk(logins);
         this.limits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         this.secureLimits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
-        UntakenOutput untakenOutput = UntakenOutput.ofHeap(DirectMemory.bytesMax());
+        UntakenOutput untakenOutput = new UntakenOutput(memory.outboundBytesPerClient(), memory.outboundBytes());
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         serverChannel = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;

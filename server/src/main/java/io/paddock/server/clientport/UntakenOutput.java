@@ -9,10 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class UntakenOutput {
 
-    private static final long EACH_BYTES_MAX_MIN = 4 << 20;
-    private static final int HEAP_PARTS_EACH = 64;
-    private static final int HEAP_PARTS_ALL = 8;
-
     /** While all have less than this part of what they may, one may have more than its share, unless its client stands still. */
     private static final int BURST_PARTS = 2;
 
@@ -29,11 +25,6 @@ final class UntakenOutput {
     UntakenOutput(long eachBytesMax, long allBytesMax) {
         this.eachBytesMax = eachBytesMax;
         this.allBytesMax = allBytesMax;
-    }
-
-    /** @param heapBytes what the heap may grow to, or the memory outside of it, where output waits, if that is less */
-    static UntakenOutput ofHeap(long heapBytes) {
-        return new UntakenOutput(Math.max(EACH_BYTES_MAX_MIN, heapBytes / HEAP_PARTS_EACH), heapBytes / HEAP_PARTS_ALL);
     }
 
     /**

@@ -172,6 +172,8 @@ public enum Metric {
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** Of the event loop that has the most to do. */
     CLIENT_IO_BUSY_SHARE(Kind.ROLE_GAUGE),
+    /** The limit of each share of the memory budget. */
+    MEMORY_BUDGET_BYTES(Kind.GAUGE_BY_KEY),
     /** Until the first certificate of this server expires. */
     TLS_CERTIFICATE_DAYS(Kind.ROLE_GAUGE);
 

@@ -1,6 +1,5 @@
 package io.paddock.server.peerport;
 
-import io.paddock.server.buffers.DirectMemory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -31,15 +30,19 @@ final class CatchUpHelpers {
     private static final int OBSERVER_TREES = 10;
     private static final int OBSERVER_LOGS = 100;
 
-    /** Of the direct memory, what the chunks on their way to observers may take in each of the two pools. */
-    private static final long DIRECT_MEMORY_SHARE = 8;
-
     private final ThreadPoolExecutor ofVoters = HelperThreads.pool(NAME, VOTER_THREADS);
-    private final ThreadPoolExecutor observerLogs = HelperThreads.pool(NAME, affordable(OBSERVER_LOGS));
-    private final ThreadPoolExecutor observerTrees = HelperThreads.pool(NAME, affordable(OBSERVER_TREES));
+    private final ThreadPoolExecutor observerLogs = HelperThreads.pool(NAME, OBSERVER_LOGS);
+    private final ThreadPoolExecutor observerTrees = HelperThreads.pool(NAME, OBSERVER_TREES);
 
     private final Lane voters = new Lane(ofVoters, new Semaphore(VOTER_THREADS), Runnable::run);
     private final Lane observers = new Lane(observerLogs, new Semaphore(SEARCHES_MAX, true), observerTrees);
+    private final long sendersMax;
+
+    /** @param observerBytesMax for the chunks in flight to observers, in each of the two pools */
+    CatchUpHelpers(long observerBytesMax) {
+        sendersMax = Math.max(1, observerBytesMax / SnapshotSending.BYTES_UNDER_WAY_MAX);
+        limitObservers(OBSERVER_TREES, OBSERVER_LOGS);
+    }
 
     Lane sendingTo(boolean observer) {
         return observer ? observers : voters;
@@ -50,13 +53,8 @@ final class CatchUpHelpers {
     }
 
     void limitObservers(int treesMax, int logsMax) {
-        HelperThreads.resize(observerTrees, affordable(treesMax));
-        HelperThreads.resize(observerLogs, affordable(logsMax));
-    }
-
-    private static int affordable(int senders) {
-        long room = DirectMemory.bytesMax() / DIRECT_MEMORY_SHARE / SnapshotSending.BYTES_UNDER_WAY_MAX;
-        return (int) Math.min(senders, Math.max(1, room));
+        HelperThreads.resize(observerTrees, (int) Math.min(treesMax, sendersMax));
+        HelperThreads.resize(observerLogs, (int) Math.min(logsMax, sendersMax));
     }
 
     void close() {

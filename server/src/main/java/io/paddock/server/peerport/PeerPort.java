@@ -35,7 +35,7 @@ public final class PeerPort implements AutoCloseable {
     private final KnownMembers members;
     private final Sockets sockets;
     private final ExecutorService names = HelperThreads.pool("paddock-peer-names", NAME_THREADS);
-    private final CatchUpHelpers catchUps = new CatchUpHelpers();
+    private final CatchUpHelpers catchUps;
     private final ExecutorService logins = HelperThreads.pool("paddock-peer-login", LOGIN_THREADS);
     private final ElectionPort election;
     private final QuorumPort quorum;
@@ -68,6 +68,7 @@ public final class PeerPort implements AutoCloseable {
             Consumer<Channel> wires,
             LongSupplier clockMs) {
         this.options = options;
+        catchUps = new CatchUpHelpers(options.observerSyncBytesMax());
         int limitTicks = Math.max(options.initLimit(), options.syncLimit());
         sockets =
                 new Sockets(loop, options.tcpKeepAlive(), Math.multiplyExact(options.tickMs(), limitTicks), tls, wires);

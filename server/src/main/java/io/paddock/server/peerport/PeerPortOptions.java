@@ -20,6 +20,7 @@ import io.paddock.server.ensemble.Ensemble;
  * @param outboundBytesMax what may wait for a learner that does not take it; beyond, the link ends
  * @param catchUpBytesMax instead, from the first packet of a learner's synchronization until it has taken so much that the
  *     usual bound holds: everything that is proposed while a snapshot travels waits behind it. Not below the usual bound
+ * @param observerSyncBytesMax direct memory for snapshots in flight to observers, and as much again for DIFFs from the log
  * @param logins of servers among each other; null if there are none
  */
 public record PeerPortOptions(
@@ -36,13 +37,10 @@ public record PeerPortOptions(
         int electionPortBindRetry,
         long outboundBytesMax,
         long catchUpBytesMax,
+        long observerSyncBytesMax,
         PeerLogins logins) {
 
     public static final int CNX_TIMEOUT_MS = 5_000;
-    public static final long PACKET_BYTES_MAX = 2_097_150;
-    public static final int ELECTION_PORT_BIND_RETRY = 3;
-
-    private static final long OUTBOUND_BYTES_LEAST = 64L << 20;
 
     public PeerPortOptions {
         if (cnxTimeoutMs <= 0) {
@@ -55,34 +53,5 @@ public record PeerPortOptions(
         if (identifyMsMax <= 0) {
             identifyMsMax = Math.multiplyExact(tickMs, syncLimit);
         }
-    }
-
-    /** With the defaults of everything else. */
-    public static PeerPortOptions of(long sid, Ensemble ensemble, int tickMs, int initLimit, int syncLimit) {
-        return new PeerPortOptions(
-                sid,
-                ensemble,
-                tickMs,
-                initLimit,
-                syncLimit,
-                CNX_TIMEOUT_MS,
-                false,
-                false,
-                PACKET_BYTES_MAX,
-                -1,
-                ELECTION_PORT_BIND_RETRY,
-                outboundBytesMax(Runtime.getRuntime().maxMemory()),
-                catchUpBytesMax(Runtime.getRuntime().maxMemory()),
-                null);
-    }
-
-    /** A sensible bound for a heap of that size. */
-    public static long outboundBytesMax(long heapBytesMax) {
-        return Math.max(OUTBOUND_BYTES_LEAST, heapBytesMax / 8);
-    }
-
-    /** The same for a learner that is being synchronized. Links share what they send, so this is not for each of them. */
-    public static long catchUpBytesMax(long heapBytesMax) {
-        return Math.max(OUTBOUND_BYTES_LEAST, heapBytesMax / 4);
     }
 }

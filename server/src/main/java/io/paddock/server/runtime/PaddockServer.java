@@ -2,8 +2,10 @@ package io.paddock.server.runtime;
 
 import io.paddock.server.admin.Mode;
 import io.paddock.server.auth.UnusableLogin;
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
@@ -18,6 +20,7 @@ import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.monitoring.Monitoring;
 import io.paddock.server.runtime.monitoring.ReplicaReports;
 import io.paddock.server.runtime.settings.Access;
+import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
@@ -107,14 +110,16 @@ public final class PaddockServer {
         tls = ServerTls.of(config, metrics);
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
+        MemoryBudget memory = JvmMemory.budget(CoreSettings.clientPort(config).ioThreads());
         TreeGate gate = new TreeGate();
         Counters replicaCounters = metrics.newCounters();
         peerLoop = RunMode.peerLoop(config);
         replicaThread = ReplicaThread.of(config.sessions().tickMs(), gate, replicaCounters, this::fail, peerLoop);
         replicaThread.goBy(machine.clock());
         database.prepare(recovered, replicaThread, this::fail);
-        clients = new ClientService(config, access, tls, replicaThread, gate, metrics, machine, this::fail);
-        parts = new ServerParts(config, machine, tls, replicaThread, peerLoop, database, clients, metrics, this::fail);
+        clients = new ClientService(config, memory, access, tls, replicaThread, gate, metrics, machine, this::fail);
+        parts = new ServerParts(
+                config, memory, machine, tls, replicaThread, peerLoop, database, clients, metrics, this::fail);
         ReplicaReports reports =
                 new ReplicaReports(replicaCounters, new AuditTrail(audit, access.authenticator()::userName));
         runMode = RunMode.of(parts, recovered, access.rules(), reports);

@@ -4,6 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.buffers.JvmMemory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ final class SnapshotInput {
     private static final int ACL_BYTES_MAX = 1 << 30;
 
     /** What a record may take of the memory, unless somebody knows better. */
-    static final long HELD_BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
+    static final long HELD_BYTES_MAX = JvmMemory.HEAP_ONLY.fileRecordBytes();
 
     private final InputStream in;
     private final long recordBytesMax;

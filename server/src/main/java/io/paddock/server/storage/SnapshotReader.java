@@ -3,6 +3,7 @@ package io.paddock.server.storage;
 import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeLoader;
@@ -28,7 +29,7 @@ public final class SnapshotReader {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotReader.class);
 
     /** More sessions or ACLs would not fit into the memory: the number is damaged. */
-    private static final long COUNT_MAX = Runtime.getRuntime().maxMemory() / 128;
+    private static final long COUNT_MAX = JvmMemory.HEAP_ONLY.snapshotEntries();
 
     private SnapshotReader() {}
 

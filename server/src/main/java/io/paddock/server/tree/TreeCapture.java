@@ -18,12 +18,6 @@ public final class TreeCapture implements AutoCloseable {
     /** Znodes that are shorter on average are not worth a reference of their own, unless the heap is short of room for them. */
     private static final int FORGOTTEN_BYTES_MIN = 1 << 10;
 
-    /** What is left of the heap for all else, as a part of it. */
-    private static final int HEAP_PARTS_SPARE = 8;
-
-    /** So much may be kept however full the heap is, as a part of it: else no snapshot would be finished. */
-    private static final int HEAP_PARTS_ALWAYS = 16;
-
     /** Of what may be kept, the part that is no reason to hurry. */
     private static final int ROOM_PARTS_AT_EASE = 8;
 
@@ -109,12 +103,11 @@ public final class TreeCapture implements AutoCloseable {
 
     /**
      * The calling thread is going to walk over the znodes once, and nobody else. It then lets go of long ones that it has passed, and ends
-     * with {@link Outgrown} rather than fill a heap of that size.
+     * with {@link Outgrown} rather than let the tree and this image exceed {@code bytesMax}. The image may always keep {@code keptBytesMin}.
      */
-    public void readOnce(long heapBytes) {
-        long freeBytes =
-                heapBytes - heapBytes / HEAP_PARTS_SPARE - Tree.heapBytes(size, packedBytes) - acls.heapBytes();
-        keptBytesMax = Math.max(freeBytes, heapBytes / HEAP_PARTS_ALWAYS);
+    public void readOnce(long bytesMax, long keptBytesMin) {
+        long freeBytes = bytesMax - Tree.heapBytes(size, packedBytes) - acls.heapBytes();
+        keptBytesMax = Math.max(freeBytes, keptBytesMin);
         forgets = packedBytes / size >= FORGOTTEN_BYTES_MIN || packedBytes > keptBytesMax;
         if (forgets) {
             znodes.allowForgetting();

@@ -149,7 +149,7 @@ class QuorumPortTest {
     @Test
     void theLongestDataIsTakenAndIdentitiesTravel() {
         LinkBench.Pair pair = links.pair();
-        byte[] longest = new byte[(int) PeerPortOptions.PACKET_BYTES_MAX];
+        byte[] longest = new byte[(int) TestPeers.PACKET_BYTES_MAX];
         new Random(1).nextBytes(longest);
         QuorumPacket request = new QuorumPacket(
                 PacketType.REQUEST.code(),

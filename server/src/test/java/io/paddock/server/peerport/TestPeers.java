@@ -38,6 +38,8 @@ final class TestPeers implements AutoCloseable {
     private int identifyMsMax = 20_000;
     private int cnxTimeoutMs = PeerPortOptions.CNX_TIMEOUT_MS;
     private boolean listenOnAllIps;
+    static final long PACKET_BYTES_MAX = 2_097_150;
+
     private long outboundBytesMax = 64 << 20;
     private long catchUpBytesMax;
     private final Map<Long, PeerLogins> logins = new HashMap<>();
@@ -126,11 +128,12 @@ final class TestPeers implements AutoCloseable {
                         cnxTimeoutMs,
                         listenOnAllIps,
                         false,
-                        PeerPortOptions.PACKET_BYTES_MAX,
+                        PACKET_BYTES_MAX,
                         identifyMsMax,
                         1,
                         outboundBytesMax,
                         catchUpBytesMax,
+                        128 << 20,
                         logins.get(sid)),
                 PeerLoop.drivenBy("peers of " + sid),
                 events,

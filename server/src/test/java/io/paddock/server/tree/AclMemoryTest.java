@@ -42,7 +42,7 @@ class AclMemoryTest {
             tree.create(path(i), new byte[BYTES], listOf(i), 0, -1, 1 + i, 1);
         }
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(3 * ALL_BYTES);
+            ReadOnceTest.readOnce(capture, 3 * ALL_BYTES);
             for (int i = 0; i < ZNODES; i++) {
                 tree.setData(tree.find(path(i)), new byte[BYTES], 1, 1_000 + i, 1);
             }

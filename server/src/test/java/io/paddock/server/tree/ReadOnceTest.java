@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.flow.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +35,7 @@ class ReadOnceTest {
     void itGivesTheSameBytesAndTakesNothingFromTheTreeOrAnotherCapture() {
         try (TreeCapture once = tree.capture();
                 TreeCapture other = tree.capture()) {
-            once.readOnce(10 * ALL_BYTES);
+            readOnce(once, 10 * ALL_BYTES);
             byte[] written = bytes(once, () -> {});
 
             assertThat(bytes(other, () -> {})).isEqualTo(written);
@@ -45,7 +46,7 @@ class ReadOnceTest {
     @Test
     void whatIsReplacedCountsOnceAndOnlyUntilItIsWritten() {
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(10 * ALL_BYTES);
+            readOnce(capture, 10 * ALL_BYTES);
             assertThat(capture.keptBytes()).isZero();
             rewrite(ZNODES / 2, 1);
             rewrite(ZNODES / 2, 2);
@@ -60,7 +61,7 @@ class ReadOnceTest {
     @Test
     void itEndsBeforeTheHeapIsFull() {
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(3 * ALL_BYTES / 2);
+            readOnce(capture, 3 * ALL_BYTES / 2);
             rewrite(ZNODES / 2, 1);
 
             assertThatThrownBy(() -> bytes(capture, () -> {})).isInstanceOf(TreeCapture.Outgrown.class);
@@ -70,7 +71,7 @@ class ReadOnceTest {
     @Test
     void itsReaderIsToldToHurryLongBeforeThat() {
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(3 * ALL_BYTES / 2);
+            readOnce(capture, 3 * ALL_BYTES / 2);
             assertThat(capture.runsShortOfRoom()).isFalse();
 
             rewrite(ZNODES / 10, 1);
@@ -87,7 +88,7 @@ class ReadOnceTest {
             before = bytes(capture, () -> {});
         }
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(3 * ALL_BYTES / 2);
+            readOnce(capture, 3 * ALL_BYTES / 2);
             int[] written = new int[1];
 
             byte[] meanwhile = bytes(capture, () -> {
@@ -106,7 +107,7 @@ class ReadOnceTest {
             tree.create(Path.of("/short" + i), null, null, 0, -1, 1_000 + i, 1);
         }
         try (TreeCapture capture = tree.capture()) {
-            capture.readOnce(7 * ALL_BYTES / 4);
+            readOnce(capture, 7 * ALL_BYTES / 4);
             int[] written = new int[1];
 
             bytes(capture, () -> {
@@ -141,5 +142,10 @@ class ReadOnceTest {
         WireOutput out = new WireOutput();
         capture.writeNodes(out, afterEach);
         return out.toByteArray();
+    }
+
+    static void readOnce(TreeCapture capture, long heapBytes) {
+        MemoryBudget memory = new MemoryBudget(heapBytes, heapBytes, 1);
+        capture.readOnce(memory.treeAndSnapshotBytes(), memory.snapshotCopyBytes());
     }
 }

@@ -145,7 +145,9 @@ class EnsembleWordsTest {
             Map<String, String> our = forms(OURS.get(role));
             assertThat(our).as(role).containsAllEntriesOf(forms(APACHES.get(role)));
             our.keySet().removeAll(forms(APACHES.get(role)).keySet());
-            our.keySet().removeIf(key -> key.matches("zk_(lag|#_learner_lag|.*_busy_share|.*#_ack_latency)"));
+            our.keySet()
+                    .removeIf(key ->
+                            key.matches("zk_(lag|#_learner_lag|.*_busy_share|.*_memory_budget_bytes|.*#_ack_latency)"));
             // Apache's takes a sample of acknowledgements now and then, and shows them only then.
             assertThat(our)
                     .as(role + ": has keys that are neither Apache's nor documented")

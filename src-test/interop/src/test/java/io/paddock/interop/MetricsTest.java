@@ -79,6 +79,9 @@ class MetricsTest {
             assertThat(now.get("outstanding_changes_queued")).isGreaterThan(WRITES);
             assertThat(now.get("outstanding_changes_removed")).isEqualTo(now.get("outstanding_changes_queued"));
             assertThat(now.get("unrecoverable_error_count")).isZero();
+            assertThat(now.get("tree_memory_budget_bytes"))
+                    .isPositive()
+                    .isLessThan(now.get("heap_memory_budget_bytes"));
             for (String thread : new String[] {"replica", "log", "client_io"}) {
                 assertThat(now.get(thread + "_busy_share")).as(thread).isBetween(0.0, 1.0);
             }

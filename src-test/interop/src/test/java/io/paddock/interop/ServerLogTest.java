@@ -55,12 +55,13 @@ class ServerLogTest {
             assertThat(log)
                     .contains("Reading configuration from: ")
                     .contains("binding to port ")
+                    .containsOnlyOnce("Memory budget in bytes: {heap=")
                     .contains("Creating new log file: log.")
                     .containsPattern("Snapshotting: 0x[0-9a-f]+ to ")
                     .containsPattern("Snapshot taken in \\d+ ms")
                     .contains("Stopped");
             // 12 transactions for each client, of which at most every 50th begins a snapshot of three lines.
-            assertThat(log.lines()).hasSizeLessThan(12 + 3 * (12 * i / 50 + 1));
+            assertThat(log.lines()).hasSizeLessThan(13 + 3 * (12 * i / 50 + 1));
             assertThat(log.lines()).allMatch(line -> line.contains(" - INFO ") || line.contains("Too busy to snap"));
         }
     }

@@ -1,11 +1,11 @@
 package io.paddock.server.runtime.clients;
 
-import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.clientport.ConnectionThrottle;
 import io.paddock.server.clientport.LargeRequestSum;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
@@ -22,25 +22,17 @@ import java.util.concurrent.TimeUnit;
  */
 final class ClientLimits {
 
-    /** Of one multiRead: far above what clients take by default, and so that a heap holds some of them at once. */
-    private static final long MULTI_READ_BYTES_MAX = 256 << 20;
-
-    private static final long MULTI_READ_PART_OF_HEAP = 16;
-
-    private static final long LONG_REPLY_BYTES_MAX = 16 << 20;
-    private static final long LONG_REPLY_PART_OF_HEAP = 64;
-
     private final ServerConfig config;
-    private final int loops;
+    private final MemoryBudget memory;
     private final ConnectionThrottle connectionThrottle;
     private final LargeRequestSum largeRequests = new LargeRequestSum(Integer.MAX_VALUE, Long.MAX_VALUE);
 
     /** Written by one operator at a time, read by any thread. */
     private volatile Tuning tuning;
 
-    ClientLimits(ServerConfig config, int loops) {
+    ClientLimits(ServerConfig config, MemoryBudget memory) {
         this.config = config;
-        this.loops = loops;
+        this.memory = memory;
         this.connectionThrottle = new ConnectionThrottle(
                 config.connectionThrottle(),
                 hasLocalSessions(),
@@ -78,7 +70,7 @@ final class ClientLimits {
                 throttle(now),
                 config.access().eagerAclCheck(),
                 config.limits().recordBytesMax(),
-                (int) Math.min(MULTI_READ_BYTES_MAX, Runtime.getRuntime().maxMemory() / MULTI_READ_PART_OF_HEAP),
+                memory.multiReadBytes(),
                 new LimitReports(counters, config.limits().recordBytesMax()));
         return new ShardOptions(
                 now.int32(Tunable.SESSION_TIMEOUT_MIN),
@@ -98,16 +90,12 @@ final class ClientLimits {
 
     /** Less than may wait for one client that stands still. */
     SpareRoom spareReplyBytes() {
-        return new SharedRoom(longReplyBytes() / 2);
+        return new SharedRoom(memory.deferredReadBytes());
     }
 
     /** For each loop. */
     int listingBytes() {
-        return share(longReplyBytes());
-    }
-
-    private static int longReplyBytes() {
-        return (int) Math.min(LONG_REPLY_BYTES_MAX, DirectMemory.bytesMax() / LONG_REPLY_PART_OF_HEAP);
+        return memory.listingCacheBytes();
     }
 
     private RequestThrottleOptions throttle(Tuning now) {
@@ -121,6 +109,6 @@ final class ClientLimits {
     }
 
     private int share(int ofServer) {
-        return Math.max(1, ofServer / loops);
+        return Math.max(1, ofServer / memory.eventLoops());
     }
 }

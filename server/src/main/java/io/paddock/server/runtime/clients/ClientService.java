@@ -9,6 +9,7 @@ import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.replica.Applied;
@@ -44,6 +45,7 @@ public final class ClientService {
     private static final long NOBODY = 0;
 
     private final ServerConfig config;
+    private final MemoryBudget memory;
     private final ClientListeners listeners;
     private final ReplicaThread replicaThread;
     private final TreeGate gate;
@@ -71,6 +73,7 @@ public final class ClientService {
     /** @param gate of the replica thread */
     public ClientService(
             ServerConfig config,
+            MemoryBudget memory,
             Access access,
             ServerTls tls,
             ReplicaThread replicaThread,
@@ -79,6 +82,7 @@ public final class ClientService {
             Machine machine,
             FailureHandler onFailure) {
         this.config = config;
+        this.memory = memory;
         this.listeners = new ClientListeners(config.listen(), tls);
         this.replicaThread = replicaThread;
         this.gate = gate;
@@ -86,7 +90,7 @@ public final class ClientService {
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
         this.options = CoreSettings.clientPort(config);
-        this.limits = new ClientLimits(config, options.ioThreads());
+        this.limits = new ClientLimits(config, memory);
         limits.register(metrics);
         this.shards = new Shards(access, limits, machine.clock());
         this.logins = access.logins();
@@ -101,6 +105,7 @@ public final class ClientService {
     public void prepare(WordPort words) {
         port = new ClientPort(
                 options,
+                memory,
                 () -> new LoopMeter(metrics.newCounters(), config.admin().slowRequestMs()),
                 words,
                 logins,

@@ -2,6 +2,8 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.http.DataAccess;
+import io.paddock.server.buffers.JvmMemory;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.Retention;
@@ -28,10 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotThread {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-
-    /** A snapshot that keeps more of what was replaced in the heap gives way to nothing. */
-    private static final long UNHURRIED_BYTES_MAX = HEAP_BYTES / 32;
+    private static final MemoryBudget MEMORY = JvmMemory.HEAP_ONLY;
 
     private static final long PURGE_AGAIN_MS = 1_000;
     private static final int REMOVED_TOGETHER = 16;
@@ -192,9 +191,9 @@ public final class SnapshotThread {
                             Zxid.toHex(image.zxid()));
                     return null;
                 }
-                image.readOnce(HEAP_BYTES);
+                image.readOnce(MEMORY.treeAndSnapshotBytes(), MEMORY.snapshotCopyBytes());
                 SnapshotPace pace = new SnapshotPace(
-                        () -> !urgent && image.keptBytes() < UNHURRIED_BYTES_MAX && hasTime.getAsBoolean(),
+                        () -> !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean(),
                         LockSupport::parkNanos);
                 file = !awaited && passesCache.getAsBoolean()
                         ? writer.writeUncached(image, pace)

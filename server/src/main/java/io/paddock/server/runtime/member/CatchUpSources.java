@@ -3,6 +3,7 @@ package io.paddock.server.runtime.member;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.peerport.SnapshotSource;
 import io.paddock.server.runtime.history.HistoryKeeper;
 import io.paddock.server.storage.LogDiff;
@@ -25,26 +26,19 @@ final class CatchUpSources {
 
     private static final Logger LOG = LoggerFactory.getLogger(CatchUpSources.class);
 
-    /** Nobody knows the heap of a learner, so ours stands for it. */
-    private static final long HEAP_SHARE = 8;
-
-    /** Of what the tree leaves of it. */
-    private static final long FREE_HEAP_SHARE = 4;
-
-    /** A learner applies all of it in one step, and is silent meanwhile. */
-    private static final long HEAP_BYTES_MOST = 1L << 30;
-
     /** A log is passed over at many times the pace at which a learner takes a tree. */
     private static final long FILE_TO_SNAPSHOT = 4;
 
     /** Of the silence that a learner bears, the part that may go into the search. */
     private static final long SILENCE_SHARE = 4;
 
+    private final MemoryBudget memory;
     private final HistoryKeeper history;
     private final double sizeFactor;
     private final long searchNanosMax;
 
-    CatchUpSources(ServerConfig config, HistoryKeeper history) {
+    CatchUpSources(ServerConfig config, MemoryBudget memory, HistoryKeeper history) {
+        this.memory = memory;
         this.history = history;
         this.sizeFactor = config.storage().snapshotSizeFactor();
         long silenceMs = (long) config.sessions().tickMs() * config.ensemble().initLimit();
@@ -52,7 +46,7 @@ final class CatchUpSources {
     }
 
     /** Takes ownership of the capture. */
-    static SnapshotSource tree(TreeCapture capture) {
+    SnapshotSource tree(TreeCapture capture) {
         return new OfTree(capture);
     }
 
@@ -65,15 +59,16 @@ final class CatchUpSources {
      */
     SnapshotSource logOrTree(
             Lack lack, TreeCapture capture, long treeBytes, long snapshotBytes, Consumer<Boolean> chosen) {
-        long heap = Runtime.getRuntime().maxMemory();
         LogDiff.Limits limits = new LogDiff.Limits(
                 sizeFactor == 0 ? Long.MAX_VALUE : (long) (sizeFactor * (double) snapshotBytes), // As in release 3.9.
-                Math.min(HEAP_BYTES_MOST, Math.min(heap / HEAP_SHARE, (heap - treeBytes) / FREE_HEAP_SHARE)),
+                memory.logDiffBytes(treeBytes),
                 FILE_TO_SNAPSHOT * snapshotBytes);
         return new OfTree(capture) {
             @Override
             public boolean tryWriteInstead(OutputStream out) throws IOException {
-                capture.readOnce(heap); // From here on it knows how much room it may take.
+                capture.readOnce(
+                        memory.treeAndSnapshotBytes(),
+                        memory.snapshotCopyBytes()); // From here on it knows how much room it may take.
                 LogDiff diff = tryFind(lack, limits, capture);
                 chosen.accept(diff != null);
                 if (diff == null) {
@@ -115,7 +110,7 @@ final class CatchUpSources {
         return null;
     }
 
-    private static class OfTree implements SnapshotSource {
+    private class OfTree implements SnapshotSource {
         /** Null once it is closed. */
         private TreeCapture capture;
 
@@ -125,7 +120,7 @@ final class CatchUpSources {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            capture.readOnce(Runtime.getRuntime().maxMemory());
+            capture.readOnce(memory.treeAndSnapshotBytes(), memory.snapshotCopyBytes());
             SnapshotWriter.streamToLearner(capture, out);
         }
 

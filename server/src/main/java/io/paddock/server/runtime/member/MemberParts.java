@@ -9,9 +9,9 @@ import io.paddock.server.election.FastElection;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.peerport.PeerPortOptions;
 import io.paddock.server.runtime.settings.CoreSettings;
-import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.zab.Configuration;
@@ -27,11 +27,6 @@ import java.util.function.Supplier;
 /** What a member of an ensemble begins with, as its configuration and the history that was found have it. */
 final class MemberParts {
 
-    /** What is kept for learners that lack only the newest transactions: a DIFF of it is sent within a second or so. */
-    private static final long RECENT_BYTES_MOST = 64L << 20;
-
-    private static final long RECENT_HEAP_SHARE = 32;
-
     /** A Java property, for whoever wants to see the end of an epoch without four billion writes. */
     private static final String EPOCH_NUMBERS = "paddock.epochNumbers";
 
@@ -46,7 +41,7 @@ final class MemberParts {
         return new FastElection(config.serverId(), ensemble, ensemble, text, options, oracle);
     }
 
-    static Self self(ServerConfig config, RecoveredState recovered, EpochFiles.Epochs epochs) {
+    static Self self(ServerConfig config, MemoryBudget memory, RecoveredState recovered, EpochFiles.Epochs epochs) {
         EnsembleConfig member = config.ensemble();
         int recentMax = config.storage().commitLogTxns();
         int tickMs = config.sessions().tickMs();
@@ -60,10 +55,11 @@ final class MemberParts {
                 false,
                 member.syncAsksQuorum(),
                 member.followersCommit());
+        long configuredBytes = config.storage().commitLogBytes();
         RecentTxns recent = new RecentTxns(
                 recentMax,
-                recentBytesMax(config),
-                StorageSettings.commitLogBytesMost(),
+                configuredBytes >= 0 ? configuredBytes : memory.extendedCommitLogBytes(),
+                memory.commitLogBytes(),
                 recovered.tailBase(),
                 recovered.tail());
         return new Self(
@@ -87,13 +83,6 @@ final class MemberParts {
                 : Configuration.fixed(member.ensemble());
     }
 
-    private static long recentBytesMax(ServerConfig config) {
-        long given = config.storage().commitLogBytes();
-        return given >= 0
-                ? given
-                : Math.min(RECENT_BYTES_MOST, Runtime.getRuntime().maxMemory() / RECENT_HEAP_SHARE);
-    }
-
     private static PeerLogins logins(ServerConfig config, Supplier<Collection<String>> hosts) {
         SaslConfig sasl = config.sasl();
         if (sasl.peers() == null) {
@@ -107,9 +96,8 @@ final class MemberParts {
      *
      * @param hosts of the members, as they are now
      */
-    static PeerPortOptions port(ServerConfig config, Supplier<Collection<String>> hosts) {
+    static PeerPortOptions port(ServerConfig config, MemoryBudget memory, Supplier<Collection<String>> hosts) {
         EnsembleConfig member = config.ensemble();
-        long heapBytes = Runtime.getRuntime().maxMemory();
         return new PeerPortOptions(
                 config.serverId(),
                 member.ensemble(),
@@ -122,8 +110,9 @@ final class MemberParts {
                 CoreSettings.prepare(config).recordBytesMax(),
                 member.identifyMsMax(),
                 member.electionPortBindRetries(),
-                PeerPortOptions.outboundBytesMax(heapBytes),
-                member.catchUpBytesMax() > 0 ? member.catchUpBytesMax() : PeerPortOptions.catchUpBytesMax(heapBytes),
+                memory.learnerQueueBytes(),
+                member.catchUpBytesMax() > 0 ? member.catchUpBytesMax() : memory.catchUpQueueBytes(),
+                memory.observerSyncBytes(),
                 logins(config, hosts));
     }
 }

@@ -10,6 +10,7 @@ import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.PeerPort;
@@ -65,9 +66,6 @@ final class Membership implements RunMode, PeerWorld {
 
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-    /** Beside a tree that takes more of the heap there may be no room for the leader's, and for what is proposed meanwhile. */
-    private static final double LARGE_TREE_SHARE = 0.375;
-
     private final EnsembleConfig config;
     private final long sid;
     private final RoleQuestions questions;
@@ -93,7 +91,8 @@ final class Membership implements RunMode, PeerWorld {
     private final Self self;
     private final SoleMemberRestoration restoreTarget;
     private final Restoration restoration;
-    private final WaitingRoom waitingRoom = new WaitingRoom(Runtime.getRuntime().maxMemory());
+    private final WaitingRoom waitingRoom;
+    private final MemoryBudget budget;
 
     /** Whether clients of the last term may still see what they were told: the leader has changed as it was planned. */
     private boolean finishes;
@@ -124,7 +123,9 @@ final class Membership implements RunMode, PeerWorld {
         this.sid = configuration.serverId();
         this.replicaThread = parts.replicaThread();
         this.history = parts.database().keeper();
-        this.catchUps = new CatchUpSources(configuration, history);
+        this.budget = parts.memory();
+        this.waitingRoom = new WaitingRoom(budget);
+        this.catchUps = new CatchUpSources(configuration, budget, history);
         this.changes = parts.database().changes();
         this.snapshots = parts.database().snapshotSchedule();
         this.clients = parts.clients();
@@ -133,12 +134,12 @@ final class Membership implements RunMode, PeerWorld {
         this.wrongData = new WrongData(history, counters, parts.onFailure());
         this.questions =
                 new RoleQuestions(sid, memory::current, config.observers().hasMasters(), replicaThread);
-        this.self = MemberParts.self(configuration, recovered, history.loadEpochs(recovered.lastZxid()));
+        this.self = MemberParts.self(configuration, budget, recovered, history.loadEpochs(recovered.lastZxid()));
         this.times = new RoleTimes(counters, System.nanoTime());
         this.events = new LinkEvents(replicaThread, times, this::replica);
         // It has threads: behind what can fail.
         this.port = new PeerPort(
-                MemberParts.port(configuration, memory::hosts),
+                MemberParts.port(configuration, budget, memory::hosts),
                 parts.peerLoop(),
                 events,
                 parts.tls().servers(),
@@ -327,7 +328,7 @@ final class Membership implements RunMode, PeerWorld {
     @Override
     public void sendSnapshot(long link, long label) {
         times.sentSnapshot();
-        port.sendSnapshot(link, label, CatchUpSources.tree(replica.captureCommitted()));
+        port.sendSnapshot(link, label, catchUps.tree(replica.captureCommitted()));
     }
 
     @Override
@@ -470,8 +471,7 @@ final class Membership implements RunMode, PeerWorld {
             clients.stopServing();
             onRoleChanged.run();
         }
-        treeIsLarge = replica.tree().heapBytes()
-                > LARGE_TREE_SHARE * Runtime.getRuntime().maxMemory();
+        treeIsLarge = replica.tree().heapBytes() > budget.secondTreeBytes();
         gauges.became(to);
         times.became(from, to, System.nanoTime());
         roleLog.became(from, to, System.nanoTime());

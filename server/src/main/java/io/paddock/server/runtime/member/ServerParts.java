@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.peerport.PeerLoop;
 import io.paddock.server.runtime.clients.ClientService;
@@ -18,6 +19,7 @@ import io.paddock.server.runtime.threads.ReplicaThread;
  */
 public record ServerParts(
         ServerConfig config,
+        MemoryBudget memory,
         Machine machine,
         ServerTls tls,
         ReplicaThread replicaThread,

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.member;
 
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
-import io.paddock.server.zab.Leading;
 
 /**
  * How much of the heap is there for transactions that wait for the disk: half of what trees and their captures leave (decision 0031).
@@ -10,14 +10,11 @@ import io.paddock.server.zab.Leading;
  */
 final class WaitingRoom {
 
-    /** A healthy disk is behind by one burst of its leader now and then, and long transactions count up to twice. */
-    private static final long BYTES_MIN = 3 * Leading.OUTSTANDING_BYTES_MAX;
-
-    private final long heapBytes;
+    private final MemoryBudget memory;
     private long nextTreeBytes;
 
-    WaitingRoom(long heapBytes) {
-        this.heapBytes = heapBytes;
+    WaitingRoom(MemoryBudget memory) {
+        this.memory = memory;
     }
 
     /** A leader's tree of that size is in the heap too, or is being made, until {@link #onTreeSaved}. */
@@ -30,6 +27,6 @@ final class WaitingRoom {
     }
 
     long bytesBeside(Tree tree) {
-        return Math.max(BYTES_MIN, (heapBytes - tree.heapBytes() - tree.capturedBytes() - nextTreeBytes) / 2);
+        return memory.diskBacklogBytes(tree.heapBytes() + tree.capturedBytes() + nextTreeBytes);
     }
 }

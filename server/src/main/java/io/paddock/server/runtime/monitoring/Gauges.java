@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The gauges of a running server. */
 final class Gauges {
@@ -27,6 +29,7 @@ final class Gauges {
         }
     }
 
+    private static final Logger LOG = LoggerFactory.getLogger(Gauges.class);
     private static final long UNLIMITED = -1;
 
     private Gauges() {}
@@ -34,6 +37,9 @@ final class Gauges {
     static void register(ServerParts server, ServerState state) {
         Metrics metrics = server.metrics();
         ProcessGauges.register(metrics);
+        Map<String, Long> shares = server.memory().shares();
+        metrics.gaugeByKey(Metric.MEMORY_BUDGET_BYTES, () -> shares);
+        LOG.info("Memory budget in bytes: {}", shares);
         metrics.gauge(
                 Metric.NUM_ALIVE_CONNECTIONS, () -> server.clients().port().connections());
         metrics.gauge(Metric.OUTSTANDING_REQUESTS, state::outstanding);

@@ -60,13 +60,14 @@ final class ServerState implements ServerView {
 
     private final ServerParts server;
     private final RunMode runMode;
-    private final WatchLists watchLists = new WatchLists(
-            Runtime.getRuntime().maxMemory(),
-            () -> shards(shard -> shard.watches().captureData(Connection::sessionId)));
+    private final WatchLists watchLists;
 
     ServerState(ServerParts server, RunMode runMode) {
         this.server = server;
         this.runMode = runMode;
+        this.watchLists = new WatchLists(
+                server.memory().watchListBytes(),
+                () -> shards(shard -> shard.watches().captureData(Connection::sessionId)));
     }
 
     @Override

@@ -13,14 +13,12 @@ import java.util.function.Supplier;
 /** The lists of all watches that are on their way to operators. Together they take a third of the heap at most. Any thread. */
 final class WatchLists {
 
-    private static final int HEAP_PARTS = 3;
-
     private final long bytesMax;
     private final Supplier<List<DataWatches>> captures;
     private final AtomicLong lentBytes = new AtomicLong();
 
-    WatchLists(long heapBytes, Supplier<List<DataWatches>> captures) {
-        this.bytesMax = heapBytes / HEAP_PARTS;
+    WatchLists(long bytesMax, Supplier<List<DataWatches>> captures) {
+        this.bytesMax = bytesMax;
         this.captures = captures;
     }
 

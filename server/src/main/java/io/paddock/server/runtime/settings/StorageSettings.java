@@ -1,8 +1,8 @@
 package io.paddock.server.runtime.settings;
 
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.StorageConfig;
-import io.paddock.server.peerport.PeerPortOptions;
 import io.paddock.server.storage.Compression;
 import io.paddock.server.storage.RecoveryOptions;
 import io.paddock.server.storage.SnapshotOptions;
@@ -16,19 +16,7 @@ public final class StorageSettings {
     /** To wait once more for a slower disk takes longer than to copy a batch into the cache. */
     private static final long QUICK_FORCE_NANOS = 1_000_000;
 
-    /** The other shares of the heap that bound what is kept for other servers are larger: see {@link PeerPortOptions}. */
-    private static final long COMMIT_LOG_HEAP_SHARE = 8;
-
     private StorageSettings() {}
-
-    /**
-     * What the newest transactions may take together that are kept for learners, however few they are: half of what a link
-     * may hold, so that a learner can be sent all of them, and no large part of the heap.
-     */
-    public static long commitLogBytesMost() {
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        return Math.min(PeerPortOptions.outboundBytesMax(heapBytes) / 2, heapBytes / COMMIT_LOG_HEAP_SHARE);
-    }
 
     public static RecoveryOptions recovery(ServerConfig config, long hashSeed) {
         StorageConfig storage = config.storage();
@@ -38,7 +26,7 @@ public final class StorageSettings {
                 storage.digests(),
                 config.ensemble() == null, // A leader does it by transactions.
                 storage.commitLogTxns(),
-                commitLogBytesMost(),
+                JvmMemory.HEAP_ONLY.commitLogBytes(),
                 CoreSettings.prepare(config).recordBytesMax(),
                 hashSeed,
                 snapshots(config),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.paddock.common.Path;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class WaitingRoomTest {
 
     private static final int MB = 1 << 20;
 
-    private final WaitingRoom room = new WaitingRoom(200 * MB);
+    private final WaitingRoom room = new WaitingRoom(new MemoryBudget(200 * MB, 200 * MB, 1));
     private final Tree tree = new Tree(1);
 
     @Test

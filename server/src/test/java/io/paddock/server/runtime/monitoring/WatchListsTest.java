@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class WatchListsTest {
 
     private final WatchTable<Long> table = new WatchTable<>(1);
-    private final WatchLists lists = new WatchLists(6 << 20, () -> List.of(table.captureData(Long::longValue)));
+    private final WatchLists lists = new WatchLists(2 << 20, () -> List.of(table.captureData(Long::longValue)));
 
     @Test
     void listsShareTheirRoomUntilTheyAreGivenBack() {

@@ -17,6 +17,7 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.WordPort;
@@ -123,6 +124,7 @@ class ClientSocketsTest {
     void start() throws IOException {
         port = new ClientPort(
                 new ClientPortOptions(1 << 20, 30_000, 0, 0, -1, LOOPS, false),
+                JvmMemory.budget(LOOPS),
                 Rig::meter,
                 new NoWords(),
                 ClientLogins.NONE,

@@ -80,8 +80,10 @@ class ApachePeerTest {
     }
 
     private PeerPort port() throws IOException {
-        PeerPort port =
-                new PeerPort(PeerPortOptions.of(OURS, ensemble, 2_000, 10, 5), PeerLoop.drivenBy("peers"), told);
+        PeerPort port = new PeerPort(
+                new PeerPortOptions(OURS, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
+                PeerLoop.drivenBy("peers"),
+                told);
         port.start();
         return port;
     }

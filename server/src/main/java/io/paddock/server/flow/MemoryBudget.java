@@ -1,0 +1,180 @@
+package io.paddock.server.flow;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Divides the server's memory into shares. A share is a limit that its user enforces; nothing is allocated in advance.
+ *
+ * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. Three shares are not reserved and use heap
+ * that the tree leaves free: {@link #diskBacklogBytes}, {@link #logDiffBytes} and {@link #watchListBytes}. Sessions, watches, requests in flight,
+ * decoded copies of transactions and the JVM's own objects have no share.
+ *
+ * @param heapBytes the JVM's heap limit
+ * @param directBytes the JVM's direct memory limit; a value above the heap limit counts as the heap limit
+ * @param eventLoops the number of event loops for clients
+ */
+public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
+
+    private static final long MIB = 1 << 20;
+
+    /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
+    private static final long EVENT_LOOP_BYTES = 7 * MIB;
+
+    public MemoryBudget {
+        directBytes = Math.min(directBytes, heapBytes);
+    }
+
+    // Heap, reserved.
+
+    /** Transactions queued for a learner. At the limit the leader disconnects the learner. Small heaps keep half for other uses. */
+    public long learnerQueueBytes() {
+        return Math.max(Math.min(64 * MIB, heapBytes / 2), heapBytes / 8);
+    }
+
+    /**
+     * Replaces {@link #learnerQueueBytes} while a learner synchronizes. All learner queues, the commit log and the minimum disk backlog refer to the
+     * same newest transactions, so the budget reserves only this largest limit, for any number of learners.
+     */
+    public long catchUpQueueBytes() {
+        return Math.max(learnerQueueBytes(), heapBytes / 4);
+    }
+
+    /** Transactions kept for a DIFF. At the limit the oldest are dropped. Half a learner queue at most, so that a learner can be sent all of them. */
+    public long commitLogBytes() {
+        return Math.min(learnerQueueBytes() / 2, heapBytes / 8);
+    }
+
+    /** The part of {@link #commitLogBytes} that may hold more than {@code commitLogCount} transactions. A DIFF of 64 MiB takes about 1 s. */
+    public long extendedCommitLogBytes() {
+        return Math.min(64 * MIB, heapBytes / 32);
+    }
+
+    /** Replaced znodes that a running snapshot may always keep. Without this share, a server with a full heap would finish no snapshot. */
+    public long snapshotCopyBytes() {
+        return heapBytes / 16;
+    }
+
+    /** Cached lists of children, for each event loop. At the limit the cache drops the least recently used list. */
+    public int listingCacheBytes() {
+        return Math.max(1, longResponseBytes() / eventLoops);
+    }
+
+    /** Responses that event loops borrow together, so that writes can pass reads. At the limit writes wait. Less than one client's outbound share. */
+    public int deferredReadBytes() {
+        return longResponseBytes() / 2;
+    }
+
+    private int longResponseBytes() {
+        return (int) Math.min(16 * MIB, directBytes / 64);
+    }
+
+    /**
+     * One multiRead response. At the limit the server closes the connection. Every event loop may build such a response at the same time, so the
+     * limit falls when they would not fit together. It stays above the 1 MB that clients accept by default.
+     */
+    public int multiReadBytes() {
+        long fitting = (heapBytes - reservedWithoutMultiRead()) / eventLoops;
+        return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, fitting));
+    }
+
+    private long reservedWithoutMultiRead() {
+        return catchUpQueueBytes()
+                + snapshotCopyBytes()
+                + deferredReadBytes()
+                + eventLoops * (listingCacheBytes() + EVENT_LOOP_BYTES);
+    }
+
+    /** The heap beside the reserved shares, with one multiRead response among them; 0 if they exceed the heap. This is not an enforced limit. */
+    public long treeBytes() {
+        return Math.max(0, heapBytes - reservedWithoutMultiRead() - multiReadBytes());
+    }
+
+    // Heap that the tree leaves free.
+
+    /**
+     * Committed transactions that wait for the disk (decision 0031). At the limit a learner leaves the quorum; a leader delays writes from half of
+     * it. The minimum holds one burst of a leader, 16 MiB, whose large transactions count up to twice.
+     *
+     * @param usedBytes of all trees and their snapshot copies
+     */
+    public long diskBacklogBytes(long usedBytes) {
+        return Math.max(Math.min(48 * MIB, heapBytes / 2), (heapBytes - usedBytes) / 2);
+    }
+
+    /**
+     * The heap that a DIFF from the log may take on a learner. Above the limit the leader sends a snapshot. The leader assumes that the learner's
+     * heap equals its own. A learner applies a DIFF in one step and sends nothing meanwhile, hence the 1 GiB.
+     */
+    public long logDiffBytes(long treeBytes) {
+        return Math.min(1024 * MIB, Math.min(heapBytes / 8, (heapBytes - treeBytes) / 4));
+    }
+
+    /** All {@code wchc} and {@code wchp} listings in progress. At the limit the command fails. */
+    public long watchListBytes() {
+        return heapBytes / 3;
+    }
+
+    /** The tree plus the replaced znodes that a snapshot keeps. Above the limit, and above {@link #snapshotCopyBytes}, the snapshot is abandoned. */
+    public long treeAndSnapshotBytes() {
+        return heapBytes - heapBytes / 8;
+    }
+
+    /** A snapshot that keeps more replaced znodes than this stops yielding to client requests. */
+    public long pacedSnapshotBytes() {
+        return heapBytes / 32;
+    }
+
+    /** With a larger tree, a learner spools the leader's snapshot to disk: a second tree and the new proposals might not fit. */
+    public long secondTreeBytes() {
+        return heapBytes / 8 * 3;
+    }
+
+    /** One record of a snapshot or log file. A reader treats a greater length as corruption. */
+    public long fileRecordBytes() {
+        return heapBytes / 8;
+    }
+
+    /** The sessions or ACLs of a snapshot. More would not fit, so a reader treats a greater count as corruption. */
+    public long snapshotEntries() {
+        return heapBytes / 128;
+    }
+
+    // Direct memory. These shares can be full at the same time. Socket reads and TLS use the rest.
+
+    /** Watch events and write responses queued for all clients. At the limit slow clients are disconnected. Large reads wait at twice the limit. */
+    public long outboundBytes() {
+        return directBytes / 8;
+    }
+
+    /** The part of {@link #outboundBytes} for one client. At the limit a client that does not read is disconnected. */
+    public long outboundBytesPerClient() {
+        return Math.max(4 * MIB, directBytes / 64);
+    }
+
+    /** Chunks in flight to observers, once for snapshots and once for DIFFs from the log. At the limit further observers wait. */
+    public long observerSyncBytes() {
+        return directBytes / 8;
+    }
+
+    /** The limits that operators see in the log and in the metrics, by name. */
+    public Map<String, Long> shares() {
+        Map<String, Long> shares = new LinkedHashMap<>();
+        shares.put("heap", heapBytes);
+        shares.put("tree", treeBytes());
+        shares.put("catch_up_queue", catchUpQueueBytes());
+        shares.put("learner_queue", learnerQueueBytes());
+        shares.put("commit_log", commitLogBytes());
+        shares.put("snapshot_copy", snapshotCopyBytes());
+        shares.put("multi_read", (long) multiReadBytes());
+        shares.put("deferred_reads", (long) deferredReadBytes());
+        shares.put("listing_cache", (long) eventLoops * listingCacheBytes());
+        shares.put("event_loop_buffers", eventLoops * EVENT_LOOP_BYTES);
+        shares.put("watch_lists", watchListBytes());
+        shares.put("direct", directBytes);
+        shares.put("outbound", outboundBytes());
+        shares.put("outbound_per_client", outboundBytesPerClient());
+        shares.put("observer_sync", 2 * observerSyncBytes());
+        return shares;
+    }
+}
