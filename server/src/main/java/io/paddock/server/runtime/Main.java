@@ -30,7 +30,7 @@ public final class Main {
 
     static {
         NameMemory.shorten(); // Before the log, which may look up the name of this machine.
-        if (!LogShortcut.tryTake() && LogShortcut.isLogback(LoggerFactory.getILoggerFactory())) {
+        if (isLogback()) {
             ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
         }
     }
@@ -56,6 +56,11 @@ public final class Main {
     public static void standalone(String[] args) {
         prepareNetwork();
         exitWith(args.length == 1 ? run(args) : runWithoutFile(args));
+    }
+
+    /** Compares the name, because an operator may have replaced Logback with another library. */
+    private static boolean isLogback() {
+        return LoggerFactory.getILoggerFactory().getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
     }
 
     /** @param code null if the server runs */
@@ -95,7 +100,8 @@ public final class Main {
 
     private static ExitCode run(ConfigResult result) {
         if (result instanceof ConfigResult.Accepted accepted
-                && accepted.config().ensemble() != null) {
+                && accepted.config().ensemble() != null
+                && isLogback()) {
             MemberNumber.show(accepted.config().serverId(), LoggerFactory.getILoggerFactory());
         }
         logProblems(result.problems());

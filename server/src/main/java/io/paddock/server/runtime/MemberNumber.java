@@ -20,11 +20,9 @@ final class MemberNumber extends LogbackMDCAdapter {
         values = Map.of(KEY, Long.toString(serverId));
     }
 
-    /** Does nothing if somebody has put another logging library in the place of ours. */
+    /** {@code loggers} must be Logback's. */
     static void show(long serverId, ILoggerFactory loggers) {
-        if (LogShortcut.isLogback(loggers)) {
-            ((LoggerContext) loggers).setMDCAdapter(new MemberNumber(serverId));
-        }
+        ((LoggerContext) loggers).setMDCAdapter(new MemberNumber(serverId));
     }
 
     @Override
