@@ -163,9 +163,9 @@ class DiskScenarioTest {
     @Test
     void aServerGetsItsDataBackWhileOthersWrite() {
         Stage stage = new Stage(3);
+        stage.simulation().clients(3, ClientBudgets.AMPLE, 0);
         stage.boot(1, 2, 3);
         SimPeer leader = stage.leaderOf(1, 2, 3);
-        stage.simulation().clients(3);
         stage.pass(2_000);
         stage.peer(1).kill("its disk is replaced");
         stage.pass(1_000);

@@ -1,7 +1,6 @@
 package io.paddock.simulation;
 
 import io.paddock.common.AuthId;
-import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Reconfig;
 import java.util.List;
 
@@ -42,10 +41,13 @@ final class MemberShuffle {
             world.agenda().after(TRY_AGAIN_MS, this::next);
             return;
         }
-        Probe probe = Probe.at(serving.get(luck.below(serving.size())), SESSION_MS);
+        ClientSession session = new ClientSession("the administrator", world, luck.fork(), SESSION_MS, SUPER);
+        session.connect(serving.get(luck.below(serving.size())), 0);
         world.agenda().after(luck.between(20, 200), () -> {
-            if (probe.isOpen()) {
-                probe.send(OpCode.RECONFIG, draft(), SUPER);
+            if (session.isEstablished()) {
+                session.send(draft(), response -> session.disconnect());
+            } else {
+                session.disconnect();
             }
         });
         start();

@@ -8,23 +8,23 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.SessionOpened;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 
-/** A client of a scenario: it does what it is told, once. */
-final class Probe implements Opener {
+/** Calls a replica directly, without a client port. Scenarios of the replication protocol use it for exact timing. */
+final class Probe implements ClientConnection {
 
     private static final List<AuthId> NOBODY = List.of();
 
     /** One request and its answer. */
-    static final class Request implements Asker {
+    static final class Request implements WriteRequest.Origin {
         private Answer answer;
         private SimPeer by;
 
-        @Override
-        public void onAnswer(SimPeer answerer, Answer given) {
+        void onAnswer(SimPeer answerer, Answer given) {
             by = answerer;
             answer = given;
         }
@@ -78,8 +78,7 @@ final class Probe implements Opener {
         return probe;
     }
 
-    @Override
-    public void onOpened(SimPeer by, SessionOpened session) {
+    void onOpened(SessionOpened session) {
         opened = session;
     }
 

@@ -18,6 +18,7 @@ final class Scenarios {
             ElectionScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
+            ClientScenarioTest.class,
             WaitingScenarioTest.class,
             LongLineScenarioTest.class,
             MembersScenarioTest.class,

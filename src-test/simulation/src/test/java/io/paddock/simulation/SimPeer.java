@@ -392,7 +392,9 @@ final class SimPeer implements Party {
         missed.clear();
         pausedUntilMs = 0;
         world.network().gone(sid, noticed);
-        world.workload().onDisconnected(this);
+        if (process.clientPort() != null) {
+            process.clientPort().resetConnections();
+        }
     }
 
     // Clocks, and what else is set from outside.

@@ -9,14 +9,13 @@ import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.ensemble.EnsembleText;
-import io.paddock.server.replica.Answer;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
-import io.paddock.server.replica.SessionOpened;
+import io.paddock.server.replica.Submission;
 import io.paddock.server.storage.EpochFiles;
 import io.paddock.server.storage.LogDiff;
 import io.paddock.server.storage.RecoveredState;
@@ -69,6 +68,8 @@ final class SimProcess implements PeerWorld {
     private final GhostLog ghosts;
     private final History history;
     private final Replica replica;
+    /** Null in a scenario with {@link Probe}s. */
+    private final SimClientPort clientPort;
 
     /** What streams brought, by link, until it is saved. */
     private final TreeMap<Long, SimSnapshot> received = new TreeMap<>();
@@ -108,6 +109,7 @@ final class SimProcess implements PeerWorld {
         this.storage = storage;
         this.clock = clock;
         this.ghosts = ghosts;
+        this.clientPort = world.workload().budgets() == null ? null : new SimClientPort(peer, world, luck.fork());
         RecentTxns recent = new RecentTxns(
                 world.recentMax(), world.recentBytesMax(), world.recentBytesMost(), state.tailBase(), state.tail());
         this.history = state.fresh() && epochs.accepted() == 0
@@ -153,6 +155,10 @@ final class SimProcess implements PeerWorld {
         return replica;
     }
 
+    SimClientPort clientPort() {
+        return clientPort;
+    }
+
     /** Its tree as it is now, as a leader would send it. */
     SimSnapshot snapshotOfTree() {
         return snapshot(replica.tree().capture());
@@ -193,29 +199,26 @@ final class SimProcess implements PeerWorld {
             boolean early = replica.tree().lastZxid() <= leaderAcked;
             world.witness().look(peer, replica.tree(), led || leads() || early);
         }
-        for (Applied link = before.next(); link != null; link = link.next()) {
-            publish(link);
+        if (clientPort == null) {
+            for (Applied link = before.next(); link != null; link = link.next()) {
+                tellProbes(link);
+            }
+        } else if (peer.isUp()) {
+            clientPort.afterStep(replica);
         }
     }
 
     private void applyUnlessRead() {
         if (!replica.mayApplyLater() || !peer.longReaders().areInside()) {
-            replica.applyCommitted();
+            alone(replica::applyCommitted);
         } else if (leads() || history.committed() <= leaderAcked) {
             world.witness().commit(peer, world.witness().node(history.committed()));
         }
     }
 
-    private void publish(Applied applied) {
-        for (SessionOpened opened : applied.opened()) {
-            world.workload().onOpened(peer, opened);
-        }
-        for (Answer answer : applied.answers()) {
-            world.workload().onAnswer(peer, answer);
-        }
-        for (long sessionId : applied.closedSessions()) {
-            world.workload().onClosed(peer, sessionId);
-        }
+    private void tellProbes(Applied applied) {
+        applied.opened().forEach(opened -> ((Probe) opened.connection()).onOpened(opened));
+        applied.answers().forEach(answer -> ((Probe.Request) answer.origin()).onAnswer(peer, answer));
     }
 
     // What happens to it. Within a step.
@@ -255,11 +258,29 @@ final class SimProcess implements PeerWorld {
         replica.onUnlinked(link, why);
     }
 
+    void take(Submission submission) {
+        if (submission instanceof Submission.Write write) {
+            replica.onWrite(write.request(), write.connection());
+        } else if (submission instanceof Submission.Touched touched) {
+            for (int i = 0; i < touched.sessionIds().size(); i++) {
+                touch(touched.sessionIds().get(i), touched.heardMs().get(i));
+            }
+        } else if (submission instanceof Submission.OpenSession open) {
+            replica.onOpenSession(open.connection(), open.timeoutMs());
+        } else if (submission instanceof Submission.ResumeSession resume) {
+            replica.onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
+        }
+    }
+
     /** A client says that it lives. */
     void touch(long sessionId) {
-        replica.onTouched(sessionId, clock.localMs());
+        touch(sessionId, clock.localMs());
+    }
+
+    private void touch(long sessionId, long heardMs) {
+        replica.onTouched(sessionId, heardMs);
         if (leads()) {
-            touchedMs.put(sessionId, clock.localMs());
+            touchedMs.merge(sessionId, heardMs, Math::max);
         }
     }
 
@@ -377,6 +398,7 @@ final class SimProcess implements PeerWorld {
             world.witness().opens(header.sessionId(), header.zxid());
         }
         world.witness().carriesOut(header);
+        world.workload().committed().onProposed(proposal.txn());
         if (header.type() == OpCode.RECONFIG) {
             byte[] members = ((Txn.SetData) proposal.txn().txn()).data();
             world.witness().changes(header.zxid(), EnsembleText.read(new String(members, StandardCharsets.UTF_8)));
@@ -475,8 +497,8 @@ final class SimProcess implements PeerWorld {
         if (from instanceof Looking looking) {
             heardVotes.decides(peer, to, looking.appointed());
         }
-        if (from.serves() && !to.serves()) {
-            world.workload().onDisconnected(peer);
+        if (clientPort != null) {
+            clientPort.onTransition(from, to, replica.tail());
         }
         touchedMs.clear();
         leadsSinceMs = clock.localMs();
@@ -499,6 +521,9 @@ final class SimProcess implements PeerWorld {
     @Override
     public void alone(Runnable change) {
         change.run();
+        if (clientPort != null) {
+            clientPort.onApplied(replica.tail());
+        }
     }
 
     @Override

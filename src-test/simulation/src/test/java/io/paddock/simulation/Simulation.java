@@ -26,6 +26,10 @@ final class Simulation {
     private static final int SEARCH_STEPS_MAX = 200_000;
     private static final long FAULTS_MS = 60_000;
     private static final long HEALTHY_WITHIN_MS = 20_000;
+    private static final long DRAIN_MS = 10_000;
+    /** Enough for a frame to reach the other end, without faults. */
+    private static final long DELIVERY_MS = 100;
+
     private static final long VIGIL_MS = 50;
     /** In one direction, in an ensemble with nothing to do: PINGs go twice in a tick, and the last sessions expire. */
     private static final int PACKETS_IN_IDLE_SECOND_MAX = 2 * (int) (1_000 / TICK_MS) + 100;
@@ -87,7 +91,7 @@ final class Simulation {
         TreeMap<Long, Party> parties = new TreeMap<>();
         SimNetwork network = new SimNetwork(agenda, luck.fork(), parties);
         Witness witness = new Witness(variant.deciders(ensemble), joiners > 0, parties);
-        Workload workload = new Workload(peers);
+        Workload workload = new Workload(peers, witness);
         this.world = new SimWorld(
                 agenda,
                 trace,
@@ -147,7 +151,7 @@ final class Simulation {
         }
         Simulation simulation = new Simulation(seed, ensemble, Variant.of(more, Oracle.suits(ensemble)), told);
         simulation.faults(FaultPlan.of(choice.fork()));
-        simulation.clients((int) choice.between(1, 5));
+        simulation.clients(choice);
         return simulation;
     }
 
@@ -157,7 +161,7 @@ final class Simulation {
         Drawn drawn = options(new Luck(seed ^ 0x5eed));
         Simulation simulation = new Simulation(seed, Members.majority(voters, 0), joiners, variant, drawn, told);
         simulation.faults(FaultPlan.of(choice.fork()));
-        simulation.clients((int) choice.between(1, 5));
+        simulation.clients(choice);
         simulation.shuffle = new MemberShuffle(simulation.world, change.fork(), change.between(300, 6_000));
         simulation.shuffle.start();
         return simulation;
@@ -199,8 +203,14 @@ final class Simulation {
         return steps;
     }
 
-    void clients(int count) {
-        world.workload().start(count, luck.fork(), world);
+    private void clients(Luck choice) {
+        clients((int) choice.between(1, 5), ClientBudgets.of(choice), choice.chance(0.3) ? 0.1 : 0);
+    }
+
+    /** Starts random clients. Call it before the servers start. */
+    void clients(int count, ClientBudgets budgets, double largeValueChance) {
+        world.workload().useClientPorts(budgets);
+        world.workload().start(count, largeValueChance, luck.fork(), world);
     }
 
     void bootAll() {
@@ -365,6 +375,7 @@ final class Simulation {
     /** Ends all faults, starts what is down, and expects that everybody serves the same within that time. */
     void healThenExpectServiceWithin(long ms) {
         faultsOn = false;
+        world.workload().heal();
         if (shuffle != null) {
             shuffle.stop();
         }
@@ -401,14 +412,55 @@ final class Simulation {
             throw new Broken("L6", "sessions expire although their clients live: " + lost);
         }
         lookAround();
+        drainClients();
         judgeHistory();
         rest();
         trace.line(0, () -> "healthy after " + (agenda.nowMs() - start) + " ms");
     }
 
+    /** The clients stop sending. They must get all responses (C10) and events (C7), and leave all budgets complete (C9). */
+    void drainClients() {
+        if (world.workload().budgets() == null) {
+            return;
+        }
+        world.workload().heal();
+        world.workload().clients().forEach(SimClient::stop);
+        drain(world.workload().clients().stream().map(SimClient::session).toList());
+    }
+
+    void awaitResponses(List<ClientSession> sessions) {
+        if (!runUntil(DRAIN_MS, () -> sessions.stream().allMatch(ClientSession::isIdle))) {
+            ClientSession waiting = sessions.stream()
+                    .filter(session -> !session.isIdle())
+                    .findFirst()
+                    .orElseThrow();
+            throw new Broken("C10", DRAIN_MS + " ms after the last request, " + waiting.describeUnanswered());
+        }
+    }
+
+    void drain(List<ClientSession> sessions) {
+        awaitResponses(sessions);
+        run(DELIVERY_MS);
+        Map<SimPeer, Long> applied = new HashMap<>();
+        peers.values().stream()
+                .filter(SimPeer::serves)
+                .forEach(peer -> applied.put(peer, peer.tree().lastZxid()));
+        run(DELIVERY_MS);
+        for (ClientSession session : sessions) {
+            if (session.isEstablished()) {
+                session.requireEventsUpTo(applied.getOrDefault(session.socket().peer(), 0L));
+            }
+            session.disconnect();
+        }
+        run(DELIVERY_MS);
+        world.workload().committed().catchUp();
+        peers.values().stream()
+                .filter(SimPeer::serves)
+                .forEach(peer -> peer.process().clientPort().requireBudgetsReturned());
+    }
+
     /** Nobody asks for anything any more: then peers have little to say to each other, and nothing waits. */
     private void rest() {
-        world.workload().stop();
         run(shuffle == null ? 1_000 : 2 * LONGEST_SESSION_MS); // The sessions that it has left end in transactions.
         world.network().takeCounts();
         run(1_000);
@@ -442,6 +494,7 @@ final class Simulation {
 
     /** Whether one copy of the data could have given all the answers that clients got. */
     private void judgeHistory() {
+        world.workload().forgetLostWrites();
         Verdict verdict = Linearizability.check(world.workload().history(), SEARCH_STEPS_MAX);
         if (verdict.isImpossible()) {
             throw new Broken("S10", verdict.evidence());

@@ -413,11 +413,4 @@ final class Witness {
             node = node.previous;
         }
     }
-
-    /** A client is told that its request was done, or failed, with that number. */
-    void answered(SimPeer peer, long zxid) {
-        if (node(zxid) == root || !node(zxid).isPrefixOf(committed)) {
-            throw new Broken("S13", peer + " answers for " + Zxid.toHex(zxid) + ", which is not committed");
-        }
-    }
 }

@@ -1,10 +1,13 @@
 package io.paddock.simulation;
 
-import io.paddock.server.replica.Answer;
-import io.paddock.server.replica.SessionOpened;
 import io.paddock.testsupport.history.History;
+import io.paddock.testsupport.history.Operation;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Some clients, and what was ever answered to any of them. */
@@ -17,7 +20,14 @@ final class Workload {
     private long highestAnswered;
 
     private long answers;
-    private long syncs;
+    private final CommittedHistory committed;
+    private final Map<CommittedHistory.Write, Operation> recordedWrites = new LinkedHashMap<>();
+    private final Set<RarePath> reached = EnumSet.noneOf(RarePath.class);
+    /** Null in a scenario whose {@link Probe}s call the replicas directly: then servers have no client port. */
+    private ClientBudgets budgets;
+
+    private boolean disturbed;
+
     /**
      * The end of a session that nobody asked for.
      *
@@ -30,21 +40,64 @@ final class Workload {
     /** Sessions whose clients were told that they are over. */
     private final TreeMap<Long, Long> lost = new TreeMap<>();
 
-    Workload(TreeMap<Long, SimPeer> peers) {
+    Workload(TreeMap<Long, SimPeer> peers, Witness witness) {
         this.peers = peers;
+        this.committed = new CommittedHistory(witness);
     }
 
-    void start(int count, Luck luck, SimWorld world) {
+    /** Servers that start from now on have a client port with these budgets. */
+    void useClientPorts(ClientBudgets limits) {
+        budgets = limits;
+    }
+
+    /** Null if servers have no client port. */
+    ClientBudgets budgets() {
+        return budgets;
+    }
+
+    void start(int count, double largeValueChance, Luck luck, SimWorld world) {
+        disturbed = true;
         for (int i = 0; i < count; i++) {
-            SimClient client = new SimClient(i, world, luck.fork());
+            SimClient client = new SimClient(i, world, luck.fork(), largeValueChance);
             clients.add(client);
             client.start();
         }
     }
 
-    /** The clients go, without a word. */
-    void stop() {
-        clients.forEach(SimClient::stop);
+    /** Whether event loops run late, packets are delayed and clients misbehave. */
+    boolean isDisturbed() {
+        return disturbed;
+    }
+
+    void heal() {
+        disturbed = false;
+        clients.forEach(SimClient::readNormally);
+    }
+
+    CommittedHistory committed() {
+        return committed;
+    }
+
+    void reached(RarePath path) {
+        reached.add(path);
+    }
+
+    Set<RarePath> reached() {
+        return reached;
+    }
+
+    void recorded(CommittedHistory.Write write, Operation operation) {
+        recordedWrites.put(write, operation);
+    }
+
+    /** Removes the writes that were never committed from the history. Each would multiply the orders that the search has to try. */
+    void forgetLostWrites() {
+        committed.catchUp();
+        recordedWrites.forEach((write, operation) -> {
+            if (write.committed() == null) {
+                history.forget(operation);
+            }
+        });
     }
 
     TreeMap<Long, SimPeer> peers() {
@@ -65,10 +118,6 @@ final class Workload {
         answers++;
     }
 
-    void synced() {
-        syncs++;
-    }
-
     /** A leader decides it. */
     void expires(long sessionId, long nowMs, long silentSinceMs) {
         expiries.put(sessionId, new Expiry(nowMs, silentSinceMs));
@@ -81,10 +130,6 @@ final class Workload {
 
     long answers() {
         return answers;
-    }
-
-    long syncs() {
-        return syncs;
     }
 
     /**
@@ -103,23 +148,5 @@ final class Workload {
 
     List<SimClient> clients() {
         return clients;
-    }
-
-    void onOpened(SimPeer peer, SessionOpened opened) {
-        ((Opener) opened.connection()).onOpened(peer, opened);
-    }
-
-    void onAnswer(SimPeer peer, Answer answer) {
-        ((Asker) answer.origin()).onAnswer(peer, answer);
-    }
-
-    /** A peer applies the end of a session, and ends its connection. */
-    void onClosed(SimPeer peer, long sessionId) {
-        clients.forEach(client -> client.onClosed(peer, sessionId));
-    }
-
-    /** A peer does not serve any more. */
-    void onDisconnected(SimPeer peer) {
-        clients.forEach(client -> client.onDisconnected(peer));
     }
 }

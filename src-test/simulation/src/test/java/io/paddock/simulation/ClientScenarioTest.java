@@ -1,0 +1,329 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Acl;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.Sync;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Schedules for the request pipeline between the socket and the replica. The {@link ClientSession}s check the properties. Each
+ * scenario asserts that it has reached the path that it is about.
+ */
+class ClientScenarioTest {
+
+    private static final Path A = Path.of("/a");
+    private static final Path B = Path.of("/b");
+    private static final Path C = Path.of("/a/c");
+    private static final int LARGE = SimClient.VALUE_BYTES_MAX;
+
+    private final Stage stage = new Stage(3);
+    private final List<ClientSession> sessions = new ArrayList<>();
+    private SimPeer leader;
+    private SimPeer follower;
+    /** Connected to the leader. */
+    private ClientSession writer;
+
+    @Test
+    void readsBetweenWritesKeepTheirPlaceWhenTheEventLoopIsLate() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0);
+        for (int i = 1; i <= 4; i++) {
+            client.send(set(A, i));
+            client.send(new GetData(A, true));
+            client.send(new Sync(Path.ROOT));
+            client.send(new Ping());
+        }
+        client.send(set(A, LARGE));
+        client.send(new GetData(A, true));
+        client.send(set(A, 1));
+        applyWhileEventLoopIsLate();
+        finish(RarePath.READ_LOOKED_UP_BY_REPLICA);
+    }
+
+    @Test
+    void aWatchOfADeferredReadIgnoresEarlierChanges() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0);
+        client.send(set(A, 1));
+        client.send(new GetData(A, true));
+        client.send(set(B, 1));
+        applyWhileEventLoopIsLate();
+        finish(RarePath.READ_LOOKED_UP_BY_REPLICA);
+    }
+
+    @Test
+    void closeSessionWaitsForTheReadsBeforeIt() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0);
+        List<Response> responses = new ArrayList<>();
+        client.send(new Create(OpCode.CREATE, C, new byte[1], Acl.OPEN, 1, 0), responses::add);
+        client.send(new GetData(C, true), responses::add);
+        client.send(new CloseSession(), responses::add);
+        applyWhileEventLoopIsLate();
+        finish();
+        assertThat(responses).extracting(Response::err).containsExactly(0, 0, 0);
+    }
+
+    @Test
+    void anEventPrecedesTheResponseThatShowsItsChange() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0);
+        client.send(new AddWatch(A, AddWatchMode.PERSISTENT));
+        settle();
+        client.send(set(A, 1));
+        settle();
+        eventLoop().hold(true);
+        for (int i = 0; i < 10; i++) {
+            writer.send(set(A, i));
+            settle();
+        }
+        client.send(new GetData(A, false));
+        stage.pass(20);
+        eventLoop().hold(false);
+        finish();
+    }
+
+    @Test
+    void anIdleWatcherGetsEachEventOnce() {
+        start(ClientBudgets.AMPLE);
+        ClientSession parentWatcher = connect(follower, 0);
+        ClientSession dataWatcher = connect(follower, 1);
+        parentWatcher.send(new GetChildren(A, true));
+        dataWatcher.send(new GetData(B, true));
+        settle();
+        writer.send(set(B, 1));
+        writer.send(set(B, 2));
+        writer.send(create(C));
+        finish();
+    }
+
+    @Test
+    void watchesSurviveAnElection() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(leader, 0);
+        client.send(new GetData(A, true));
+        client.send(new GetChildren(A, true));
+        client.send(new Exists(C, true));
+        client.send(new GetData(B, true));
+        client.send(new AddWatch(Path.of("/p"), AddWatchMode.PERSISTENT_RECURSIVE));
+        settle();
+        client.send(new GetData(A, false));
+        leader.kill("to start an election");
+        long[] others = stage.simulation().peers().values().stream()
+                .filter(SimPeer::isUp)
+                .mapToLong(SimPeer::sid)
+                .toArray();
+        stage.await("the followers notice", () -> !follower.serves());
+        SimPeer next = stage.leaderOf(others);
+        ClientSession other = connect(next, 0);
+        other.send(set(A, 1));
+        other.send(create(C));
+        other.send(create(Path.of("/p")));
+        settle();
+        client.connect(follower, 1);
+        settle();
+        other.send(new Delete(B, -1));
+        other.send(set(Path.of("/p"), 1));
+        finish(RarePath.EVENT_AFTER_RECONNECT);
+    }
+
+    @Test
+    void aServerThatIsBehindRefusesAClient() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(leader, 0);
+        stage.isolate(follower.sid());
+        client.send(set(A, 1));
+        settle();
+        client.disconnect();
+        client.connect(follower, 0);
+        client.send(new GetData(A, false));
+        stage.pass(50);
+        assertThat(client.socket()).isNull();
+        stage.mend();
+        finish();
+    }
+
+    @Test
+    void aConnectionIsPausedAtTheOutstandingLimitAndResumed() {
+        start(budgets(2, 4, 0));
+        ClientSession client = connect(follower, 0);
+        ClientSession neighbour = connect(follower, 0);
+        for (int i = 0; i < 40; i++) {
+            client.send(set(A, i));
+            neighbour.send(set(B, i));
+        }
+        finish(RarePath.CONNECTION_PAUSED);
+    }
+
+    @Test
+    void theThrottleAdmitsRequestsInOrder() {
+        start(budgets(1_000, 0, 2));
+        ClientSession client = connect(follower, 0);
+        for (int i = 0; i < 10; i++) {
+            client.send(set(A, i));
+            client.send(new GetData(A, false));
+            client.send(set(B, i));
+        }
+        finish(RarePath.THROTTLE_WAIT);
+    }
+
+    @Test
+    void aClosedConnectionLeavesNoGapInItsWrites() {
+        start(budgets(1_000, 0, 6));
+        ClientSession client = connect(follower, 0);
+        ClientSession neighbour = connect(follower, 0);
+        client.send(set(A, LARGE));
+        settle();
+        client.socket().stopReading(10_000);
+        client.send(new GetData(A, false));
+        stage.pass(20);
+        leader.pause(200);
+        client.send(new GetData(A, false));
+        client.send(set(B, 1));
+        stage.pass(20);
+        for (int i = 0; i < 8; i++) {
+            neighbour.send(set(A, i));
+        }
+        stage.pass(20);
+        client.send(set(B, 2));
+        stage.pass(20);
+        client.disconnect();
+        finish(RarePath.THROTTLE_WAIT, RarePath.READER_BLOCKED);
+    }
+
+    @Test
+    void aClientThatDoesNotReadIsBlockedAndDelaysNobody() {
+        start(budgets(1_000, 0, 4));
+        ClientSession client = connect(follower, 0);
+        ClientSession neighbour = connect(follower, 0);
+        writer.send(set(A, LARGE));
+        settle();
+        client.socket().stopReading(60_000);
+        for (int i = 0; i < 40; i++) {
+            client.send(new GetData(A, false));
+        }
+        stage.pass(50);
+        neighbour.send(set(B, 1));
+        stage.simulation().awaitResponses(List.of(neighbour));
+        client.socket().stopReading(0);
+        finish(RarePath.READER_BLOCKED, RarePath.LARGE_RESPONSE);
+    }
+
+    @Test
+    void deferredReadsOfLargeValuesStayWithinTheirBudget() {
+        start(budgets(1_000, 0, 0));
+        ClientSession client = connect(follower, 0);
+        writer.send(set(A, LARGE));
+        settle();
+        for (int i = 0; i < 40; i++) {
+            client.send(set(B, i));
+            client.send(new GetData(A, false));
+        }
+        applyWhileEventLoopIsLate();
+        finish(RarePath.READ_LOOKED_UP_BY_REPLICA);
+    }
+
+    @Test
+    void aClosedConnectionReturnsItsBudgets() {
+        start(budgets(4, 4, 0));
+        ClientSession client = connect(follower, 0);
+        writer.send(set(A, LARGE));
+        settle();
+        leader.pause(200);
+        client.send(set(B, LARGE));
+        client.send(new GetData(A, true));
+        client.send(new GetData(A, true));
+        client.send(set(B, 1));
+        stage.pass(20);
+        client.disconnect();
+        finish();
+    }
+
+    @Test
+    void aLargeRequestAboveTheLimitClosesItsConnection() {
+        start(budgets(1_000, 0, 0));
+        ClientSession client = connect(follower, 0);
+        client.send(set(A, LARGE));
+        settle();
+        for (int i = 0; i < 4; i++) {
+            client.send(set(A, LARGE));
+        }
+        finish(RarePath.LARGE_REQUEST_REFUSED);
+    }
+
+    /** Two event loops, small sockets, and memory for two large values. */
+    private static ClientBudgets budgets(int outstanding, int spareRequests, int throttle) {
+        return new ClientBudgets(
+                2, outstanding, spareRequests, throttle, 160 << 10, 160 << 10, 160 << 10, 1 << 10, 1 << 20);
+    }
+
+    /** Starts three servers and creates /a and /b. */
+    private void start(ClientBudgets budgets) {
+        stage.simulation().world().workload().useClientPorts(budgets);
+        stage.boot(1, 2, 3);
+        leader = stage.leaderOf(1, 2, 3);
+        follower = stage.peer(leader.sid() % 3 + 1);
+        writer = connect(leader, 0);
+        writer.send(create(A));
+        writer.send(create(B));
+        settle();
+    }
+
+    private ClientSession connect(SimPeer peer, int loop) {
+        SimWorld world = stage.simulation().world();
+        int number = sessions.size();
+        ClientSession session =
+                new ClientSession("client " + number, world, new Luck(number), 30_000, ClientSession.ANYBODY);
+        sessions.add(session);
+        session.connect(peer, loop);
+        stage.await("a session at " + peer, session::isEstablished);
+        return session;
+    }
+
+    private SimEventLoop eventLoop() {
+        return follower.process().clientPort().loop(0);
+    }
+
+    /** The follower submits the requests that were sent, and applies them before its event loop runs again. */
+    private void applyWhileEventLoopIsLate() {
+        leader.pause(30);
+        stage.pass(20);
+        eventLoop().hold(true);
+        stage.pass(100);
+        eventLoop().hold(false);
+    }
+
+    /** Waits until every request is answered and every server has applied it. */
+    private void settle() {
+        stage.simulation().awaitResponses(sessions);
+        stage.pass(30);
+    }
+
+    private void finish(RarePath... expected) {
+        stage.simulation().drain(sessions);
+        assertThat(stage.simulation().world().workload().reached()).containsAll(List.of(expected));
+    }
+
+    private static Create create(Path path) {
+        return new Create(OpCode.CREATE, path, new byte[1], Acl.OPEN, 0, 0);
+    }
+
+    private static SetData set(Path path, int bytes) {
+        return new SetData(path, new byte[bytes], -1);
+    }
+}

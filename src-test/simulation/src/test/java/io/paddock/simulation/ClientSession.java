@@ -1,0 +1,297 @@
+package io.paddock.simulation;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.OpCode;
+import io.paddock.common.Zxid;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.ConnectRequest;
+import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.WatcherEvent;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.simulation.CommittedHistory.Event;
+import io.paddock.simulation.CommittedHistory.Write;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The client side of one session. Speaks the client protocol over one {@link SimSocket} at a time, and checks every frame that
+ * it receives against the committed history.
+ */
+final class ClientSession {
+
+    static final List<AuthId> ANYBODY = List.of(new AuthId("ip", "127.0.0.1"));
+
+    /**
+     * @param write null for a read, a ping or a sync
+     * @param floor the highest zxid of a write that any client had a response to when this request was sent
+     */
+    private record Request(int xid, ClientRequest body, Write write, long floor, Consumer<Response> callback) {
+        @Override
+        public String toString() {
+            return body.op() + " " + xid;
+        }
+    }
+
+    private final String name;
+    private final SimWorld world;
+    private final Luck luck;
+    private final int timeoutMs;
+    private final List<AuthId> identities;
+    private final CommittedHistory history;
+    private final WatchChecker watches;
+    private final ResponseChecker responses;
+    private final ArrayDeque<Request> unanswered = new ArrayDeque<>();
+
+    private long id;
+    private byte[] password = new byte[16];
+    private boolean expired;
+    private int lastXid;
+    /** The highest zxid of any response or event. */
+    private long seenZxid;
+
+    private long ownWriteZxid;
+
+    /** Null while the session has no connection. */
+    private SimSocket socket;
+
+    private boolean established;
+    private Write lastWrite;
+    /** The last xid of the earlier connections, until the first response on this connection; otherwise 0. */
+    private int xidBeforeReconnect;
+
+    ClientSession(String name, SimWorld world, Luck luck, int timeoutMs, List<AuthId> identities) {
+        this.name = name;
+        this.world = world;
+        this.luck = luck;
+        this.timeoutMs = timeoutMs;
+        this.identities = identities;
+        this.history = world.workload().committed();
+        this.watches = new WatchChecker(this, history);
+        this.responses = new ResponseChecker(this, history);
+    }
+
+    /** 0 until a server has opened the session. */
+    long id() {
+        return id;
+    }
+
+    boolean isExpired() {
+        return expired;
+    }
+
+    /** Null while the session has no connection. */
+    SimSocket socket() {
+        return socket;
+    }
+
+    boolean isEstablished() {
+        return established;
+    }
+
+    /** A client that resumes its session need not wait for the connect response. */
+    boolean maySend() {
+        return socket != null && id != 0;
+    }
+
+    int unanswered() {
+        return unanswered.size();
+    }
+
+    /** Whether the client waits for nothing. */
+    boolean isIdle() {
+        return socket == null || (established && unanswered.isEmpty());
+    }
+
+    /** Opens or resumes the session at one event loop of a running server. */
+    void connect(SimPeer peer, int loop) {
+        world.trace().line(peer.sid(), () -> this + " connects to event loop " + loop);
+        socket = new SimSocket(world, luck.fork(), peer, this);
+        peer.process().clientPort().accept(socket, loop, identities);
+        WireOutput out = new WireOutput();
+        new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false).write(out);
+        socket.write(out.toByteArray());
+        xidBeforeReconnect = lastXid;
+        SetWatches setWatches = watches.onReconnect(luck.chance(0.5));
+        if (setWatches != null) {
+            send(setWatches);
+        }
+    }
+
+    /** Closes the connection. Requests that were sent may still reach the server. */
+    void disconnect() {
+        if (socket != null) {
+            socket.closeByClient();
+            onDisconnected();
+        }
+    }
+
+    void onDisconnected() {
+        world.trace().line(socket.peer().sid(), () -> this + " is disconnected, without responses to " + unanswered);
+        socket = null;
+        established = false;
+        lastWrite = null;
+        unanswered.clear();
+    }
+
+    void send(ClientRequest body) {
+        send(body, response -> {});
+    }
+
+    /** Returns the write, or null for any other request. */
+    Write send(ClientRequest body, Consumer<Response> callback) {
+        int xid = switch (body.op()) {
+            case PING -> RequestHeader.PING_XID;
+            case SET_WATCHES2 -> RequestHeader.SET_WATCHES_XID;
+            default -> ++lastXid;
+        };
+        Write write = null;
+        if (body.op().kind() == OpCode.Kind.WRITE) {
+            write = history.onSent(id, xid, lastWrite);
+            lastWrite = write;
+        }
+        Request request = new Request(xid, body, write, world.workload().highestAnswered(), callback);
+        unanswered.add(request);
+        world.trace().line(socket.peer().sid(), () -> this + " sends " + request + " " + body.path());
+        WireOutput out = new WireOutput().int32(xid).int32(body.op().code());
+        body.write(out);
+        socket.write(out.toByteArray());
+        return write;
+    }
+
+    void onFrame(byte[] frame) {
+        WireInput in = new WireInput(frame);
+        if (!established) {
+            onConnectResponse(ConnectResponse.read(in));
+            return;
+        }
+        ReplyHeader header = ReplyHeader.read(in);
+        world.trace().mark(header.zxid() + frame.length);
+        history.catchUp();
+        if (header.zxid() > 0 && header.xid() != RequestHeader.PING_XID && !history.isCommitted(header.zxid())) {
+            throw new Broken("S13", this + " sees " + Zxid.toHex(header.zxid()) + ", which is not committed");
+        }
+        if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
+            WatcherEvent event = WatcherEvent.read(in);
+            onEvent(new Event(header.zxid(), event.type(), event.path()));
+        } else {
+            onResponse(header, in);
+        }
+    }
+
+    private void onConnectResponse(ConnectResponse response) {
+        if (response.isRefusal()) {
+            expired = true;
+            world.workload().expired(id, world.agenda().nowMs());
+            disconnect();
+            return;
+        }
+        id = response.sessionId();
+        password = response.password();
+        established = true;
+    }
+
+    private void onEvent(Event event) {
+        world.trace().line(socket.peer().sid(), () -> this + " receives " + event);
+        watches.onEvent(event);
+        if (!watches.awaitsSetWatches()) {
+            see(event.zxid(), event);
+        }
+    }
+
+    private void onResponse(ReplyHeader header, WireInput in) {
+        long zxid = header.zxid();
+        Request request = unanswered.poll();
+        world.trace().line(socket.peer().sid(), () -> this + " receives " + header.xid() + " at " + Zxid.toHex(zxid));
+        if (request == null || request.xid != header.xid()) {
+            throw new Broken(
+                    "C1", this + " gets the response to " + header.xid() + ", but its oldest request is " + request);
+        }
+        OpCode op = request.body.op();
+        Response response = new Response(zxid, header.err(), header.err() == 0 ? ServerReply.read(op, in) : null);
+        if (request.write == null) {
+            checkAgainstOwnWrites(request, zxid);
+        }
+        see(zxid, request);
+        checkAgainstOtherClients(request, zxid);
+        if (request.write != null) {
+            responses.checkWrite(request.body, response, request.write.committed());
+            ownWriteZxid = zxid;
+            world.workload().answered(zxid);
+        } else {
+            responses.checkRead(id, request.body, response);
+        }
+        if (request.body instanceof SetWatches) {
+            if (watches.onWatchesSet(zxid, in.remaining() > 0 && in.int32() == 1) > 0) {
+                world.workload().reached(RarePath.EVENT_AFTER_RECONNECT);
+            }
+        } else {
+            watches.onResponse(request.body, zxid, header.err());
+        }
+        request.callback.accept(response);
+    }
+
+    private void checkAgainstOwnWrites(Request read, long zxid) {
+        if (zxid < ownWriteZxid) {
+            throw new Broken(
+                    "C3",
+                    this + ": " + read + " shows " + Zxid.toHex(zxid) + " and misses the session's earlier write at "
+                            + Zxid.toHex(ownWriteZxid));
+        }
+        if (read.body.op() == OpCode.SYNC) {
+            return; // It shows no data.
+        }
+        for (Request later : unanswered) {
+            if (later.write != null
+                    && later.write.committed() != null
+                    && later.write.committed().zxid() <= zxid) {
+                throw new Broken(
+                        "C3", this + ": " + read + " shows " + Zxid.toHex(zxid) + " and sees the later " + later);
+            }
+        }
+    }
+
+    private void see(long zxid, Object frame) {
+        if (zxid < seenZxid) {
+            throw new Broken(
+                    "C5", this + " saw " + Zxid.toHex(seenZxid) + " and now gets " + Zxid.toHex(zxid) + " in " + frame);
+        }
+        seenZxid = zxid;
+    }
+
+    private void checkAgainstOtherClients(Request request, long zxid) {
+        boolean stale = request.write != null
+                ? zxid <= request.floor
+                : request.body.op() == OpCode.SYNC && zxid < request.floor;
+        if (stale) {
+            throw new Broken(
+                    "S10",
+                    this + ": " + request + " gets " + Zxid.toHex(zxid) + ", but " + Zxid.toHex(request.floor)
+                            + " had been answered before it was sent");
+        }
+        if (xidBeforeReconnect != 0) {
+            world.witness().returned(socket.peer(), id, xidBeforeReconnect, zxid);
+            xidBeforeReconnect = 0;
+        }
+    }
+
+    /** The server applied that zxid long ago, so its events must have arrived without any further request. */
+    void requireEventsUpTo(long zxid) {
+        history.catchUp();
+        watches.requireAllUpTo(zxid, "C7", "is idle");
+    }
+
+    String describeUnanswered() {
+        return this + " at " + socket.peer() + " waits for " + (established ? unanswered : "its connect response");
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

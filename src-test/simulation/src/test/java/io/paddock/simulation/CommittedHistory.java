@@ -1,0 +1,219 @@
+package io.paddock.simulation;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Zxid;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Every version of every znode, and the watch events of every committed transaction. Built from the transactions alone, without
+ * the server's tree. Also checks that the writes of a connection commit in order and without a gap (C2).
+ */
+final class CommittedHistory {
+
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Znode(byte[] data, long czxid, long mzxid, long pzxid, int version, long owner) {}
+
+    record Event(long zxid, WatchEventType type, Path path) {
+        @Override
+        public String toString() {
+            return type + " " + path + (zxid < 0 ? "" : " at " + Zxid.toHex(zxid));
+        }
+    }
+
+    /** A write that a client has sent. */
+    static final class Write {
+        /** The previous write on the same connection, or null. */
+        private final Write previous;
+
+        private final int xid;
+        private LoggedTxn committed;
+
+        private Write(Write previous, int xid) {
+            this.previous = previous;
+            this.xid = xid;
+        }
+
+        /** Null unless the write is committed. */
+        LoggedTxn committed() {
+            return committed;
+        }
+    }
+
+    private record RequestId(long sessionId, int xid) {}
+
+    private final Witness witness;
+    private final Map<Long, LoggedTxn> proposed = new HashMap<>();
+    private final Map<RequestId, Write> writes = new HashMap<>();
+    /** By path, then by zxid. A null version is a deletion. */
+    private final TreeMap<String, TreeMap<Long, Znode>> versions = new TreeMap<>();
+
+    private final TreeMap<Long, List<Event>> events = new TreeMap<>();
+    private GhostNode applied;
+
+    CommittedHistory(Witness witness) {
+        this.witness = witness;
+        this.applied = witness.root();
+        put(Path.ROOT, 0, new Znode(new byte[0], 0, 0, 0, 0, 0));
+    }
+
+    void onProposed(LoggedTxn txn) {
+        proposed.putIfAbsent(txn.zxid(), txn);
+    }
+
+    Write onSent(long sessionId, int xid, Write previous) {
+        Write write = new Write(previous, xid);
+        writes.put(new RequestId(sessionId, xid), write);
+        return write;
+    }
+
+    boolean isCommitted(long zxid) {
+        return witness.node(zxid).isPrefixOf(witness.committed());
+    }
+
+    /** Applies the transactions that were committed since the last call. */
+    void catchUp() {
+        ArrayDeque<Long> zxids = new ArrayDeque<>();
+        for (GhostNode node = witness.committed(); node.height > applied.height; node = node.previous) {
+            zxids.push(node.zxid);
+        }
+        applied = witness.committed();
+        for (long zxid : zxids) {
+            LoggedTxn txn = proposed.remove(zxid);
+            checkOrder(txn);
+            if (errorOf(txn.txn()) == 0) {
+                apply(txn.header(), txn.txn());
+            }
+        }
+    }
+
+    /** The error of a failed transaction, or of the failed part of a multi; otherwise 0. */
+    static int errorOf(Txn txn) {
+        if (txn instanceof Txn.Multi multi) {
+            return multi.parts().stream()
+                    .mapToInt(CommittedHistory::errorOf)
+                    .filter(err -> err != 0)
+                    .findFirst()
+                    .orElse(0);
+        }
+        return txn instanceof Txn.Failure failure ? failure.err() : 0;
+    }
+
+    private void checkOrder(LoggedTxn txn) {
+        TxnHeader header = txn.header();
+        Write write = writes.get(new RequestId(header.sessionId(), header.cxid()));
+        if (write == null) {
+            return;
+        }
+        String which = "write " + write.xid + " of session " + Zxid.toHex(header.sessionId());
+        if (write.committed != null) {
+            throw new Broken("C2", which + " is committed twice");
+        }
+        write.committed = txn;
+        Write previous = write.previous;
+        boolean gap = previous != null
+                && (previous.committed == null || errorOf(previous.committed.txn()) == ErrorCode.SESSION_MOVED.code());
+        if (gap && errorOf(txn.txn()) == 0) {
+            throw new Broken(
+                    "C2",
+                    which + " takes effect at " + Zxid.toHex(header.zxid()) + " without the earlier write "
+                            + previous.xid + " of its connection");
+        }
+    }
+
+    private void apply(TxnHeader header, Txn txn) {
+        long zxid = header.zxid();
+        if (txn instanceof Txn.Multi multi) {
+            multi.parts().forEach(part -> apply(header, part));
+        } else if (txn instanceof Txn.Create create) {
+            long owner = create.ephemeral() ? header.sessionId() : 0;
+            put(create.path(), zxid, new Znode(create.data(), zxid, zxid, zxid, 0, owner));
+            fire(zxid, WatchEventType.NODE_CREATED, create.path());
+            changeChildren(create.path().parent(), zxid);
+        } else if (txn instanceof Txn.Delete delete) {
+            delete(delete.path(), zxid);
+        } else if (txn instanceof Txn.SetData set) {
+            if (header.type() != OpCode.RECONFIG) { // No client reads the configuration.
+                Znode old = znode(set.path(), zxid);
+                put(set.path(), zxid, new Znode(set.data(), old.czxid, zxid, old.pzxid, old.version + 1, old.owner));
+            }
+            fire(zxid, WatchEventType.NODE_DATA_CHANGED, set.path());
+        } else if (txn instanceof Txn.CloseSession) {
+            ephemerals(header.sessionId(), zxid).forEach(path -> delete(path, zxid));
+        }
+    }
+
+    private void delete(Path path, long zxid) {
+        put(path, zxid, null);
+        fire(zxid, WatchEventType.NODE_DELETED, path);
+        changeChildren(path.parent(), zxid);
+    }
+
+    private void changeChildren(Path parent, long zxid) {
+        Znode old = znode(parent, zxid);
+        put(parent, zxid, new Znode(old.data, old.czxid, old.mzxid, zxid, old.version, old.owner));
+        fire(zxid, WatchEventType.NODE_CHILDREN_CHANGED, parent);
+    }
+
+    private void put(Path path, long zxid, Znode znode) {
+        versions.computeIfAbsent(path.toString(), key -> new TreeMap<>()).put(zxid, znode);
+    }
+
+    private void fire(long zxid, WatchEventType type, Path path) {
+        events.computeIfAbsent(zxid, key -> new ArrayList<>()).add(new Event(zxid, type, path));
+    }
+
+    /** Null if the znode does not exist at that zxid. */
+    Znode znode(Path path, long zxid) {
+        TreeMap<Long, Znode> all = versions.get(path.toString());
+        return all == null ? null : at(all, zxid);
+    }
+
+    private static Znode at(NavigableMap<Long, Znode> all, long zxid) {
+        Map.Entry<Long, Znode> version = all.floorEntry(zxid);
+        return version == null ? null : version.getValue();
+    }
+
+    /** Sorted names. The parent is not the root. */
+    List<String> children(Path parent, long zxid) {
+        String prefix = parent + "/";
+        List<String> names = new ArrayList<>();
+        versions.subMap(prefix, prefix + Character.MAX_VALUE).forEach((path, all) -> {
+            if (path.indexOf('/', prefix.length()) < 0 && at(all, zxid) != null) {
+                names.add(path.substring(prefix.length()));
+            }
+        });
+        return names;
+    }
+
+    /** Sorted paths. */
+    List<Path> ephemerals(long sessionId, long zxid) {
+        List<Path> paths = new ArrayList<>();
+        versions.forEach((path, all) -> {
+            Znode znode = at(all, zxid);
+            if (znode != null && znode.owner == sessionId) {
+                paths.add(Path.of(path));
+            }
+        });
+        return paths;
+    }
+
+    /** The events of each transaction after the first zxid, up to and including the second. */
+    Collection<List<Event>> events(long afterZxid, long lastZxid) {
+        return afterZxid >= lastZxid
+                ? List.of()
+                : events.subMap(afterZxid, false, lastZxid, true).values();
+    }
+}
