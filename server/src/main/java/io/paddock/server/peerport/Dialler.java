@@ -248,8 +248,17 @@ final class Dialler {
     }
 
     /** Answers on the loop, with at least one address or with what is wrong. */
-    void lookUp(Endpoint endpoint, Consumer<InetAddress[]> found, Consumer<String> failed) {
+    private void lookUp(Endpoint endpoint, Consumer<InetAddress[]> found, Consumer<String> failed) {
         names.lookUp(endpoint.host(), found, failed);
+    }
+
+    /** Finds the address on which this server listens for one of its own endpoints. Reports on the loop. */
+    void bindAddress(Endpoint endpoint, boolean wildcard, Consumer<InetSocketAddress> found, Consumer<String> failed) {
+        if (wildcard || endpoint.literal() != null) {
+            found.accept(new InetSocketAddress(wildcard ? null : endpoint.literal(), endpoint.port()));
+        } else {
+            lookUp(endpoint, all -> found.accept(new InetSocketAddress(all[0], endpoint.port())), failed);
+        }
     }
 
     /** Looks these names up for nobody, so that they are known if the name service is gone when they are needed. */

@@ -37,7 +37,6 @@ final class ElectionListeners {
     private final Sockets sockets;
     private final Dialler dialler;
     private final Supplier<ServerBootstrap> acceptor;
-    private final OwnName ownName;
 
     /** Replaced, not changed, when this server moves: what was begun for another list is given up. */
     private List<Channel> bound = new ArrayList<>();
@@ -52,7 +51,6 @@ final class ElectionListeners {
         this.sockets = sockets;
         this.dialler = dialler;
         this.acceptor = acceptor;
-        this.ownName = new OwnName(options.sid(), InetAddress::getByName, RETRY_MS);
     }
 
     /** To be called before each {@link #open}, in the order of the changes. */
@@ -69,8 +67,19 @@ final class ElectionListeners {
         List<Channel> fresh = new ArrayList<>();
         Map<Endpoint, IOException> missing = new LinkedHashMap<>();
         try {
-            for (int retries = 0; own.equals(wanted) && !tryBind(where, fresh, missing); retries++) {
-                giveUpOrWait(missing, retries);
+            int failedBinds = 0;
+            for (int attempts = 0; own.equals(wanted) && !tryBind(where, fresh, missing); attempts++) {
+                Endpoint unknown = unknownHost(missing);
+                if (unknown == null) {
+                    giveUpOrWarn(missing.values().iterator().next(), failedBinds++);
+                } else if (attempts % NAMES_TOLD_EVERY == 0) {
+                    LOG.warn(
+                            "DNS lookup failed: the host {} of this server is unknown, so it cannot listen on {}; retrying every second. Correct server.{} or the DNS record.",
+                            unknown.host(),
+                            unknown,
+                            options.sid());
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
             }
         } catch (InterruptedException e) {
             closeAll(fresh);
@@ -100,7 +109,7 @@ final class ElectionListeners {
         missing.clear();
         for (Endpoint endpoint : where) {
             try {
-                fresh.add(bind(endpoint, addressOf(endpoint, where.size() == 1)));
+                fresh.add(bind(endpoint, addressOf(endpoint)));
             } catch (IOException e) {
                 missing.put(endpoint, e);
             }
@@ -108,28 +117,26 @@ final class ElectionListeners {
         return !fresh.isEmpty() || where.isEmpty();
     }
 
-    private InetSocketAddress addressOf(Endpoint endpoint, boolean isOnly)
-            throws UnknownHostException, InterruptedException {
-        if (options.quorumListenOnAllIps()) {
-            return new InetSocketAddress(endpoint.port());
-        }
-        return isOnly
-                ? ownName.await(endpoint)
+    private InetSocketAddress addressOf(Endpoint endpoint) throws UnknownHostException {
+        return options.quorumListenOnAllIps()
+                ? new InetSocketAddress(endpoint.port())
                 : new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
     }
 
-    private void giveUpOrWait(Map<Endpoint, IOException> missing, int retries)
-            throws IOException, InterruptedException {
-        IOException first = missing.values().iterator().next();
-        boolean nameless = missing.values().stream().anyMatch(UnknownHostException.class::isInstance);
+    /** Returns an endpoint whose name does not resolve, or null. DNS may start later than the server, so such a name is retried without limit. */
+    private static Endpoint unknownHost(Map<Endpoint, IOException> missing) {
+        return missing.keySet().stream()
+                .filter(endpoint -> missing.get(endpoint) instanceof UnknownHostException)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void giveUpOrWarn(IOException failure, int retries) throws IOException {
         int retriesMax = options.electionPortBindRetry();
-        if (!nameless && retriesMax > 0 && retries >= retriesMax) {
-            throw first;
+        if (retriesMax > 0 && retries >= retriesMax) {
+            throw failure;
         }
-        if (!nameless || retries % NAMES_TOLD_EVERY == 0) {
-            LOG.warn("Retrying the election port in 1 s: {}", first.getMessage());
-        }
-        TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+        LOG.warn("Retrying the election port in 1 s: {}", failure.getMessage());
     }
 
     private Channel bind(Endpoint endpoint, InetSocketAddress address) throws IOException, InterruptedException {
@@ -157,32 +164,22 @@ final class ElectionListeners {
     }
 
     private void bindAgain(Endpoint endpoint, List<Channel> beside) {
-        if (options.quorumListenOnAllIps()) {
-            bindAgain(endpoint, new InetSocketAddress(endpoint.port()), beside);
-        } else {
-            dialler.lookUp(
-                    endpoint,
-                    found -> bindAgain(endpoint, new InetSocketAddress(found[0], endpoint.port()), beside),
-                    why -> bindLater(endpoint, beside));
-        }
+        dialler.bindAddress(
+                endpoint,
+                options.quorumListenOnAllIps(),
+                address -> bindAgain(endpoint, address, beside),
+                why -> bindLater(endpoint, beside));
     }
 
     private void bindAgain(Endpoint endpoint, InetSocketAddress address, List<Channel> beside) {
         if (!isWanted(beside)) {
             return;
         }
-        ChannelFuture binding = acceptor.get().bind(address);
-        if (binding.cause() != null) { // Without a free descriptor it would tell its listeners on a thread of Netty's.
-            bindLater(endpoint, beside);
-            return;
-        }
-        binding.addListener(done -> {
-            if (!done.isSuccess()) {
-                bindLater(endpoint, beside);
-            } else if (isWanted(beside)) {
-                bound.add(announced(binding.channel()));
+        Sockets.bind(acceptor.get(), address, cause -> bindLater(endpoint, beside), channel -> {
+            if (isWanted(beside)) {
+                bound.add(announced(channel));
             } else {
-                closeAll(List.of(binding.channel()));
+                closeAll(List.of(channel));
             }
         });
     }

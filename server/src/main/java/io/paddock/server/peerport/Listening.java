@@ -1,7 +1,7 @@
 package io.paddock.server.peerport;
 
+import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.server.config.BindFailure;
@@ -120,41 +120,29 @@ final class Listening {
 
     /** @param began the opening that this belongs to */
     private void bind(Endpoint endpoint, int tries, long began) {
-        if (options.quorumListenOnAllIps()) {
-            bind(endpoint, new InetSocketAddress(endpoint.port()), tries, began);
-        } else if (endpoint.literal() != null) {
-            bind(endpoint, new InetSocketAddress(endpoint.literal(), endpoint.port()), tries, began);
-        } else {
-            dialler.lookUp(
-                    endpoint,
-                    found -> bind(endpoint, new InetSocketAddress(found[0], endpoint.port()), tries, began),
-                    why -> onBindFailed(endpoint, tries, began, why));
-        }
+        dialler.bindAddress(
+                endpoint,
+                options.quorumListenOnAllIps(),
+                address -> bind(endpoint, address, tries, began),
+                why -> onBindFailed(endpoint, tries, began, why));
     }
 
     private void bind(Endpoint endpoint, InetSocketAddress address, int tries, long began) {
         if (!isWanted(began)) {
             return;
         }
-        ChannelFuture binding = sockets.acceptor(accepted, complaints)
-                .option(ChannelOption.AUTO_READ, false)
-                .bind(address);
-        if (binding.cause() != null) { // Without a free descriptor it would tell its listeners on a thread of Netty's.
-            onBindFailed(endpoint, tries, began, explain(address, binding.cause()));
-            return;
-        }
-        binding.addListener(done -> {
-            if (!done.isSuccess()) {
-                onBindFailed(endpoint, tries, began, explain(address, done.cause()));
-            } else if (isWanted(began)) {
-                bound.add(binding.channel());
-                if (state == State.OPEN) {
-                    accept(binding.channel());
-                }
-            } else {
-                binding.channel().close();
-            }
-        });
+        ServerBootstrap acceptor = sockets.acceptor(accepted, complaints).option(ChannelOption.AUTO_READ, false);
+        Sockets.bind(
+                acceptor, address, cause -> onBindFailed(endpoint, tries, began, explain(address, cause)), channel -> {
+                    if (isWanted(began)) {
+                        bound.add(channel);
+                        if (state == State.OPEN) {
+                            accept(channel);
+                        }
+                    } else {
+                        channel.close();
+                    }
+                });
     }
 
     private String explain(InetSocketAddress address, Throwable cause) {

@@ -40,19 +40,6 @@ public final class PeerLoop {
         });
     }
 
-    /** One that a thread of that name, a daemon, drives until it is closed. For who has nothing else to do. */
-    public static PeerLoop drivenBy(String name) {
-        PeerLoop driven = new PeerLoop();
-        Thread driver = driven.newDriver(name, () -> {
-            while (!driven.isClosed()) {
-                driven.run(Long.MAX_VALUE);
-            }
-        });
-        driver.setDaemon(true);
-        driver.start();
-        return driven;
-    }
-
     /** The thread, not started yet, that will drive this loop. */
     public Thread newDriver(String name, Runnable work) {
         Thread driver = new FastThreadLocalThread(work, name);

@@ -42,12 +42,8 @@ public final class PeerPort implements AutoCloseable {
     private final AtomicBoolean left = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** @param loop of its own, which it closes with itself */
-    public PeerPort(PeerPortOptions options, PeerLoop loop, PeerEvents events) {
-        this(options, loop, events, null, wire -> {});
-    }
-
     /**
+     * @param loop of its own, which it closes with itself
      * @param tls how connections are encrypted; null for not at all
      * @param wires is given each connection, on the loop, before anything is read of it
      */
@@ -56,11 +52,7 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /** @param clockMs by which the election port judges what is old */
-    PeerPort(PeerPortOptions options, PeerLoop loop, PeerEvents events, LongSupplier clockMs) {
-        this(options, loop, events, null, wire -> {}, clockMs);
-    }
-
-    private PeerPort(
+    PeerPort(
             PeerPortOptions options,
             PeerLoop loop,
             PeerEvents events,
@@ -164,15 +156,6 @@ public final class PeerPort implements AutoCloseable {
     /** In order per link; does nothing for a link that has ended. Leaves with {@link #flush}, or some milliseconds later. */
     public void send(long link, QuorumPacket packet) {
         quorum.send(link, packet);
-    }
-
-    /**
-     * Sends a packet without identities.
-     *
-     * @param payload shared by all links that it is sent on; must not be changed. Null for none
-     */
-    public void send(long link, int code, long zxid, byte[] payload) {
-        quorum.send(link, new QuorumPacket(code, zxid, payload, null));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -15,6 +16,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import java.net.InetSocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -114,6 +116,23 @@ final class Sockets {
                     }
                     accepted.accept(channel);
                 }));
+    }
+
+    /** Binds without waiting, and reports the result on the loop. */
+    static void bind(
+            ServerBootstrap acceptor, InetSocketAddress address, Consumer<Throwable> failed, Consumer<Channel> bound) {
+        ChannelFuture binding = acceptor.bind(address);
+        if (binding.cause() != null) { // Without a free descriptor, Netty would call a listener on another thread.
+            failed.accept(binding.cause());
+            return;
+        }
+        binding.addListener(done -> {
+            if (done.isSuccess()) {
+                bound.accept(binding.channel());
+            } else {
+                failed.accept(done.cause());
+            }
+        });
     }
 
     /** Its connections read nothing until they are told to. */

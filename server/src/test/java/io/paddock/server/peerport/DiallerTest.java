@@ -18,7 +18,7 @@ class DiallerTest {
 
     @Test
     void aDialWithoutAFreeDescriptorFailsOnTheLoop() {
-        Sockets sockets = new Sockets(PeerLoop.drivenBy("dialler"), false, 0, null, wire -> {});
+        Sockets sockets = new Sockets(TestPeers.drivenLoop("dialler"), false, 0, null, wire -> {});
         ChannelFactory<Channel> noSockets = () -> {
             throw new ChannelException(new IOException("Too many open files"));
         };

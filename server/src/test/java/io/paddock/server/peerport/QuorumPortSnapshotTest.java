@@ -273,7 +273,8 @@ class QuorumPortSnapshotTest {
         pair.leader().send(pair.atLeader(), QuorumPacket.of(PacketType.LEADER_INFO, 1));
         pair.leader().sendSnapshot(pair.atLeader(), 77, source);
         for (int i = 1; i <= 2_000; i++) {
-            pair.leader().send(pair.atLeader(), PacketType.PROPOSAL.code(), 100 + i, new byte[100]);
+            pair.leader()
+                    .send(pair.atLeader(), new QuorumPacket(PacketType.PROPOSAL.code(), 100 + i, new byte[100], null));
         }
         pair.leader().flush();
         links.learnerTold.await(Told.Packet.class, told -> told.packet().zxid() == 2_100);

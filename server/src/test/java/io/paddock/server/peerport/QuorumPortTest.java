@@ -117,7 +117,7 @@ class QuorumPortTest {
         int count = 50_000;
         for (int i = 1; i <= count; i++) {
             byte[] data = new byte[random.nextInt(300)];
-            pair.leader().send(pair.atLeader(), PacketType.PROPOSAL.code(), i, data);
+            pair.leader().send(pair.atLeader(), new QuorumPacket(PacketType.PROPOSAL.code(), i, data, null));
             pair.learner().send(pair.atLearner(), QuorumPacket.of(PacketType.ACK, i));
             if (random.nextInt(50) == 0) {
                 pair.leader().flush();
@@ -383,8 +383,8 @@ class QuorumPortTest {
             long zxid = 0;
             while (links.leaderTold.all(Told.Unlinked.class).isEmpty()) {
                 zxid++;
-                pair.leader().send(atStalled, PacketType.PROPOSAL.code(), zxid, data);
-                pair.leader().send(pair.atLeader(), PacketType.PROPOSAL.code(), zxid, data);
+                pair.leader().send(atStalled, new QuorumPacket(PacketType.PROPOSAL.code(), zxid, data, null));
+                pair.leader().send(pair.atLeader(), new QuorumPacket(PacketType.PROPOSAL.code(), zxid, data, null));
                 pair.leader().flush();
                 long last = zxid;
                 links.learnerTold.await(Told.Packet.class, told -> told.packet().zxid() == last);
@@ -406,19 +406,19 @@ class QuorumPortTest {
         byte[] data = new byte[100_000];
         try (RawPeer learner = links.rawLearner(1)) {
             long link = links.leaderTold.await(Told.Linked.class, told -> true).link();
-            leader.send(link, PacketType.DIFF.code(), 0, null);
+            leader.send(link, new QuorumPacket(PacketType.DIFF.code(), 0, null, null));
             for (int zxid = 1; zxid <= 100; zxid++) {
-                leader.send(link, PacketType.PROPOSAL.code(), zxid, data);
+                leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), zxid, data, null));
             }
-            leader.send(link, PacketType.NEW_LEADER.code(), 101, null);
+            leader.send(link, new QuorumPacket(PacketType.NEW_LEADER.code(), 101, null, null));
             leader.flush();
             for (int zxid = 0; zxid <= 101; zxid++) {
                 assertThat(learner.readPacket().zxid()).isEqualTo(zxid);
             }
             for (int zxid = 102; zxid <= 200; zxid++) { // While the learner saves what it has got.
-                leader.send(link, PacketType.PROPOSAL.code(), zxid, data);
+                leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), zxid, data, null));
             }
-            leader.send(link, PacketType.UP_TO_DATE.code(), 201, null);
+            leader.send(link, new QuorumPacket(PacketType.UP_TO_DATE.code(), 201, null, null));
             leader.flush();
             for (int zxid = 102; zxid <= 201; zxid++) {
                 assertThat(learner.readPacket().zxid()).isEqualTo(zxid);
@@ -427,7 +427,7 @@ class QuorumPortTest {
             leader.catchUp(looked::countDown);
             looked.await();
             while (links.leaderTold.all(Told.Unlinked.class).isEmpty()) {
-                leader.send(link, PacketType.PROPOSAL.code(), 202, data);
+                leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), 202, data, null));
                 leader.flush();
             }
             assertThat(links.leaderTold.all(Told.Unlinked.class).get(0).why())
@@ -442,9 +442,9 @@ class QuorumPortTest {
         PeerPort leader = links.leader();
         try (RawPeer learner = links.rawLearner(1)) {
             long link = links.leaderTold.await(Told.Linked.class, told -> true).link();
-            leader.send(link, PacketType.DIFF.code(), 0, null);
+            leader.send(link, new QuorumPacket(PacketType.DIFF.code(), 0, null, null));
             while (links.leaderTold.all(Told.Unlinked.class).isEmpty()) {
-                leader.send(link, PacketType.PROPOSAL.code(), 1, new byte[100_000]);
+                leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), 1, new byte[100_000], null));
             }
             learner.reset();
             assertThat(links.leaderTold.all(Told.Unlinked.class).get(0).why())

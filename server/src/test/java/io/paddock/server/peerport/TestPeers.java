@@ -116,6 +116,19 @@ final class TestPeers implements AutoCloseable {
         return peers.get(sid).addresses().get(0).quorumPort();
     }
 
+    /** A loop that a daemon thread drives until the loop is closed. */
+    static PeerLoop drivenLoop(String name) {
+        PeerLoop loop = new PeerLoop();
+        Thread driver = loop.newDriver(name, () -> {
+            while (!loop.isClosed()) {
+                loop.run(Long.MAX_VALUE);
+            }
+        });
+        driver.setDaemon(true);
+        driver.start();
+        return loop;
+    }
+
     /** A port that only dials. */
     PeerPort prepared(long sid, PeerEvents events) {
         PeerPort port = new PeerPort(
@@ -135,8 +148,10 @@ final class TestPeers implements AutoCloseable {
                         catchUpBytesMax,
                         128 << 20,
                         logins.get(sid)),
-                PeerLoop.drivenBy("peers of " + sid),
+                drivenLoop("peers of " + sid),
                 events,
+                null,
+                wire -> {},
                 () -> START_MS + lateMs.get());
         open.add(port);
         return port;

@@ -46,7 +46,9 @@ class DrivenReplicaThreadTest {
         port = new PeerPort(
                 new PeerPortOptions(SID, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
                 loop,
-                new Deaf());
+                new Deaf(),
+                null,
+                wire -> {});
         rig.replicaThread.prepare();
         port.start();
     }

@@ -80,10 +80,20 @@ class ApachePeerTest {
     }
 
     private PeerPort port() throws IOException {
+        PeerLoop loop = new PeerLoop();
+        Thread driver = loop.newDriver("peers", () -> {
+            while (!loop.isClosed()) {
+                loop.run(Long.MAX_VALUE);
+            }
+        });
+        driver.setDaemon(true);
+        driver.start();
         PeerPort port = new PeerPort(
                 new PeerPortOptions(OURS, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
-                PeerLoop.drivenBy("peers"),
-                told);
+                loop,
+                told,
+                null,
+                wire -> {});
         port.start();
         return port;
     }
