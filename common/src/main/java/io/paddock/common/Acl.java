@@ -3,7 +3,6 @@ package io.paddock.common;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.util.List;
-import java.util.Objects;
 
 /** One entry of an access control list: perms int32 (bits below, stored as sent), then the identity. */
 public record Acl(int perms, AuthId id) {
@@ -42,17 +41,6 @@ public record Acl(int perms, AuthId id) {
 
     public static void writeList(WireOutput out, List<Acl> list) {
         out.vector(list, (entry, to) -> entry.write(to));
-    }
-
-    /** As that of any record, and written out for the start (decision 0007). */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Acl that && perms == that.perms && Objects.equals(id, that.id);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * perms + Objects.hashCode(id);
     }
 
     private static byte[] openBytes() {

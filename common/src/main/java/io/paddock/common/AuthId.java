@@ -2,7 +2,6 @@ package io.paddock.common;
 
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import java.util.Objects;
 
 /**
  * An identity, or the part of an ACL entry that names one: scheme string, id string. Either may be null as read from the
@@ -33,16 +32,5 @@ public record AuthId(String scheme, String id) {
 
     public void write(WireOutput out) {
         out.string(scheme).string(id);
-    }
-
-    /** As that of any record, which Java would link at the first login, while all clients of that loop wait. */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof AuthId that && Objects.equals(id, that.id) && Objects.equals(scheme, that.scheme);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * Objects.hashCode(scheme) + Objects.hashCode(id);
     }
 }

@@ -1,7 +1,5 @@
 package io.paddock.server.election;
 
-import java.util.Objects;
-
 /**
  * What a peer stands for when it begins to look.
  *
@@ -41,19 +39,5 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch) {
 
     Vote vote(long sid) {
         return kind == Kind.VOTER ? new Vote(sid, zxid, currentEpoch) : Vote.NONE;
-    }
-
-    /** As that of any record, and written out for the start (decision 0007). */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Candidacy that
-                && kind == that.kind
-                && zxid == that.zxid
-                && currentEpoch == that.currentEpoch;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(kind, zxid, currentEpoch);
     }
 }

@@ -1,7 +1,6 @@
 package io.paddock.server.election;
 
 import io.paddock.common.Zxid;
-import java.util.Objects;
 
 /**
  * A proposal for the leadership.
@@ -41,16 +40,5 @@ public record Vote(long leader, long zxid, long peerEpoch) {
     @Override
     public String toString() {
         return leader == Long.MIN_VALUE ? "nobody" : leader + " with epoch " + peerEpoch + " and " + Zxid.toHex(zxid);
-    }
-
-    /** As that of any record, and written out for the start (decision 0007). */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Vote that && leader == that.leader && zxid == that.zxid && peerEpoch == that.peerEpoch;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(leader, zxid, peerEpoch);
     }
 }

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** A host as written, by name or by number, and a port. Nothing is resolved. */
 record Endpoint(String host, int port) {
@@ -67,16 +66,5 @@ record Endpoint(String host, int port) {
     @Override
     public String toString() {
         return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
-    }
-
-    /** As that of any record, and written out for the start (decision 0007). */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof Endpoint that && Objects.equals(host, that.host) && port == that.port;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(host, port);
     }
 }

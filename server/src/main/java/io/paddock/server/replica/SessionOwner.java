@@ -12,17 +12,5 @@ public sealed interface SessionOwner permits ClientConnection, SessionOwner.AtLe
     }
 
     /** A connection to another server, which follows this one over that link. */
-    record AtLearner(long link) implements SessionOwner {
-
-        /** As that of any record, and written out for the start (decision 0007). */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof AtLearner that && link == that.link;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(link);
-        }
-    }
+    record AtLearner(long link) implements SessionOwner {}
 }

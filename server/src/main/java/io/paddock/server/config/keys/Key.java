@@ -41,12 +41,6 @@ public record Key(
         return new Key(prefix + rest, Scope.PREFIXED, Form.TEXT, null, List.of(), false, null);
     }
 
-    /** By name. What Java would generate for a record takes a start some 15 ms to link. */
-    @Override
-    public int hashCode() {
-        return name.hashCode();
-    }
-
     /** ZooKeeper hands the options of a metrics provider to that provider without looking at them. */
     public boolean isStrict() {
         return scope == Scope.FILE && !name.startsWith(Keys.METRICS_PROVIDER);

@@ -8,7 +8,6 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 
 /**
  * One member of an ensemble as its line says it (operations, section 4.1):
@@ -21,22 +20,7 @@ import java.util.Objects;
 public record MemberLine(
         Setting at, long id, List<Address> addresses, boolean observer, HostPort client, HostPort secureClient) {
 
-    record Address(String host, int quorumPort, int electionPort) {
-
-        /** As that of any record, and written out for the start (decision 0007). */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Address that
-                    && Objects.equals(host, that.host)
-                    && quorumPort == that.quorumPort
-                    && electionPort == that.electionPort;
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(host, quorumPort, electionPort);
-        }
-    }
+    record Address(String host, int quorumPort, int electionPort) {}
 
     public record HostPort(String host, int port) {}
 
