@@ -94,8 +94,6 @@ public final class Main {
     private static void prepareProcess(StartOptions options) {
         if (options.command().isEmpty()) {
             NameMemory.shorten(); // One command is over before a name can move, and this costs a seventh of its time.
-        } else {
-            HeadStart.begin();
         }
         // For one connection the sockets of Java are as good, and there sooner.
         if (System.getProperty(NO_NATIVE_SOCKETS) == null) {
