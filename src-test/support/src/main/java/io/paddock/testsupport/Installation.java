@@ -21,11 +21,19 @@ public record Installation(String name, List<Path> classPath) {
 
     /** The server of this repository; {@code -Dpaddock.lib} names another directory of jars. */
     public static Installation paddock() {
-        Path conf = repository().resolve("conf");
+        return paddock(
+                jars("paddock.lib", "server/target/paddock/lib"), repository().resolve("conf"));
+    }
+
+    /** An earlier release of Paddock, whose distribution {@code -Dpaddock.release} names. */
+    public static Installation release() {
+        Path home = Path.of(System.getProperty("paddock.release")).toAbsolutePath();
+        return paddock(jarsIn(home.resolve("lib")), home.resolve("conf"));
+    }
+
+    private static Installation paddock(List<Path> jars, Path conf) {
         return new Installation(
-                "Paddock",
-                Stream.concat(jars("paddock.lib", "server/target/paddock/lib").stream(), Stream.of(conf))
-                        .toList());
+                "Paddock", Stream.concat(jars.stream(), Stream.of(conf)).toList());
     }
 
     /** The reference; {@code -Dapache.lib} names another directory of jars. */
@@ -73,6 +81,10 @@ public record Installation(String name, List<Path> classPath) {
             throw new IllegalStateException(
                     directory + " is missing: run ./mvnw -DskipTests package first, or set -D" + property);
         }
+        return jarsIn(directory);
+    }
+
+    private static List<Path> jarsIn(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()

@@ -1,0 +1,129 @@
+package io.paddock.cluster;
+
+import static io.paddock.testsupport.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.TestEnsemble;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** This build and an earlier release form one ensemble under load. {@code src-test/cluster/mixed-releases} runs this test. */
+@EnabledIfSystemProperty(
+        named = "paddock.release",
+        matches = ".+",
+        disabledReason = "run src-test/cluster/mixed-releases")
+class MixedReleasesTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    /** More than the commit log of a test server holds, which is 32 MB. */
+    private static final int MEGABYTES_FOR_A_SNAP = 40;
+
+    private static final String LARGE = "/large";
+
+    @TempDir
+    Path directory;
+
+    /** Server 3 is of one version and leads first. After it is killed, the other version leads and server 3 follows. */
+    @ParameterizedTest(name = "this build leads first: {0}")
+    @ValueSource(booleans = {true, false})
+    void noWriteIsLostAcrossCatchUpsAndALeaderKill(boolean thisBuildLeadsFirst) throws Exception {
+        Installation third = thisBuildLeadsFirst ? Installation.paddock() : Installation.release();
+        Installation others = thisBuildLeadsFirst ? Installation.release() : Installation.paddock();
+        // The size of the commit log alone decides between DIFF and SNAP: its count is no limit, and the leader never
+        // reads its log files.
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory,
+                List.of(others, others, third),
+                0,
+                setup -> setup.property("zookeeper.commitLogCount", "1000000")
+                        .property("zookeeper.snapshotSizeFactor", "-1"))) {
+            ensemble.startLedByTheThird(LIMIT);
+            assertThat(ensemble.leader()).isEqualTo(3);
+            try (PipelinedLoad one = load(ensemble, 1);
+                    PipelinedLoad two = load(ensemble, 2);
+                    PipelinedLoad three = load(ensemble, 3)) {
+                List<PipelinedLoad> loads = List.of(one, two, three);
+                catchUpByDiffAndBySnap(ensemble, 1, loads);
+
+                ensemble.server(3).kill();
+                eventually(LIMIT, () -> assertThat(ensemble.leader()).isIn(1L, 2L));
+                one.awaitProgress(LIMIT);
+                two.awaitProgress(LIMIT);
+                ensemble.start(LIMIT);
+                catchUpByDiffAndBySnap(ensemble, 3, loads);
+
+                Map<String, String> acknowledged = new HashMap<>();
+                for (PipelinedLoad load : loads) {
+                    acknowledged.putAll(load.finish());
+                }
+                MixedEnsembleTest.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
+                Map<String, String> shown = Contents.of(ensemble, 1);
+                acknowledged.forEach(
+                        (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
+            }
+        }
+    }
+
+    private static PipelinedLoad load(TestEnsemble ensemble, long sid) throws InterruptedException {
+        return new PipelinedLoad(ensemble.server(sid).connectString(), "/at" + sid + "-");
+    }
+
+    private static void catchUpByDiffAndBySnap(TestEnsemble ensemble, long follower, List<PipelinedLoad> loads)
+            throws Exception {
+        awaitProgress(loads);
+        long leader = ensemble.leader();
+        assertThat(ensemble.server(leader).installation())
+                .isNotEqualTo(ensemble.server(follower).installation());
+        for (String counter : List.of("zk_diff_count", "zk_snap_count")) {
+            long before = count(ensemble, leader, counter);
+            ensemble.server(follower).kill();
+            loads.get((int) leader - 1).awaitProgress(LIMIT);
+            if (counter.equals("zk_snap_count")) {
+                overflowCommitLog(ensemble, leader);
+            }
+            ensemble.start(LIMIT);
+            awaitProgress(loads);
+            assertThat(count(ensemble, leader, counter))
+                    .as("%s of server %d", counter, leader)
+                    .isGreaterThan(before);
+        }
+    }
+
+    private static void awaitProgress(List<PipelinedLoad> loads) throws Exception {
+        for (PipelinedLoad load : loads) {
+            load.awaitProgress(LIMIT);
+        }
+    }
+
+    private static void overflowCommitLog(TestEnsemble ensemble, long leader) throws InterruptedException {
+        try (Client client = Client.open(ensemble.server(leader).connectString())) {
+            client.blocking().create(NewNode.persistent(LARGE));
+            for (int version = 0; version < MEGABYTES_FOR_A_SNAP; version++) {
+                client.setData(LARGE, new byte[1_000_000], version).join();
+            }
+            client.delete(LARGE, MEGABYTES_FOR_A_SNAP).join();
+        }
+    }
+
+    private static long count(TestEnsemble ensemble, long sid, String counter) throws IOException {
+        return ensemble.server(sid)
+                .ask("mntr")
+                .lines()
+                .filter(line -> line.startsWith(counter + "\t"))
+                .mapToLong(line -> Long.parseLong(line.substring(counter.length() + 1)))
+                .findFirst()
+                .orElseThrow();
+    }
+}
