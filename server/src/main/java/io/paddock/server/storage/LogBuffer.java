@@ -57,30 +57,11 @@ final class LogBuffer {
         bytes.putLong(record, adler.getValue());
     }
 
-    /** The blocks of the file that it would fill up. */
-    int wholeBlocks() {
-        return bytes.position() / UncachedFile.BLOCK_BYTES;
-    }
-
-    boolean endsWithBlock() {
-        return bytes.position() % UncachedFile.BLOCK_BYTES == 0;
-    }
-
     /** Writes all, and begins anew behind it. Answers how many bytes that were. */
     int writeTo(DiskFile file, long position) throws IOException {
         int count = size();
         file.write(position, bytes.flip().position(start));
         beginAt(position + count);
-        return count;
-    }
-
-    /** The same up to the end of its {@link #wholeBlocks}, of which there is one at least; the rest stays. */
-    int writeBlocksTo(DiskFile file, long position) throws IOException {
-        int cut = wholeBlocks() * UncachedFile.BLOCK_BYTES;
-        int count = cut - start;
-        file.write(position, bytes.slice(start, count));
-        bytes.flip().position(cut).compact();
-        start = 0;
         return count;
     }
 

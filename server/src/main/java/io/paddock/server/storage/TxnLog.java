@@ -39,9 +39,6 @@ public final class TxnLog implements Closeable {
     /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
     static final int LARGE_BATCH_BYTES = 96 << 10;
 
-    /** {@link #forceMost} leaves at most one of so many records. */
-    static final int LEFT_RECORDS_SHARE = 16;
-
     private final Disk disk;
     private final Path directory;
     private final TxnLogOptions options;
@@ -59,7 +56,7 @@ public final class TxnLog implements Closeable {
     /** Whether the disk was asked to write this file past the cache; it may not have such a way. */
     private boolean askedUncached;
 
-    /** Where the next write goes: the end of what is written, which after {@link #forceMost} may be within a record. */
+    /** Where the next write goes: the end of what is written. */
     private long written;
 
     /** What the {@link ForcedMark} says of this file. */
@@ -79,15 +76,6 @@ public final class TxnLog implements Closeable {
 
     /** A moving average, which a single batch does not make large. */
     private long usualBatchBytes;
-
-    /** The newest record that has filled up a block, and those behind it. */
-    private int lastBlockRecords;
-
-    /** Of the record before these. */
-    private long beforeLastBlockZxid;
-
-    /** Nothing was appended to what {@link #forceMost} has left: that is no batch, and says nothing about their size. */
-    private boolean onlyLeftOver;
 
     private long quickestForceNanos = Long.MAX_VALUE;
     private long unforcedRecords;
@@ -141,19 +129,12 @@ public final class TxnLog implements Closeable {
             }
             passCacheIfBusy();
             if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
-                write(false);
+                write();
             }
         } catch (IOException e) {
             throw fail("write", e);
         }
-        int blocks = buffer.wholeBlocks();
         buffer.add(payload, length);
-        if (buffer.wholeBlocks() > blocks) {
-            lastBlockRecords = 0;
-            beforeLastBlockZxid = lastZxid;
-        }
-        lastBlockRecords++;
-        onlyLeftOver = false;
         lastZxid = zxid;
         records++;
         unforcedRecords++;
@@ -161,34 +142,13 @@ public final class TxnLog implements Closeable {
 
     /** Returns when all that was appended is on disk. Does nothing if nothing was appended since the last call. */
     public void force() {
-        force(false);
-    }
-
-    /**
-     * The same for a caller who forces again at once. Of a large batch that passes the cache, the few records that end in its last block
-     * may be left to that next force: a part of a block would be a request to the disk of its own. {@link #forcedZxid} tells.
-     */
-    public void forceMost() {
-        force(file instanceof UncachedFile
-                && written == allocated
-                && Math.min(buffer.size(), usualBatchBytes) >= LARGE_BATCH_BYTES + UncachedFile.BLOCK_BYTES
-                && !buffer.endsWithBlock()
-                && (long) lastBlockRecords * LEFT_RECORDS_SHARE <= unforcedRecords);
-    }
-
-    /** Whether all that was appended is on disk. */
-    public boolean isForced() {
-        return unforcedRecords == 0;
-    }
-
-    private void force(boolean withoutLastBlock) {
         needSound();
         if (unforcedRecords == 0) {
             return;
         }
         try {
             long writeNanos = nanoClock.getAsLong();
-            write(withoutLastBlock);
+            write();
             long startNanos =
                     file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong(); // Its writes wait for the disk.
             if (options.forceSync()) {
@@ -196,11 +156,9 @@ public final class TxnLog implements Closeable {
             }
             long tookNanos = options.forceSync() ? nanoClock.getAsLong() - startNanos : 0;
             quickestForceNanos = Math.min(quickestForceNanos, tookNanos);
-            int left = withoutLastBlock ? lastBlockRecords : 0;
-            forcedZxid = withoutLastBlock ? beforeLastBlockZxid : lastZxid;
-            listener.forced(unforcedRecords - left, tookNanos);
-            unforcedRecords = left;
-            onlyLeftOver = withoutLastBlock;
+            forcedZxid = lastZxid;
+            listener.forced(unforcedRecords, tookNanos);
+            unforcedRecords = 0;
             reportIfSlow(tookNanos / 1_000_000);
         } catch (IOException e) {
             throw fail("fsync", e);
@@ -323,14 +281,11 @@ public final class TxnLog implements Closeable {
         disk.delete(log.path());
     }
 
-    /** No zeros follow a write without the last block: it is a large one among large ones. */
-    private void write(boolean withoutLastBlock) throws IOException {
-        int count = withoutLastBlock ? buffer.writeBlocksTo(file, written) : buffer.writeTo(file, written);
+    private void write() throws IOException {
+        int count = buffer.writeTo(file, written);
         written += count;
         allocated = Math.max(allocated, written);
-        if (!onlyLeftOver) {
-            usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
-        }
+        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
         if (usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < zeroStep / 4) {
             extend();
         }

@@ -8,14 +8,12 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A log of large batches, which go past the cache. */
@@ -145,96 +143,18 @@ class UncachedLogTest {
                 .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
     }
 
-    @Test
-    void aBatchThatEndsWithABlockGoesPastTheCacheAltogether() throws Exception {
-        TxnLog log = busyLog(disk, LOGS, TxnLogOptions.DEFAULTS);
-        append(log, 300, 1000);
-        log.forceMost();
-        long direct = disk.directBytes();
-        long used = disk.usedBytes();
-        append(log, 300, 1000);
-        log.forceMost();
-
-        assertThat(disk.directBytes() - direct)
-                .isEqualTo(disk.usedBytes() - used)
-                .isPositive();
-        assertThat(log.lastZxid() - log.forcedZxid()).isBetween(1L, 5L);
-        assertThat(log.isForced()).isFalse();
-        log.force();
-        assertThat(log.forcedZxid()).isEqualTo(log.lastZxid());
-        disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
-        assertThat(Records.recover(disk, 0)).hasSize((int) log.lastZxid());
-    }
-
-    @ParameterizedTest(name = "{0} records of {1} bytes")
-    @CsvSource({"1, 400000", "15, 30000", "60, 1000", "1, 10"})
-    void fewRecordsAndShortBatchesAreForcedWhole(int records, int bytes) {
-        TxnLog log = busyLog(disk, LOGS, TxnLogOptions.DEFAULTS);
-        append(log, records, bytes);
-        log.forceMost();
-
-        assertThat(log.forcedZxid()).isEqualTo(log.lastZxid());
-    }
-
-    @Test
-    void whatWasLeftIsNoSmallBatchThatWouldCallForZeros() {
-        TxnLog log = busyLog(disk, LOGS, TxnLogOptions.DEFAULTS);
-        for (int batch = 0; batch < 30; batch++) {
-            long used = disk.usedBytes();
-            append(log, 110, 1000);
-            log.forceMost();
-            log.force();
-            assertThat(disk.usedBytes() - used)
-                    .isEqualTo(110L * Records.frame(Records.of(1, 1000)).remaining());
-        }
-    }
-
-    @Test
-    void throughTheCacheNothingIsLeftToTheNextForce() {
-        TxnLog log = busyLog(disk, LOGS, CACHED);
-        append(log, 300, 1000);
-        log.forceMost();
-
-        assertThat(log.forcedZxid()).isEqualTo(log.lastZxid());
-    }
-
-    @Test
-    void whereBatchesEndMakesNoDifferenceToRealFiles(@TempDir Path most, @TempDir Path all) throws IOException {
-        Disk real = new FileDisk();
-        for (Path directory : List.of(most, all)) {
-            try (TxnLog log = busyLog(real, directory, directory.equals(most) ? TxnLogOptions.DEFAULTS : CACHED)) {
-                for (int batch = 0; batch < 30; batch++) {
-                    append(log, 300, 900 + batch);
-                    log.forceMost();
-                }
-            }
-        }
-
-        assertThat(real.list(most)).hasSize(2).isEqualTo(real.list(all));
-        for (String name : real.list(all)) {
-            assertThat(Files.mismatch(most.resolve(name), all.resolve(name)))
-                    .as(name)
-                    .isEqualTo(-1);
-        }
-    }
-
-    /** Batches of any length and both kinds of force, in files with and without a limit; a new log goes on behind the torn record. */
+    /** Batches of any length, in files with and without a limit; a new log continues after the crash. */
     @Test
     void whatALogCallsForcedOutlastsEveryEnd() throws Exception {
-        int torn = 0;
         for (int seed = 0; seed < 40; seed++) {
             Random random = new Random(seed);
             SimDisk failing = Records.disk();
             TxnLog log = busyLog(failing, LOGS, new TxnLogOptions(64L << 20, true, 1000, seed % 4 == 0 ? 700_000 : -1));
             for (int batches = 1 + random.nextInt(8); batches > 0; batches--) {
                 append(log, 1 + random.nextInt(random.nextInt(5) == 0 ? 10 : 600), random.nextInt(2000));
-                if (random.nextInt(5) == 0) {
-                    log.force();
-                } else {
-                    log.forceMost();
-                }
+                log.force();
             }
-            torn += log.isForced() ? 0 : 1;
+            append(log, random.nextInt(600), random.nextInt(20_000));
             failing.crash();
 
             int found = Records.recover(failing, 0).size();
@@ -242,7 +162,6 @@ class UncachedLogTest {
             Records.write(failing, TxnLogOptions.DEFAULTS, found + 1);
             assertThat(Records.recover(failing, 0)).as("seed %d", seed).hasSize(found + 1);
         }
-        assertThat(torn).isGreaterThan(5);
     }
 
     @Test

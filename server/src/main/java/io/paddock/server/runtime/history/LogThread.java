@@ -16,8 +16,7 @@ import java.util.function.LongConsumer;
 
 /**
  * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says what
- * is on disk. While one force runs the next batch gathers; a quiet log delays nobody, but for a slow disk's {@link Linger}. A busy one may leave the last few records of a batch to
- * the next force, which follows at once whether more has come or not.
+ * is on disk. While one force runs the next batch gathers; a quiet log delays nobody, but for a slow disk's {@link Linger}.
  */
 public final class LogThread implements Runnable {
 
@@ -69,9 +68,6 @@ public final class LogThread implements Runnable {
     private volatile int batchMax;
     private boolean diskIsQuick = true;
 
-    /** The next batch was waiting when the last one was on disk: so the one after it is likely to be, too. */
-    private boolean backToBack;
-
     private final Counters counters;
     private volatile boolean stopping;
 
@@ -122,7 +118,7 @@ public final class LogThread implements Runnable {
     public void run() {
         mailbox.own();
         try {
-            while (!stopping || hasWork()) {
+            while (!stopping || !mailbox.isEmpty()) {
                 batch();
             }
             log.close();
@@ -138,7 +134,6 @@ public final class LogThread implements Runnable {
         int inEndedParts = 0;
         long bytes = 0;
         Task task = null;
-        boolean hasLeftOvers = !log.isForced();
         Object entry = mailbox.poll();
         while (entry != null) {
             if (entry instanceof Task found) {
@@ -162,23 +157,21 @@ public final class LogThread implements Runnable {
                     || bytes >= (diskIsQuick ? QUICK_BATCH_BYTES : SLOW_BATCH_BYTES)) {
                 break;
             }
-            entry = hasLeftOvers ? mailbox.poll() : pollOrLinger();
+            entry = pollOrLinger();
         }
-        if (!log.isForced()) {
+        if (appended > 0) {
             long flushNanos = System.nanoTime();
-            force(task == null);
-            if (appended > 0) {
-                long forcedNanos = System.nanoTime();
-                diskIsQuick = ms(forcedNanos - flushNanos) == 0;
-                linger.onForced(appended, forcedNanos - flushNanos, forcedNanos);
-                measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
-            }
+            log.force();
+            long forcedNanos = System.nanoTime();
+            diskIsQuick = ms(forcedNanos - flushNanos) == 0;
+            linger.onForced(appended, forcedNanos - flushNanos, forcedNanos);
+            measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
             tellForced();
             rollIfDue();
         }
         if (task != null) {
             carryOut(task);
-        } else if (!stopping && !hasWork()) {
+        } else if (!stopping && mailbox.isEmpty()) {
             mailbox.await(IDLE_NANOS);
         }
     }
@@ -196,19 +189,6 @@ public final class LogThread implements Runnable {
         return entry;
     }
 
-    private boolean hasWork() {
-        return !mailbox.isEmpty() || !log.isForced();
-    }
-
-    private void force(boolean mayLeaveSome) {
-        if (mayLeaveSome && backToBack) {
-            log.forceMost();
-        } else {
-            log.force();
-        }
-        backToBack = !mailbox.isEmpty();
-    }
-
     private void tellForced() {
         long forcedZxid = log.forcedZxid();
         for (long end : partEnds) {
@@ -222,10 +202,6 @@ public final class LogThread implements Runnable {
 
     private void rollIfDue() {
         if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
-            if (!log.isForced()) {
-                log.force();
-                tellForced();
-            }
             log.roll();
             snapshots.onRolled(log.wantsUncached());
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** While batches follow each other without a pause, a force leaves some records to the next one. None stays behind. */
+/** Large batches that follow each other without a pause are all fsynced and reported. */
 @Timeout(30)
 class BusyLogThreadTest {
     private static final Path LOGS = Path.of("/logs");
@@ -67,19 +67,8 @@ class BusyLogThreadTest {
         allReported.join();
 
         assertThat(reports).isSorted().doesNotHaveDuplicates();
-        assertThat(reports.get(reports.size() - 2)).isBetween(lastZxid - 5, lastZxid - 1);
         assertThat(thread.stop()).isTrue();
         assertThat(schedule.logIsUncached()).isTrue();
-        assertThat(onDiskAfterCrash()).isEqualTo(lastZxid);
-    }
-
-    @Test
-    void anEndWaitsForThem() throws Exception {
-        handOver(ROLL_BATCHES + 5);
-        thread.start();
-
-        assertThat(thread.stop()).isTrue();
-        assertThat(allReported).isCompleted();
         assertThat(onDiskAfterCrash()).isEqualTo(lastZxid);
     }
 
@@ -97,7 +86,7 @@ class BusyLogThreadTest {
         allReported.join();
 
         assertThat(found.join()).containsExactly(before, before);
-        assertThat(reports).contains(before).anyMatch(zxid -> zxid > before - BATCH_TXNS && zxid < before);
+        assertThat(reports).contains(before);
     }
 
     @Test
