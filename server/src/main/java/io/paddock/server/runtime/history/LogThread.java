@@ -9,7 +9,6 @@ import io.paddock.server.storage.StorageFailure;
 import io.paddock.server.storage.TxnLog;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -31,12 +30,6 @@ public final class LogThread implements Runnable {
     /** Ends it otherwise. Only by a force does the replica learn that a disk with a backlog gets on. */
     private static final long SLOW_BATCH_BYTES = 32 << 20;
 
-    /**
-     * A forced batch is told of in parts of at least so many transactions, which were handed over together. The replica of a server that is
-     * alone takes a step for each, and clients are answered while it applies the next.
-     */
-    static final int PART_TXNS = 128;
-
     private record Batch(List<Proposal> proposals, long postedNanos) {}
 
     /** Something else that is done to the files, in its turn. */
@@ -55,9 +48,6 @@ public final class LogThread implements Runnable {
 
     /** Stays as long as the longest record that it had, as the log's own buffer does. */
     private final WireOutput encoded = new WireOutput();
-
-    /** The zxids at which the parts of the present batch end. */
-    private final List<Long> partEnds = new ArrayList<>();
 
     private final Linger linger = new Linger();
     private final Thread thread;
@@ -131,7 +121,6 @@ public final class LogThread implements Runnable {
         long startNanos = System.nanoTime();
         long oldestNanos = startNanos;
         int appended = 0;
-        int inEndedParts = 0;
         long bytes = 0;
         Task task = null;
         Object entry = mailbox.poll();
@@ -143,10 +132,6 @@ public final class LogThread implements Runnable {
             Batch batch = (Batch) entry;
             counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - batch.postedNanos));
             oldestNanos = Math.min(oldestNanos, batch.postedNanos);
-            if (appended - inEndedParts >= PART_TXNS) {
-                partEnds.add(log.lastZxid());
-                inEndedParts = appended;
-            }
             for (Proposal proposal : batch.proposals) {
                 write(proposal);
                 appended++;
@@ -166,7 +151,7 @@ public final class LogThread implements Runnable {
             diskIsQuick = ms(forcedNanos - flushNanos) == 0;
             linger.onForced(appended, forcedNanos - flushNanos, forcedNanos);
             measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
-            tellForced();
+            onSynced.accept(log.forcedZxid());
             rollIfDue();
         }
         if (task != null) {
@@ -187,17 +172,6 @@ public final class LogThread implements Runnable {
             entry = mailbox.poll();
         }
         return entry;
-    }
-
-    private void tellForced() {
-        long forcedZxid = log.forcedZxid();
-        for (long end : partEnds) {
-            if (end < forcedZxid) {
-                onSynced.accept(end);
-            }
-        }
-        partEnds.clear();
-        onSynced.accept(forcedZxid);
     }
 
     private void rollIfDue() {

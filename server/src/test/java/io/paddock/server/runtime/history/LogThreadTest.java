@@ -131,18 +131,6 @@ class LogThreadTest {
     }
 
     @Test
-    void aLongBatchIsReportedInPartsThatWereHandedOverTogether() throws Exception {
-        LogThread thread = thread(Integer.MAX_VALUE);
-        for (long zxid = 1; zxid <= 400; zxid += 50) {
-            thread.append(proposals(zxid, zxid + 49));
-        }
-        thread.start();
-
-        assertThat(reportsUpTo(400)).containsExactly(150L, 300L, 400L);
-        thread.stop();
-    }
-
-    @Test
     void aLimitOfZeroEndsNoBatch() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
         thread.limitBatches(0);
