@@ -8,13 +8,11 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
-import io.paddock.server.txn.PlainTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +22,7 @@ final class LogReplay {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
 
-    private final PlainTxn[] batch = new PlainTxn[Lookahead.PATHS_MAX];
+    private final LoggedTxn[] batch = new LoggedTxn[Lookahead.PATHS_MAX];
 
     /** Those of the batch in their stretch, and the one behind them. */
     private final int[] records = new int[batch.length + 1];
@@ -37,7 +35,6 @@ final class LogReplay {
     LogReplay(RecoveryOptions options, DigestCheck digestCheck) {
         this.tail = new LogTail(options.commitLogCount(), options.commitLogBytesMost());
         this.digestCheck = digestCheck;
-        Arrays.setAll(batch, i -> new PlainTxn());
     }
 
     /** Replays all that the reader has, and tells how far the newest file was found to be sound. */
@@ -74,17 +71,21 @@ final class LogReplay {
         records[0] = stretch.first();
         for (int done = 0; done < stretch.count(); done += batch.length) {
             int count = Math.min(batch.length, stretch.count() - done);
-            readBatch(stretch, count, lookahead);
+            readBatch(stretch, stretch.firstZxid() + done, count, lookahead);
             applyBatch(tree, stretch, stretch.firstZxid() + done, count);
             records[0] = records[count];
         }
         replayed += stretch.count();
     }
 
-    private void readBatch(LogStretch stretch, int count, Lookahead lookahead) {
+    private void readBatch(LogStretch stretch, long firstZxid, int count, Lookahead lookahead) {
         for (int i = 0; i < count; i++) {
-            batch[i].read(stretch.frames(), records[i], stretch.end(records[i]));
-            lookahead.add(batch[i].path());
+            try {
+                batch[i] = LoggedTxn.decode(stretch.frames(), records[i], stretch.end(records[i]));
+            } catch (RuntimeException e) {
+                throw stretch.damage(records[i], firstZxid + i, problem(firstZxid + i, e));
+            }
+            lookahead.add(batch[i].txn().path());
             records[i + 1] = stretch.next(records[i]);
         }
         lookahead.fetch();
@@ -94,8 +95,7 @@ final class LogReplay {
         for (int i = 0; i < count; i++) {
             long zxid = firstZxid + i;
             try {
-                TxnDigest digest =
-                        batch[i].tryReplay(tree) ? batch[i].digest() : applyDecoded(tree, stretch, records[i]);
+                TxnDigest digest = apply(tree, batch[i]);
                 digestCheck.onReplayed(tree, zxid, digest);
             } catch (RuntimeException e) {
                 throw stretch.damage(records[i], zxid, problem(zxid, e));
@@ -104,8 +104,7 @@ final class LogReplay {
     }
 
     /** Answers its digest, or null. */
-    private TxnDigest applyDecoded(Tree tree, LogStretch stretch, int record) {
-        LoggedTxn logged = LoggedTxn.decode(stretch.frames(), record, stretch.end(record));
+    private TxnDigest apply(Tree tree, LoggedTxn logged) {
         Outcome outcome = Apply.replay(tree, logged);
         if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
             foundDone++;
