@@ -1,6 +1,5 @@
 package io.paddock.server.storage;
 
-import io.paddock.common.Zxid;
 import io.paddock.common.wire.BigEndian;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +13,7 @@ import java.util.zip.Adler32;
  */
 final class LogFileReader implements Closeable {
 
-    static final int BUFFER_BYTES = 256 << 10;
+    private static final int BUFFER_BYTES = 256 << 10;
 
     private final LogFile log;
     private final DiskFile file;
@@ -131,44 +130,6 @@ final class LogFileReader implements Closeable {
 
     byte[] payload() {
         return Arrays.copyOfRange(buffer, payloadStart(), payloadStart() + payloadBytes);
-    }
-
-    /**
-     * Gives the current record and those behind it that are in memory already, are sound, and have the next zxid of the same epoch. The last of
-     * them becomes the current one. Whatever is otherwise is left to {@link #next}.
-     */
-    void copyStretch(LogStretch stretch) {
-        int from = (int) (offset - bufferStart);
-        int to = (int) (nextOffset - bufferStart);
-        int limit = (int) Math.min(filled, size - bufferStart);
-        int last = from;
-        int count = 1;
-        for (int next = soundEnd(to, limit, zxid + 1); next > 0; next = soundEnd(to, limit, zxid + count)) {
-            last = to;
-            to = next;
-            count++;
-        }
-        stretch.hold(buffer, from, to - from, count, zxid);
-        stretch.place(log.path(), offset);
-        take(bufferStart + last, to - last - LogFormat.FRAME_BYTES);
-    }
-
-    /** Where the frame at that index of the buffer ends; 0 unless it is whole before the limit, sound, and has that zxid. */
-    private int soundEnd(int frame, int limit, long wantedZxid) {
-        int payload = frame + LogFormat.PREFIX_BYTES;
-        if (payload > limit || Zxid.counter(wantedZxid) == 0) {
-            return 0;
-        }
-        int length = BigEndian.int32(buffer, payload - Integer.BYTES);
-        if (length < LogFormat.TXN_HEADER_BYTES || length >= limit - payload) {
-            return 0;
-        }
-        adler.reset();
-        adler.update(buffer, payload, length);
-        boolean sound = BigEndian.int64(buffer, frame) == adler.getValue()
-                && buffer[payload + length] == LogFormat.END_MARK
-                && BigEndian.int64(buffer, payload + LogFormat.ZXID_OFFSET) == wantedZxid;
-        return sound ? payload + length + 1 : 0;
     }
 
     /** All of the record: checksum int64, length int32, payload, end mark int8. */

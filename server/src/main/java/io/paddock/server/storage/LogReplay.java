@@ -9,46 +9,56 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.Txn;
-import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries the log out on the tree of a snapshot, a few records at a time, and keeps the newest ones. Owned by its {@link Recovery}. */
+/** Applies the transaction log to the tree of a snapshot and keeps the newest transactions. Owned by its {@link Recovery}. */
 final class LogReplay {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
 
-    private final LoggedTxn[] batch = new LoggedTxn[Lookahead.PATHS_MAX];
+    /** Limits the heap that a batch of large transactions takes. */
+    private static final int BATCH_BYTES_MAX = 256 << 10;
 
-    /** Those of the batch in their stretch, and the one behind them. */
-    private final int[] records = new int[batch.length + 1];
+    /** A decoded transaction and its position, for error messages. */
+    private record Entry(LoggedTxn logged, Path file, long offset) {}
 
+    /** Transactions are applied in batches so that {@link Lookahead} can prefetch their znodes. */
+    private final List<Entry> batch = new ArrayList<>();
+
+    private final ArrayDeque<byte[]> tail = new ArrayDeque<>();
+    private final RecoveryOptions options;
     private final DigestCheck digestCheck;
-    private final LogTail tail;
+    private long tailBytes;
     private long replayed;
     private long foundDone;
 
     LogReplay(RecoveryOptions options, DigestCheck digestCheck) {
-        this.tail = new LogTail(options.commitLogCount(), options.commitLogBytesMost());
+        this.options = options;
         this.digestCheck = digestCheck;
     }
 
-    /** Replays all that the reader has, and tells how far the newest file was found to be sound. */
+    /** Replays the reader's transactions, and reports to {@code onNewestFile} how far the newest file is valid. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
         Lookahead lookahead = new Lookahead(tree);
-        Path newest = reader.newestFile();
-        try (LogStretches log = new LogStretches(reader)) {
-            LogStretch stretch = log.next(new LogStretch());
-            while (stretch != null) {
-                replay(tree, stretch, lookahead);
-                if (stretch.file().equals(newest)) {
-                    onNewestFile.reached(stretch.endOffset());
-                }
-                stretch = log.next(tail.exchange(stretch));
+        boolean more = true;
+        while (more) {
+            try {
+                more = readBatch(reader);
+            } finally {
+                // Also after a read error: the operator must be told of the earliest corrupt transaction.
+                lookahead.fetch(batch, entry -> entry.logged().txn().path());
+                batch.forEach(entry -> apply(tree, entry));
+                batch.clear();
+            }
+            if (more && reader.file().equals(reader.newestFile())) {
+                onNewestFile.reached(reader.offset());
             }
         }
     }
@@ -57,59 +67,56 @@ final class LogReplay {
         return replayed;
     }
 
-    /** Transactions whose effect the tree showed already. */
+    /** Returns the number of transactions whose effect the snapshot already contained. */
     long foundDone() {
         return foundDone;
     }
 
-    /** The newest transactions, for learners. */
+    /** Returns the newest transactions, oldest first, for learners. */
     List<Proposal> tail() {
-        return tail.proposals();
+        return tail.stream().map(Proposal::toBeSent).toList();
     }
 
-    private void replay(Tree tree, LogStretch stretch, Lookahead lookahead) {
-        records[0] = stretch.first();
-        for (int done = 0; done < stretch.count(); done += batch.length) {
-            int count = Math.min(batch.length, stretch.count() - done);
-            readBatch(stretch, stretch.firstZxid() + done, count, lookahead);
-            applyBatch(tree, stretch, stretch.firstZxid() + done, count);
-            records[0] = records[count];
-        }
-        replayed += stretch.count();
-    }
-
-    private void readBatch(LogStretch stretch, long firstZxid, int count, Lookahead lookahead) {
-        for (int i = 0; i < count; i++) {
-            try {
-                batch[i] = LoggedTxn.decode(stretch.frames(), records[i], stretch.end(records[i]));
-            } catch (RuntimeException e) {
-                throw stretch.damage(records[i], firstZxid + i, problem(firstZxid + i, e));
+    /** Returns false at the end of the log. */
+    private boolean readBatch(TxnLogReader reader) throws IOException {
+        long bytes = 0;
+        while (batch.size() < Lookahead.PATHS_MAX && bytes < BATCH_BYTES_MAX) {
+            if (!reader.next()) {
+                return false;
             }
-            lookahead.add(batch[i].txn().path());
-            records[i + 1] = stretch.next(records[i]);
-        }
-        lookahead.fetch();
-    }
-
-    private void applyBatch(Tree tree, LogStretch stretch, long firstZxid, int count) {
-        for (int i = 0; i < count; i++) {
-            long zxid = firstZxid + i;
+            byte[] payload = reader.payload();
             try {
-                TxnDigest digest = apply(tree, batch[i]);
-                digestCheck.onReplayed(tree, zxid, digest);
+                batch.add(new Entry(LoggedTxn.decode(payload), reader.file(), reader.offset()));
             } catch (RuntimeException e) {
-                throw stretch.damage(records[i], zxid, problem(zxid, e));
+                throw Damage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
             }
+            addToTail(payload);
+            bytes += payload.length;
+        }
+        return true;
+    }
+
+    private void addToTail(byte[] payload) {
+        tail.add(payload);
+        tailBytes += payload.length;
+        while (tail.size() > options.commitLogCount()
+                || (tail.size() > 1 && tailBytes > options.commitLogBytesMost())) {
+            tailBytes -= tail.remove().length;
         }
     }
 
-    /** Answers its digest, or null. */
-    private TxnDigest apply(Tree tree, LoggedTxn logged) {
-        Outcome outcome = Apply.replay(tree, logged);
-        if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
-            foundDone++;
+    private void apply(Tree tree, Entry entry) {
+        LoggedTxn logged = entry.logged();
+        try {
+            Outcome outcome = Apply.replay(tree, logged);
+            if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
+                foundDone++;
+            }
+            digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
+        } catch (RuntimeException e) {
+            throw Damage.inTransaction(entry.file(), entry.offset(), logged.zxid(), problem(logged.zxid(), e));
         }
-        return logged.digest();
+        replayed++;
     }
 
     private static String problem(long zxid, RuntimeException cause) {

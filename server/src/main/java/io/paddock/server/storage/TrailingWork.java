@@ -51,20 +51,9 @@ final class TrailingWork implements AutoCloseable {
 
     /** Waits for the step that runs, and answers how far all is done. Throws what any step has thrown. */
     long await() throws IOException {
-        outcome(running);
-        return to;
-    }
-
-    /** Waits for the step that runs, whatever becomes of it. */
-    @Override
-    public void close() {
-        running.exceptionally(failure -> null).join();
-    }
-
-    /** Waits for work of another thread, and throws what that has thrown. */
-    static <T> T outcome(CompletableFuture<T> work) throws IOException {
         try {
-            return work.join();
+            running.join();
+            return to;
         } catch (CompletionException e) {
             if (e.getCause() instanceof UncheckedIOException failure) {
                 throw failure.getCause();
@@ -75,6 +64,12 @@ final class TrailingWork implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Waits for the step that runs, whatever becomes of it. */
+    @Override
+    public void close() {
+        running.exceptionally(failure -> null).join();
     }
 
     private boolean isIdle() {

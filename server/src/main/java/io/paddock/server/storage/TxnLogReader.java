@@ -109,19 +109,6 @@ public final class TxnLogReader implements Closeable {
         }
     }
 
-    /** As {@link #next}, and on over the records that plainly follow that one. The stretch gets all of them. */
-    boolean nextStretch(LogStretch stretch) throws IOException {
-        if (!next()) {
-            return false;
-        }
-        current.copyStretch(stretch);
-        if (current.zxid() > lastZxid) {
-            earlier = closed(earlier);
-            lastZxid = current.zxid();
-        }
-        return true;
-    }
-
     public long zxid() {
         return current.zxid();
     }

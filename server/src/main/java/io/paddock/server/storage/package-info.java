@@ -16,7 +16,7 @@
  *
  * <p><b>Owner:</b> the log thread owns {@link TxnLog}, the snapshot thread {@link SnapshotWriter} and {@link
  * Retention}; recovery runs before either starts. A {@link SnapshotDraft} belongs to the thread that receives it;
- * {@link TrailingWork} forces long files behind their owners, {@link LogStretches} reads a long log ahead of its replay.
+ * {@link TrailingWork} forces long files behind their owners.
  * <b>Uses:</b> {@code tree}, {@code txn}, {@code zab}, {@code common}. <b>Rules:</b>
  * specification, chapter Storage. <b>Invariants:</b> what was forced is found again; a file that holds records is never
  * opened for truncation; after a failed force of the log nothing more is acknowledged.

@@ -63,14 +63,14 @@ class LongLogRecoveryTest {
     }
 
     @Test
-    void theNewestTransactionsAreKeptForLearnersWhicheverThreadHasReadThem() throws IOException {
+    void theNewestTransactionsAreKeptForLearners() throws IOException {
         assertThat(recover().tail())
                 .extracting(Proposal::zxid)
                 .isEqualTo(LongStream.rangeClosed(1, RECORDS).boxed().toList());
     }
 
     @Test
-    void damageThatIsFoundAheadOfTheReplayEndsTheStartAndCutsNothing() throws IOException {
+    void damageNearTheEndEndsTheStartAndCutsNothing() throws IOException {
         long size = disk.size(LOG);
         try (DiskFile file = disk.edit(LOG)) {
             file.write(size - 250_000, ByteBuffer.allocate(64));
