@@ -1,5 +1,7 @@
 package io.paddock.server.storage;
 
+import java.nio.file.Path;
+
 /** The files do not hold a history without holes. Nothing was changed on disk. */
 public final class DamagedData extends StorageProblem {
 
@@ -7,16 +9,6 @@ public final class DamagedData extends StorageProblem {
 
     private final String finding;
     private final boolean restorable;
-
-    /** Both directories are empty, and the operator said that this is not how a database begins. */
-    public static DamagedData noData(DataDirs directories) {
-        return new DamagedData("There is no data in " + directories.snapshots() + " and " + directories.logs()
-                + ", and db.autocreate is false: the data may have been lost.\n"
-                + "  This server stopped rather than serve an empty database.\n"
-                + "  If this is a new server: run zkServer-initialize.sh --force, or set"
-                + " db.autocreate=true, then start it.\n"
-                + "  Otherwise: check dataDir, dataLogDir and whether their disks are mounted.");
-    }
 
     public DamagedData(String message) {
         this(message, "", false);
@@ -36,6 +28,18 @@ public final class DamagedData extends StorageProblem {
      */
     static DamagedData lost(String finding, String advice) {
         return new DamagedData(finding, advice, true);
+    }
+
+    /** Returns what an operator can do about lost transactions in the directory. */
+    static String advice(Path directory) {
+        return "  This server stopped rather than serve data with missing transactions.\n"
+                + "  If the other servers of the ensemble have a quorum: move " + directory
+                + " aside and restart this server; it syncs from the leader.\n"
+                + "  Otherwise: back up every server's data directory. Start a standalone server on a"
+                + " second copy of each; its log shows the last intact zxid. Continue with the copy that"
+                + " has the highest zxid, or restore a backup.\n"
+                + "  bin/zkTxnLogToolkit.sh dumps a transaction log, and can write a copy that is"
+                + " repaired or truncated before the corruption.";
     }
 
     /** What is wrong, without the advice. */

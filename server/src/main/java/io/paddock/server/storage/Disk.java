@@ -1,6 +1,7 @@
 package io.paddock.server.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -57,4 +58,28 @@ public interface Disk {
 
     /** Returns when the names in this directory are on stable storage. */
     void forceDirectory(Path directory) throws IOException;
+
+    /** Null if the file is too short, gone, or a folder. A negative position counts from the end. */
+    default ByteBuffer tryRead(Path path, int position, int length) throws IOException {
+        try (DiskFile file = read(path)) {
+            long from = position < 0 ? file.size() + position : position;
+            ByteBuffer bytes = ByteBuffer.allocate(length);
+            while (from >= 0 && bytes.hasRemaining() && file.read(from + bytes.position(), bytes) > 0) {}
+            return bytes.hasRemaining() ? null : bytes;
+        } catch (IOException e) {
+            if (exists(path) && !isFolder(path)) {
+                throw e;
+            }
+            return null; // A purge may have been faster.
+        }
+    }
+
+    default boolean isFolder(Path path) {
+        try {
+            list(path);
+            return true;
+        } catch (IOException file) {
+            return false;
+        }
+    }
 }

@@ -12,6 +12,9 @@ import java.util.List;
  */
 record FileName(String kind, long zxid, int parts, String last) {
 
+    /** Begins the names of files that are being written, or were when the process ended. */
+    static final String UNFINISHED = "unfinished-";
+
     static FileName of(String name) {
         String[] parts = name.split("\\.", -1);
         return new FileName(parts[0], parts.length > 1 ? zxid(parts[1]) : -1, parts.length, parts[parts.length - 1]);

@@ -26,7 +26,7 @@ public final class LogCopy implements Closeable {
     public LogCopy(Disk disk, Path target, ByteBuffer header) throws IOException {
         this.disk = disk;
         this.target = target;
-        unfinished = target.resolveSibling(SnapshotWriter.UNFINISHED + target.getFileName());
+        unfinished = target.resolveSibling(FileName.UNFINISHED + target.getFileName());
         if (disk.exists(unfinished)) {
             disk.delete(unfinished);
         }

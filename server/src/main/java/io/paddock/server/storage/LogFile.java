@@ -1,6 +1,7 @@
 package io.paddock.server.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +30,7 @@ record LogFile(Path path, long zxid) implements Comparable<LogFile> {
         for (String name : disk.list(directory)) {
             if (isNamed(name)) {
                 LogFile log = named(directory, name);
-                if (!RenamedCopy.isOf(disk, log)) {
+                if (!isRenamedCopy(disk, log)) {
                     logs.add(log);
                 }
             }
@@ -47,11 +48,26 @@ record LogFile(Path path, long zxid) implements Comparable<LogFile> {
     static List<String> strays(Disk disk, Path directory) throws IOException {
         List<String> strays = new ArrayList<>();
         for (String name : disk.list(directory)) {
-            if (FileName.of(name).names("log") && (!isNamed(name) || RenamedCopy.isOf(disk, named(directory, name)))) {
+            if (FileName.of(name).names("log") && (!isNamed(name) || isRenamedCopy(disk, named(directory, name)))) {
                 strays.add(name);
             }
         }
         return strays;
+    }
+
+    /** Whether the log begins with another transaction than its name says. One that cannot be read is no copy, but damaged. */
+    private static boolean isRenamedCopy(Disk disk, LogFile log) throws IOException {
+        int zxidAt = LogFormat.HEADER_BYTES + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET;
+        ByteBuffer zxid = disk.tryRead(log.path(), zxidAt, Long.BYTES);
+        if (zxid == null) {
+            return disk.isFolder(log.path());
+        }
+        if (zxid.getLong(0) == log.zxid()) {
+            return false;
+        }
+        try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+            return reader.next() && reader.zxid() != log.zxid();
+        }
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.Txn;
-import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -72,9 +71,9 @@ final class LogReplay {
         return foundDone;
     }
 
-    /** Returns the newest transactions, oldest first, for learners. */
-    List<Proposal> tail() {
-        return tail.stream().map(Proposal::toBeSent).toList();
+    /** Returns the newest encoded transactions, oldest first, for learners. */
+    List<byte[]> tail() {
+        return List.copyOf(tail);
     }
 
     /** Returns false at the end of the log. */
@@ -88,7 +87,7 @@ final class LogReplay {
             try {
                 batch.add(new Entry(LoggedTxn.decode(payload), reader.file(), reader.offset()));
             } catch (RuntimeException e) {
-                throw Damage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
+                throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
             }
             addToTail(payload);
             bytes += payload.length;
@@ -114,7 +113,7 @@ final class LogReplay {
             }
             digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
         } catch (RuntimeException e) {
-            throw Damage.inTransaction(entry.file(), entry.offset(), logged.zxid(), problem(logged.zxid(), e));
+            throw LogDamage.inTransaction(entry.file(), entry.offset(), logged.zxid(), problem(logged.zxid(), e));
         }
         replayed++;
     }

@@ -62,22 +62,7 @@ final class RenamedCopy {
             // Older releases do not write it down: their znodes tell at least of a later epoch.
             return last >= 0 ? last : SnapshotReader.facts(disk, snapshot).newestZxid();
         } catch (IOException damaged) {
-            return isFolder(disk, snapshot.path()) ? FOLDER : UNKNOWN;
-        }
-    }
-
-    /** Whether the log begins with another transaction than its name says. One that cannot be read is no copy, but damaged. */
-    static boolean isOf(Disk disk, LogFile log) throws IOException {
-        int zxidAt = LogFormat.HEADER_BYTES + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET;
-        ByteBuffer zxid = read(disk, log.path(), zxidAt, Long.BYTES);
-        if (zxid == null) {
-            return isFolder(disk, log.path());
-        }
-        if (zxid.getLong(0) == log.zxid()) {
-            return false;
-        }
-        try (LogFileReader reader = new LogFileReader(disk, log, SnapshotInput.HELD_BYTES_MAX)) {
-            return reader.next() && reader.zxid() != log.zxid();
+            return disk.isFolder(snapshot.path()) ? FOLDER : UNKNOWN;
         }
     }
 
@@ -94,38 +79,14 @@ final class RenamedCopy {
             return UNKNOWN;
         }
         int section = SnapshotFormat.LAST_ZXID_SECTION_BYTES;
-        ByteBuffer end = read(disk, snapshot.path(), -(END_BYTES + section), END_BYTES + section);
+        ByteBuffer end = disk.tryRead(snapshot.path(), -(END_BYTES + section), END_BYTES + section);
         if (end == null) {
-            return isFolder(disk, snapshot.path()) ? FOLDER : UNKNOWN;
+            return disk.isFolder(snapshot.path()) ? FOLDER : UNKNOWN;
         }
         return isEnd(end, 0) && isEnd(end, section) ? end.getLong(END_BYTES) : UNKNOWN;
     }
 
     private static boolean isEnd(ByteBuffer bytes, int at) {
         return bytes.getInt(at) == 1 && bytes.get(at + 4) == END;
-    }
-
-    /** Null if the file is too short, gone, or a folder. A negative position counts from the end. */
-    private static ByteBuffer read(Disk disk, Path path, int position, int length) throws IOException {
-        try (DiskFile file = disk.read(path)) {
-            long from = position < 0 ? file.size() + position : position;
-            ByteBuffer bytes = ByteBuffer.allocate(length);
-            while (from >= 0 && bytes.hasRemaining() && file.read(from + bytes.position(), bytes) > 0) {}
-            return bytes.hasRemaining() ? null : bytes;
-        } catch (IOException e) {
-            if (disk.exists(path) && !isFolder(disk, path)) {
-                throw e;
-            }
-            return null; // A purge may have been faster.
-        }
-    }
-
-    private static boolean isFolder(Disk disk, Path path) {
-        try {
-            disk.list(path);
-            return true;
-        } catch (IOException file) {
-            return false;
-        }
     }
 }

@@ -24,7 +24,7 @@ final class SnapshotDraft implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotDraft.class);
 
-    private static final String PREFIX = SnapshotWriter.UNFINISHED + "received.";
+    private static final String PREFIX = FileName.UNFINISHED + "received.";
 
     /** The leader hears nothing during the last force, and must not be slowed down to the pace of this disk either. */
     static final long UNFORCED_BYTES_MAX = 2L * WritePace.PIECE_BYTES_MAX;

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 public interface SnapshotIntake {
 
     /** Makes the tree and nothing else. */
-    SnapshotIntake IN_MEMORY = SnapshotReader::readFromLeader;
+    SnapshotIntake IN_MEMORY = (stream, hashSeed, zxid, recordBytesMax) -> {
+        SnapshotReader.FromLeader received = SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax);
+        return new ReceivedSnapshot(received.tree(), received.unread());
+    };
 
     /** As {@link SnapshotReader#readFromLeader}. */
     ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
@@ -22,9 +25,8 @@ public interface SnapshotIntake {
         }
         return (stream, hashSeed, zxid, recordBytesMax) -> {
             try (SnapshotDraft draft = SnapshotDraft.begin(disk, directory)) {
-                SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
-                in.copyTo(draft);
-                ReceivedSnapshot received = SnapshotReader.readFromLeader(in, hashSeed, zxid, draft::giveUp);
+                SnapshotReader.FromLeader received =
+                        SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax, draft);
                 return new ReceivedSnapshot(
                         received.tree(),
                         received.unread(),

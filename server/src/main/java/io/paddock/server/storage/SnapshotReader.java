@@ -96,6 +96,9 @@ public final class SnapshotReader {
         return new Inspected(sink.tree, parsed.names("snapshot") ? parsed.zxid() : -1, damage);
     }
 
+    /** A leader's tree, and the bytes after it that were read with it. */
+    public record FromLeader(Tree tree, byte[] unread) {}
+
     /**
      * Reads what follows a SNAP packet. May read further, but never waits for more.
      *
@@ -103,9 +106,17 @@ public final class SnapshotReader {
      * @param recordBytesMax a longer znode or ACL is damage
      * @throws IOException also if the content cannot be what a leader has
      */
-    public static ReceivedSnapshot readFromLeader(InputStream stream, long hashSeed, long zxid, long recordBytesMax)
+    public static FromLeader readFromLeader(InputStream stream, long hashSeed, long zxid, long recordBytesMax)
             throws IOException {
         return readFromLeader(new SnapshotInput(stream, recordBytesMax), hashSeed, zxid, () -> {});
+    }
+
+    /** The same, and copies the bytes to the draft. */
+    static FromLeader readFromLeader(
+            InputStream stream, long hashSeed, long zxid, long recordBytesMax, SnapshotDraft draft) throws IOException {
+        SnapshotInput in = new SnapshotInput(stream, recordBytesMax);
+        in.copyTo(draft);
+        return readFromLeader(in, hashSeed, zxid, draft::giveUp);
     }
 
     /**
@@ -113,7 +124,7 @@ public final class SnapshotReader {
      *
      * @param onLostAcls is told of that once; a start would refuse the bytes as they have come
      */
-    static ReceivedSnapshot readFromLeader(SnapshotInput in, long hashSeed, long zxid, Runnable onLostAcls)
+    private static FromLeader readFromLeader(SnapshotInput in, long hashSeed, long zxid, Runnable onLostAcls)
             throws IOException {
         TreeSink sink = new TreeSink(hashSeed, zxid);
         sessions(in, sink);
@@ -133,7 +144,7 @@ public final class SnapshotReader {
                     firstLost.get());
             onLostAcls.run();
         }
-        return new ReceivedSnapshot(sink.tree, in.unread());
+        return new FromLeader(sink.tree, in.unread());
     }
 
     /** Reads the same and keeps nothing, to find its end. Answers what came behind it and was read with it. */

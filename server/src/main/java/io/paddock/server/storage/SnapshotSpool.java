@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  */
 public final class SnapshotSpool {
 
-    private static final String PREFIX = SnapshotWriter.UNFINISHED + "spooled.";
+    private static final String PREFIX = FileName.UNFINISHED + "spooled.";
     private static final int MOVED_BYTES = 4 << 20;
 
     private final Disk disk;

@@ -28,9 +28,6 @@ public final class SnapshotWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
 
-    /** Begins the names of files that are being written, or were when the process ended. */
-    static final String UNFINISHED = "unfinished-";
-
     private static final int FLUSH_BYTES = 64 << 10;
 
     private final Disk disk;
@@ -88,7 +85,7 @@ public final class SnapshotWriter {
         LOG.info("Snapshotting: {} to {}", Zxid.toHex(capture.zxid()), snapshot.path());
         long startNanos = System.nanoTime();
         removeUnfinished();
-        Path unfinished = directory.resolve(UNFINISHED + snapshot.name());
+        Path unfinished = directory.resolve(FileName.UNFINISHED + snapshot.name());
         try {
             try (OutputStream file = newFile.create(unfinished);
                     OutputStream out = options.compression().packing(file, capture::runsShortOfRoom)) {
@@ -141,7 +138,8 @@ public final class SnapshotWriter {
     private void removeUnfinished() throws IOException {
         SnapshotDraft.removeAll(disk, directory);
         for (String name : disk.list(directory)) {
-            if (name.startsWith(UNFINISHED) && SnapshotFile.isNamed(name.substring(UNFINISHED.length()))) {
+            if (name.startsWith(FileName.UNFINISHED)
+                    && SnapshotFile.isNamed(name.substring(FileName.UNFINISHED.length()))) {
                 disk.delete(directory.resolve(name));
             }
         }

@@ -200,7 +200,7 @@ public final class TxnLogReader implements Closeable {
             return true;
         }
         if (zxid > lastZxid) {
-            throw Damage.gap(current.log(), current.offset(), lastZxid, zxid);
+            throw LogDamage.gap(current.log(), current.offset(), lastZxid, zxid);
         }
         if (zxid == lastZxid && current.type() == -1) {
             return true;
@@ -209,7 +209,7 @@ public final class TxnLogReader implements Closeable {
             earlier = new EarlierRecords(logs.subList(0, nextLog - 1));
         }
         if (!earlier.hold(current)) {
-            throw Damage.backwards(current.log(), current.offset(), lastZxid, zxid);
+            throw LogDamage.backwards(current.log(), current.offset(), lastZxid, zxid);
         }
         return false;
     }
@@ -223,7 +223,7 @@ public final class TxnLogReader implements Closeable {
         refuseIfNotNext(zxid, current.log(), current.offset());
         for (Tear tear : tears) {
             if (tear.end.kind() == LogFileEnd.Kind.CHECKSUM) {
-                throw Damage.inLog(
+                throw LogDamage.inLog(
                         tear.log,
                         tear.end,
                         lastZxid,
@@ -237,7 +237,7 @@ public final class TxnLogReader implements Closeable {
     private void refuseIfNotNext(long zxid, LogFile where, long offset) {
         if (!tears.isEmpty() && zxid > lastZxid && !follows(zxid)) {
             Tear tear = tears.get(0);
-            throw Damage.inLog(
+            throw LogDamage.inLog(
                     tear.log,
                     tear.end,
                     lastZxid,
@@ -260,12 +260,12 @@ public final class TxnLogReader implements Closeable {
             if (newest || end.kind() == LogFileEnd.Kind.TORN) {
                 return;
             }
-            throw Damage.inLog(reader.log(), end, lastZxid, null);
+            throw LogDamage.inLog(reader.log(), end, lastZxid, null);
         }
         long lastGood = Math.max(lastZxid, reader.zxid());
         LogFileReader.Found found = reader.findRecordBehindEnd(lastGood);
         if (found != null) {
-            throw Damage.inLog(
+            throw LogDamage.inLog(
                     reader.log(),
                     end,
                     lastGood,
@@ -274,7 +274,7 @@ public final class TxnLogReader implements Closeable {
         boolean torn =
                 end.kind() == LogFileEnd.Kind.TORN || end.kind() == LogFileEnd.Kind.CHECKSUM && end.zerosBehind();
         if (!torn) {
-            throw Damage.inLog(reader.log(), end, lastGood, null);
+            throw LogDamage.inLog(reader.log(), end, lastGood, null);
         }
         tears.add(new Tear(reader.log(), end));
     }

@@ -10,7 +10,6 @@ import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
@@ -65,7 +64,7 @@ class LongLogRecoveryTest {
     @Test
     void theNewestTransactionsAreKeptForLearners() throws IOException {
         assertThat(recover().tail())
-                .extracting(Proposal::zxid)
+                .extracting(payload -> LoggedTxn.decode(payload).zxid())
                 .isEqualTo(LongStream.rangeClosed(1, RECORDS).boxed().toList());
     }
 

@@ -14,7 +14,6 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -99,12 +98,8 @@ class RecoveryTest {
         server.log.close();
         RecoveredState state = recover(disk);
         assertThat(state.tail()).hasSize(500);
-        assertThat(state.tail().get(0).zxid()).isEqualTo(201);
-        assertThat(state.tail().get(499).zxid()).isEqualTo(700);
-        assertThat(LoggedTxn.decode(state.tail().get(499).payload()).zxid()).isEqualTo(700);
-        assertThat(state.tail().get(499).txn().txn())
-                .as("what is kept is kept once")
-                .isNull();
+        assertThat(LoggedTxn.decode(state.tail().get(0)).zxid()).isEqualTo(201);
+        assertThat(LoggedTxn.decode(state.tail().get(499)).zxid()).isEqualTo(700);
         assertThat(state.statistics().digestChecks()).isEqualTo(700);
         assertThat(state.statistics().digestMismatches()).isZero();
     }
@@ -117,11 +112,13 @@ class RecoveryTest {
             server.create();
         }
         server.log.close();
-        int bytes = recover(disk).tail().get(49).payload().length;
+        int bytes = recover(disk).tail().get(49).length;
         RecoveryOptions tight = new RecoveryOptions(
                 false, true, true, false, 500, 3L * bytes + bytes / 2, 1 << 20, 1, SnapshotOptions.DEFAULTS);
         RecoveredState state = new Recovery(disk, FILES, FILES, tight).run();
-        assertThat(state.tail()).extracting(Proposal::zxid).containsExactly(48L, 49L, 50L);
+        assertThat(state.tail())
+                .extracting(payload -> LoggedTxn.decode(payload).zxid())
+                .containsExactly(48L, 49L, 50L);
         assertThat(state.tailBase()).isEqualTo(47);
         tight = new RecoveryOptions(false, true, true, false, 500, 1, 1 << 20, 1, SnapshotOptions.DEFAULTS);
         assertThat(new Recovery(disk, FILES, FILES, tight).run().tail()).hasSize(1);

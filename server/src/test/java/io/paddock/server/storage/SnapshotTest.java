@@ -206,8 +206,7 @@ class SnapshotTest {
 
     @Test
     void whatAnEarlierProcessDidNotFinishIsRemoved() throws IOException {
-        disk.create(SNAPSHOTS.resolve(SnapshotWriter.UNFINISHED + "snapshot.77"))
-                .close();
+        disk.create(SNAPSHOTS.resolve(FileName.UNFINISHED + "snapshot.77")).close();
         write(tree(3, 1), SnapshotOptions.DEFAULTS);
         assertThat(disk.list(SNAPSHOTS)).containsExactly("snapshot.100000001");
     }

@@ -111,7 +111,11 @@ final class SimProcess implements PeerWorld {
         this.ghosts = ghosts;
         this.clientPort = world.workload().budgets() == null ? null : new SimClientPort(peer, world, luck.fork());
         RecentTxns recent = new RecentTxns(
-                world.recentMax(), world.recentBytesMax(), world.recentBytesMost(), state.tailBase(), state.tail());
+                world.recentMax(),
+                world.recentBytesMax(),
+                world.recentBytesMost(),
+                state.tailBase(),
+                state.tail().stream().map(Proposal::toBeSent).toList());
         this.history = state.fresh() && epochs.accepted() == 0
                 ? History.fresh(recent)
                 : new History(epochs.accepted(), epochs.current(), state.lastZxid(), recent);

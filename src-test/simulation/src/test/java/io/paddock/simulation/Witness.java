@@ -8,6 +8,7 @@ import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.Proposal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -404,11 +405,13 @@ final class Witness {
         }
         GhostNode node = found;
         for (int i = state.tail().size() - 1; i >= 0; i--) {
-            if (node.zxid != state.tail().get(i).zxid()) {
+            if (node.zxid != Proposal.toBeSent(state.tail().get(i)).zxid()) {
                 throw new Broken(
                         "S4",
-                        peer + " has " + Zxid.toHex(state.tail().get(i).zxid()) + " in its log after a crash, where "
-                                + node + " was");
+                        peer + " has "
+                                + Zxid.toHex(
+                                        Proposal.toBeSent(state.tail().get(i)).zxid())
+                                + " in its log after a crash, where " + node + " was");
             }
             node = node.previous;
         }

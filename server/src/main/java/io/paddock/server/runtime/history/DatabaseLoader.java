@@ -3,7 +3,7 @@ package io.paddock.server.runtime.history;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.runtime.settings.StorageSettings;
-import io.paddock.server.storage.DamagedData;
+import io.paddock.server.storage.Damage;
 import io.paddock.server.storage.DataDirs;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.MemberRecovery;
@@ -40,7 +40,7 @@ final class DatabaseLoader {
     RecoveredState load(SnapshotWriter snapshots) {
         RecoveredState recovered = recover();
         if (recovered.lastZxid() < 0 && ensemble == null) {
-            throw DamagedData.noData(directories); // As a member of an ensemble it can learn; alone it has nothing.
+            throw Damage.noData(directories); // As a member of an ensemble it can learn; alone it has nothing.
         }
         if (!recovered.removedEphemerals().isEmpty()) {
             keepRemoval(recovered.tree(), snapshots);

@@ -17,6 +17,7 @@ import io.paddock.server.storage.RecoveredState;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.ObserverOptions;
+import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.RecentTxns;
 import io.paddock.server.zab.Self;
 import io.paddock.server.zab.SilenceLimit;
@@ -61,7 +62,7 @@ final class MemberParts {
                 configuredBytes >= 0 ? configuredBytes : memory.extendedCommitLogBytes(),
                 memory.commitLogBytes(),
                 recovered.tailBase(),
-                recovered.tail());
+                recovered.tail().stream().map(Proposal::toBeSent).toList());
         return new Self(
                 config.serverId(),
                 members(config),
