@@ -81,6 +81,14 @@ class RoomsTest {
             rehearsal  -> runtime, settings
             """);
 
+    private static final Map<String, Set<String>> STORAGE_PACKAGES = arrows("""
+            storage.io       ->
+            storage.log      -> storage.io
+            storage.snapshot -> storage.io, tree, buffers, flow
+            storage.recovery -> storage.io, storage.log, storage.snapshot, tree, txn
+            storage.transfer -> storage.io, storage.log, storage.snapshot, storage.recovery, tree, zab
+            """);
+
     private static final Map<String, Set<String>> SHELL_ROOMS = arrows("""
             line       ->
             output     ->
@@ -140,6 +148,21 @@ class RoomsTest {
                 .because("a new room needs a line in RoomsTest and one in docs/architecture.md")
                 .allowEmptyShould(true)
                 .check(OURS);
+    }
+
+    @Test
+    void aSubpackageOfStorageUsesOnlyThoseBelowItAndOnlyTransferUsesZab() {
+        STORAGE_PACKAGES.forEach((name, allowed) -> {
+            String[] open = Stream.concat(Stream.of(name), allowed.stream())
+                    .map(SERVER::concat)
+                    .toArray(String[]::new);
+            noClasses()
+                    .that()
+                    .resideInAPackage(SERVER + name)
+                    .should()
+                    .dependOnClassesThat(resideInAnyPackage(SERVER + ".").and(resideOutsideOfPackages(open)))
+                    .check(OURS);
+        });
     }
 
     static Stream<String> runtimeRooms() {

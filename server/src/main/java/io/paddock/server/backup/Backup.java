@@ -1,10 +1,10 @@
 package io.paddock.server.backup;
 
-import io.paddock.server.storage.DamagedData;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.LogCopy;
-import io.paddock.server.storage.SnapshotFile;
-import io.paddock.server.storage.TxnLogReader;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.LogCopy;
+import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.paddock.server.backup;
 
-import io.paddock.server.storage.DataDirs;
+import io.paddock.server.storage.recovery.DataDirs;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.paddock.server.backup;
 
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.DataDirs;
-import io.paddock.server.storage.DirectoryLock;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.HistoryReplacement;
-import io.paddock.server.storage.SnapshotFile;
-import io.paddock.server.storage.StorageProblem;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.io.StorageProblem;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.DirectoryLock;
+import io.paddock.server.storage.recovery.HistoryReplacement;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.StorageProblem;
+import io.paddock.server.storage.io.StorageProblem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

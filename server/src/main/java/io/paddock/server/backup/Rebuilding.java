@@ -2,10 +2,10 @@ package io.paddock.server.backup;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.Disk;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.SnapshotReader;
-import io.paddock.server.storage.TxnLogReader;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.UnknownAcl;
 import io.paddock.server.txn.Apply;

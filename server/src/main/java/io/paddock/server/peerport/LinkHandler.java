@@ -5,7 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.storage.ReceivedSnapshot;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;

@@ -3,7 +3,7 @@ package io.paddock.server.peerport;
 import io.netty.channel.Channel;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.storage.SnapshotIntake;
+import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,8 +2,8 @@ package io.paddock.server.peerport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.paddock.server.storage.ReceivedSnapshot;
-import io.paddock.server.storage.SnapshotIntake;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
+import io.paddock.server.storage.transfer.SnapshotIntake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.ExecutorService;

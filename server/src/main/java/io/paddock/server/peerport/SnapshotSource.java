@@ -16,7 +16,7 @@ public interface SnapshotSource {
 
     /**
      * Writes all that follows a SNAP packet, the signature at its end included, as {@link
-     * io.paddock.server.storage.SnapshotWriter#streamToLearner} does; nothing is added to it. Called once at most, on a
+     * io.paddock.server.storage.snapshot.SnapshotWriter#streamToLearner} does; nothing is added to it. Called once at most, on a
      * helper thread, with a stream that waits while the learner does not take more.
      *
      * @throws IOException also if the link has ended; any exception ends the link

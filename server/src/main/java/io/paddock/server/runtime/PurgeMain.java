@@ -1,8 +1,8 @@
 package io.paddock.server.runtime;
 
-import io.paddock.server.storage.DataDirs;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.Retention;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.Retention;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.Path;
-import io.paddock.server.storage.SnapshotReader;
+import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.Tree;
 
 /** One side of a comparison. Immutable. */

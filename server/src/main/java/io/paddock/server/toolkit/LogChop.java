@@ -1,10 +1,10 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.InspectedLog;
-import io.paddock.server.storage.InspectedLog.Flaw;
-import io.paddock.server.storage.LogCopy;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.InspectedLog;
+import io.paddock.server.storage.log.InspectedLog.Flaw;
+import io.paddock.server.storage.log.LogCopy;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,11 +1,11 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.InspectedLog;
-import io.paddock.server.storage.InspectedLog.Finding;
-import io.paddock.server.storage.InspectedLog.Flaw;
-import io.paddock.server.storage.LogCopy;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.InspectedLog;
+import io.paddock.server.storage.log.InspectedLog.Finding;
+import io.paddock.server.storage.log.InspectedLog.Flaw;
+import io.paddock.server.storage.log.LogCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;

@@ -1,7 +1,7 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.InspectedLog;
+import io.paddock.server.storage.log.InspectedLog;
 import java.nio.file.Path;
 
 /** The words for what is wrong with a log: where, what, what is lost, what to do. */

@@ -1,7 +1,7 @@
 package io.paddock.server.toolkit;
 
-import io.paddock.server.storage.DiskInputStream;
-import io.paddock.server.storage.SnapshotReader;
+import io.paddock.server.storage.io.DiskInputStream;
+import io.paddock.server.storage.snapshot.SnapshotReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

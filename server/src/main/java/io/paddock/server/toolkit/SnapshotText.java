@@ -1,6 +1,6 @@
 package io.paddock.server.toolkit;
 
-import io.paddock.server.storage.SnapshotReader;
+import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;

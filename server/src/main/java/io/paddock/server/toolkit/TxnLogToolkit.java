@@ -1,6 +1,6 @@
 package io.paddock.server.toolkit;
 
-import io.paddock.server.storage.InspectedLog;
+import io.paddock.server.storage.log.InspectedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.DataDirs;
-import io.paddock.server.storage.DirectoryLock;
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.RecoveredState;
-import io.paddock.server.storage.Recovery;
-import io.paddock.server.storage.RecoveryOptions;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.DirectoryLock;
+import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.Recovery;
+import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnDigest;
 import java.io.ByteArrayOutputStream;

@@ -7,7 +7,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.QuorumFixture;
 import io.paddock.server.QuorumFixture.Message;
-import io.paddock.server.storage.SnapshotWriter;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.LearnerInfo;

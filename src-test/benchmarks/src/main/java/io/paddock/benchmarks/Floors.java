@@ -1,9 +1,9 @@
 package io.paddock.benchmarks;
 
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.TxnLog;
-import io.paddock.server.storage.TxnLogListener;
-import io.paddock.server.storage.TxnLogOptions;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.log.TxnLogListener;
+import io.paddock.server.storage.log.TxnLogOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

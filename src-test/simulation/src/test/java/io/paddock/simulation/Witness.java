@@ -4,7 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
-import io.paddock.server.storage.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Leading;

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.server.storage.WritePace;
+import io.paddock.server.storage.io.WritePace;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 

@@ -2,8 +2,8 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.storage.RecoveredState;
-import io.paddock.server.storage.RecoveryStatistics;
+import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveryStatistics;
 import java.util.concurrent.TimeUnit;
 
 /** What is measured once, while the database is loaded. */

@@ -2,8 +2,8 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.storage.DirectoryLock;
-import io.paddock.server.storage.TxnLogListener;
+import io.paddock.server.storage.log.TxnLogListener;
+import io.paddock.server.storage.recovery.DirectoryLock;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -4,7 +4,7 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.peerport.PeerEvents;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.threads.ReplicaThread;
-import io.paddock.server.storage.ReceivedSnapshot;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.Lookahead;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;

@@ -10,7 +10,7 @@ import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.runtime.machine.ServerClock;
-import io.paddock.server.storage.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.AclRules;
 import java.io.IOException;
 import java.net.InetSocketAddress;

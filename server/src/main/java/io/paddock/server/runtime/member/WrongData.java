@@ -6,7 +6,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.runtime.history.HistoryKeeper;
 import io.paddock.server.runtime.threads.FailureHandler;
-import io.paddock.server.storage.StorageFailure;
+import io.paddock.server.storage.io.StorageFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -3,10 +3,10 @@ package io.paddock.server.runtime.settings;
 import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.StorageConfig;
-import io.paddock.server.storage.Compression;
-import io.paddock.server.storage.RecoveryOptions;
-import io.paddock.server.storage.SnapshotOptions;
-import io.paddock.server.storage.TxnLogOptions;
+import io.paddock.server.storage.log.TxnLogOptions;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.snapshot.Compression;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
 
 /** What the configuration means to the storage room. */
 public final class StorageSettings {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.storage.SimDisk;
-import io.paddock.server.storage.TxnLog;
-import io.paddock.server.storage.TxnLogListener;
-import io.paddock.server.storage.TxnLogOptions;
-import io.paddock.server.storage.TxnLogReader;
+import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.log.TxnLogListener;
+import io.paddock.server.storage.log.TxnLogOptions;
+import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.storage.Compression;
-import io.paddock.server.storage.Retention;
-import io.paddock.server.storage.SimDisk;
-import io.paddock.server.storage.SnapshotOptions;
-import io.paddock.server.storage.SnapshotWriter;
+import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.Compression;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;

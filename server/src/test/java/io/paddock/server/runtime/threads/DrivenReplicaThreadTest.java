@@ -12,7 +12,7 @@ import io.paddock.server.peerport.PeerPortOptions;
 import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.storage.ReceivedSnapshot;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
 import java.net.InetAddress;

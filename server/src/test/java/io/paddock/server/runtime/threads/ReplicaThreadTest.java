@@ -11,7 +11,7 @@ import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.storage.StorageFailure;
+import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.paddock.benchmarks.floor;
 
-import io.paddock.server.storage.FileDisk;
-import io.paddock.server.storage.TxnLog;
-import io.paddock.server.storage.TxnLogListener;
-import io.paddock.server.storage.TxnLogOptions;
+import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.log.TxnLogListener;
+import io.paddock.server.storage.log.TxnLogOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

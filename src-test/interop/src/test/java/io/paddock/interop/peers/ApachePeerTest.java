@@ -17,7 +17,7 @@ import io.paddock.server.peerport.PeerLoop;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.peerport.PeerPortOptions;
 import io.paddock.server.peerport.SnapshotSource;
-import io.paddock.server.storage.SnapshotWriter;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.LearnerInfo;

@@ -1,0 +1,54 @@
+package io.paddock.server.storage.io;
+
+import java.nio.file.Path;
+
+/** The files do not hold a history without holes. Nothing was changed on disk. */
+public final class DamagedData extends StorageProblem {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String finding;
+    private final boolean restorable;
+
+    public DamagedData(String message) {
+        this(message, "", false);
+    }
+
+    private DamagedData(String finding, String advice, boolean restorable) {
+        super(1, advice.isEmpty() ? finding : finding + ".\n" + advice, null);
+        this.finding = finding;
+        this.restorable = restorable;
+    }
+
+    /**
+     * Acknowledged transactions may be missing.
+     *
+     * @param finding without a full stop
+     * @param advice for a server that stays away
+     */
+    public static DamagedData lost(String finding, String advice) {
+        return new DamagedData(finding, advice, true);
+    }
+
+    /** Returns what an operator can do about lost transactions in the directory. */
+    public static String advice(Path directory) {
+        return "  This server stopped rather than serve data with missing transactions.\n"
+                + "  If the other servers of the ensemble have a quorum: move " + directory
+                + " aside and restart this server; it syncs from the leader.\n"
+                + "  Otherwise: back up every server's data directory. Start a standalone server on a"
+                + " second copy of each; its log shows the last intact zxid. Continue with the copy that"
+                + " has the highest zxid, or restore a backup.\n"
+                + "  bin/zkTxnLogToolkit.sh dumps a transaction log, and can write a copy that is"
+                + " repaired or truncated before the corruption.";
+    }
+
+    /** What is wrong, without the advice. */
+    public String finding() {
+        return finding;
+    }
+
+    /** Whether a leader can bring back what is missing. Otherwise it is for the operator to say what the files are. */
+    public boolean restorable() {
+        return restorable;
+    }
+}

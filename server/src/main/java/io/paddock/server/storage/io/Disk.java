@@ -1,0 +1,85 @@
+package io.paddock.server.storage.io;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The file system, as small as this room needs it. A name that was created, renamed or deleted is only sure to stay so
+ * after {@link #forceDirectory}; bytes are only sure to stay after {@link DiskFile#force}.
+ */
+public interface Disk {
+
+    /** Whether only this process can see it. Then nobody else has to be kept out of its directories. */
+    default boolean isPrivate() {
+        return false;
+    }
+
+    /** Opens an existing file for reading. */
+    DiskFile read(Path file) throws IOException;
+
+    /** Opens an existing file for reading and writing. */
+    DiskFile edit(Path file) throws IOException;
+
+    /** Makes a new, empty file. Throws {@link java.nio.file.FileAlreadyExistsException} if the name is taken. */
+    DiskFile create(Path file) throws IOException;
+
+    /** As {@link #create}, for a file that grows by long writes, which need not stay in the cache of the system. */
+    default DiskFile createUncached(Path file) throws IOException {
+        DiskFile made = create(file);
+        try {
+            return uncached(file, made);
+        } catch (IOException e) {
+            made.close();
+            throw e;
+        }
+    }
+
+    /** An open file as if {@link #createUncached} had made it, from its present end on. Takes ownership, unless it throws. */
+    default DiskFile uncached(Path file, DiskFile open) throws IOException {
+        return open;
+    }
+
+    boolean exists(Path file) throws IOException;
+
+    long size(Path file) throws IOException;
+
+    /** The names in a directory, sorted as text. */
+    List<String> list(Path directory) throws IOException;
+
+    /** Gives a file another name at once; a file that had this name is gone. */
+    void rename(Path from, Path to) throws IOException;
+
+    void delete(Path file) throws IOException;
+
+    /** Makes a directory and its parents; nothing happens if it is there. */
+    void createDirectories(Path directory) throws IOException;
+
+    /** Returns when the names in this directory are on stable storage. */
+    void forceDirectory(Path directory) throws IOException;
+
+    /** Null if the file is too short, gone, or a folder. A negative position counts from the end. */
+    default ByteBuffer tryRead(Path path, int position, int length) throws IOException {
+        try (DiskFile file = read(path)) {
+            long from = position < 0 ? file.size() + position : position;
+            ByteBuffer bytes = ByteBuffer.allocate(length);
+            while (from >= 0 && bytes.hasRemaining() && file.read(from + bytes.position(), bytes) > 0) {}
+            return bytes.hasRemaining() ? null : bytes;
+        } catch (IOException e) {
+            if (exists(path) && !isFolder(path)) {
+                throw e;
+            }
+            return null; // A purge may have been faster.
+        }
+    }
+
+    default boolean isFolder(Path path) {
+        try {
+            list(path);
+            return true;
+        } catch (IOException file) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.paddock.server.storage.io;
+
+import io.paddock.common.PrivateFiles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The real file system. May be used by any thread, also by two on one file. A thread that is interrupted while it
+ * works on a file loses that file: owners of files that count are asked to stop instead.
+ */
+public final class FileDisk implements Disk {
+
+    /** Windows opens no directory as a file, and has nothing that would force one. */
+    private static final boolean CAN_OPEN_DIRECTORIES = File.separatorChar == '/';
+
+    private static final AtomicBoolean TOLD = new AtomicBoolean();
+
+    /** How the system is asked to put the names in a directory on stable storage. */
+    interface DirectoryForce {
+        void force(Path directory) throws IOException;
+    }
+
+    private final DirectoryForce directoryForce;
+    private final boolean ownerOnly;
+
+    public FileDisk() {
+        this(FileDisk::force);
+    }
+
+    FileDisk(DirectoryForce directoryForce) {
+        this(directoryForce, false);
+    }
+
+    private FileDisk(DirectoryForce directoryForce, boolean ownerOnly) {
+        this.directoryForce = directoryForce;
+        this.ownerOnly = ownerOnly;
+    }
+
+    /** Returns a disk that creates files with mode 600, whatever the umask is. */
+    public static FileDisk ownerOnly() {
+        return new FileDisk(FileDisk::force, true);
+    }
+
+    @Override
+    public DiskFile read(Path file) throws IOException {
+        return new OpenFile(FileChannel.open(file, StandardOpenOption.READ));
+    }
+
+    @Override
+    public DiskFile edit(Path file) throws IOException {
+        try {
+            return openToEdit(file);
+        } catch (AccessDeniedException ofAnotherUser) {
+            OwnCopy.replace(file);
+            forceDirectory(file.toAbsolutePath().getParent());
+            return openToEdit(file);
+        }
+    }
+
+    private static DiskFile openToEdit(Path file) throws IOException {
+        return new OpenFile(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
+    }
+
+    @Override
+    public DiskFile create(Path file) throws IOException {
+        FileChannel channel = FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
+                ownerOnly ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[0]);
+        return new OpenFile(channel, identity(file));
+    }
+
+    @Override
+    public DiskFile uncached(Path file, DiskFile open) throws IOException {
+        long size = open.size();
+        FileChannel direct = UncachedFile.tryOpenDirect(file);
+        if (direct == null) {
+            return open;
+        }
+        // It was opened by its name, under which somebody may have put a copy meanwhile.
+        if (open instanceof OpenFile made && made.identity != null && made.identity.equals(identity(file))) {
+            return new UncachedFile(open, new OpenFile(direct), size);
+        }
+        direct.close();
+        return open;
+    }
+
+    /** Null where the system does not tell. */
+    public static Object identity(Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public boolean exists(Path file) {
+        return Files.exists(file);
+    }
+
+    @Override
+    public long size(Path file) throws IOException {
+        return Files.size(file);
+    }
+
+    @Override
+    public List<String> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    @Override
+    public void delete(Path file) throws IOException {
+        Files.delete(file);
+    }
+
+    /** Creates it with mode 700: these directories hold the znode data that a restore or a repair has set aside. */
+    @Override
+    public void createDirectories(Path directory) throws IOException {
+        PrivateFiles.createDirectories(directory);
+    }
+
+    /** Does nothing where the file system has no such thing: then its names are as durable as it makes them. */
+    @Override
+    public void forceDirectory(Path directory) throws IOException {
+        try {
+            directoryForce.force(directory);
+        } catch (IOException e) {
+            if (!Unsupported.is(e)) {
+                throw e;
+            }
+            if (TOLD.compareAndSet(false, true)) {
+                // Programs that write no log use this class, too: logging starts when there is something to say.
+                Logger log = LoggerFactory.getLogger(FileDisk.class);
+                log.warn(
+                        "The file system of {} does not support fsync on directories ({}). Continuing without"
+                                + " it; a power failure may lose new files. Use a local disk if possible",
+                        directory,
+                        e.getMessage());
+            }
+        }
+    }
+
+    private static void force(Path directory) throws IOException {
+        if (!CAN_OPEN_DIRECTORIES) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    private static final class OpenFile implements DiskFile {
+        private final FileChannel channel;
+
+        /** Of one that was created; may be null. */
+        private final Object identity;
+
+        OpenFile(FileChannel channel) {
+            this(channel, null);
+        }
+
+        OpenFile(FileChannel channel, Object identity) {
+            this.channel = channel;
+            this.identity = identity;
+        }
+
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public int read(long position, ByteBuffer into) throws IOException {
+            return channel.read(into, position);
+        }
+
+        @Override
+        public void write(long position, ByteBuffer from) throws IOException {
+            long at = position;
+            while (from.hasRemaining()) {
+                at += channel.write(from, at);
+            }
+        }
+
+        @Override
+        public void truncate(long size) throws IOException {
+            channel.truncate(size);
+        }
+
+        @Override
+        public void force() throws IOException {
+            channel.force(false); // fdatasync: the size goes with the data, the time of change need not.
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.paddock.server.storage.io;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file that this process may read and not write is replaced by a copy that it may. Such files are left by a server that ran as another user.
+ * Apache's server needs only the directory to be writable, since it does not write an old log again ({@code LogRepair}).
+ */
+final class OwnCopy {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OwnCopy.class);
+
+    /** A name that no server takes for data. What a crash has left of it is replaced by the next start, which needs the same copy. */
+    private static final String DRAFT = "paddock.copy";
+
+    private OwnCopy() {}
+
+    /** Whenever the machine stops, the name has all the bytes that it had. The directory is yet to be forced. */
+    static synchronized void replace(Path file) throws IOException {
+        Path draft = file.resolveSibling(DRAFT);
+        try {
+            Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING); // Nobody may read it who could not before.
+            if (!draft.toFile().setWritable(true)) {
+                throw new IOException(file + " is read-only, and so is a copy of it");
+            }
+            try (FileChannel copy = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                copy.force(true);
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        LOG.info("{} could not be written by this user, and is replaced by a copy", file);
+    }
+}

@@ -1,0 +1,92 @@
+package io.paddock.server.storage.io;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Keeps the disk busy behind a thread that goes through a long file, so that little is left to wait for at the end. One step runs at a
+ * time, on a thread {@code paddock-disk} that ends with it; a short file sees none. After a step has failed no other is taken: a second
+ * force would prove nothing (hazard H41).
+ *
+ * <p>Owned by the thread that goes through the file.
+ */
+public final class TrailingWork implements AutoCloseable {
+
+    static final int STRIDE_BYTES = 4 << 20;
+
+    /** What is to be done to a range of the file. */
+    @FunctionalInterface
+    public interface Step {
+        void run(long from, long to) throws IOException;
+    }
+
+    private final Step step;
+    private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+
+    /** The range of the last step that was begun. */
+    private long from;
+
+    private long to;
+
+    public TrailingWork(Step step) {
+        this.step = step;
+    }
+
+    /** All before this position may be worked on. Never waits. */
+    public void reached(long position) {
+        if (position - to >= STRIDE_BYTES && isIdle()) {
+            long start = to;
+            from = start;
+            to = position;
+            running = CompletableFuture.runAsync(() -> run(start, position), TrailingWork::inBackground);
+        }
+    }
+
+    /** How far steps have ended well. */
+    public long done() {
+        return isIdle() ? to : from;
+    }
+
+    /** Waits for the step that runs, and answers how far all is done. Throws what any step has thrown. */
+    public long await() throws IOException {
+        try {
+            running.join();
+            return to;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            } else if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error failure) {
+                throw failure;
+            }
+            throw e;
+        }
+    }
+
+    /** Waits for the step that runs, whatever becomes of it. */
+    @Override
+    public void close() {
+        running.exceptionally(failure -> null).join();
+    }
+
+    private boolean isIdle() {
+        return running.isDone() && !running.isCompletedExceptionally();
+    }
+
+    private void run(long start, long end) {
+        try {
+            step.run(start, end);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static void inBackground(Runnable work) {
+        Thread thread = new Thread(work, "paddock-disk");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

@@ -1,0 +1,142 @@
+package io.paddock.server.storage.log;
+
+import io.paddock.server.storage.io.DiskFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+
+/**
+ * One log file for people who look at it: under any name, with the records that a server would refuse. It knows nothing of
+ * the other files, so it says what is wrong and not what that means for a history, which is {@link TxnLogReader}'s.
+ *
+ * <p>Used by one thread.
+ */
+public final class InspectedLog implements Closeable {
+
+    /** Longer records than servers write are believed only if they are whole. */
+    private static final long RECORD_BYTES_MAX = 2_097_150;
+
+    /** What is wrong with a record whose bytes are all there. */
+    public enum Flaw {
+        NONE,
+        /** The content has another checksum than the one in front of it. */
+        CHECKSUM,
+        /** The content is right, and the mark behind it is missing. */
+        END_MARK,
+        /** Both: the record was never completed, or what stands here is none. */
+        BOTH
+    }
+
+    /**
+     * Where a file cannot be read on, or not as it should.
+     *
+     * @param detail what was found there
+     * @param lastGoodZxid of the record before it, -1 if there is none
+     * @param behind the first sound record behind it, or null
+     * @param torn as a crash leaves the end of a log: nothing follows, and a server cuts it off
+     */
+    public record Finding(long offset, String detail, long lastGoodZxid, Behind behind, boolean torn) {}
+
+    public record Behind(long offset, long zxid) {}
+
+    private final DiskFile file;
+    private final LogFileReader reader;
+    private Flaw flaw = Flaw.NONE;
+
+    /** Where the newest flaw is. */
+    private LogFileEnd flawed;
+
+    private long lastGoodZxid = -1;
+
+    /** Takes ownership of the file. */
+    public InspectedLog(Path path, DiskFile file) throws IOException {
+        this.file = file;
+        reader = new LogFileReader(file, new LogFile(path, 0), RECORD_BYTES_MAX);
+    }
+
+    /** The first bytes of the file, as far as there are any: magic int32, version int32, dbid int64. */
+    public ByteBuffer header() throws IOException {
+        ByteBuffer header = ByteBuffer.allocate(LogFormat.HEADER_BYTES);
+        while (header.hasRemaining() && file.read(header.position(), header) > 0) {}
+        return header.flip();
+    }
+
+    /** Whether the file begins as a log does. */
+    public boolean isLog() throws IOException {
+        ByteBuffer header = header();
+        return header.remaining() == LogFormat.HEADER_BYTES && header.getInt(0) == LogFormat.MAGIC;
+    }
+
+    /** Goes to the next record, sound or not; false where there is none. */
+    public boolean next() throws IOException {
+        if (reader.next()) {
+            flaw = Flaw.NONE;
+            lastGoodZxid = reader.zxid();
+            return true;
+        }
+        flawed = reader.end();
+        if (!reader.passUnsound()) {
+            return false;
+        }
+        if (reader.hasEndMark()) {
+            flaw = Flaw.CHECKSUM;
+        } else {
+            flaw = reader.hasRightChecksum() ? Flaw.END_MARK : Flaw.BOTH;
+        }
+        return true;
+    }
+
+    public Flaw flaw() {
+        return flaw;
+    }
+
+    public long offset() {
+        return reader.offset();
+    }
+
+    public long zxid() {
+        return reader.zxid();
+    }
+
+    /** A copy of the record's payload. */
+    public byte[] payload() {
+        return reader.payload();
+    }
+
+    /**
+     * A copy of the whole record as it stands in the file: checksum int64, length int32, payload, end mark int8.
+     *
+     * @param sound whether a wrong checksum or end mark is replaced by the right one
+     */
+    public byte[] frame(boolean sound) {
+        byte[] frame = reader.frame();
+        if (sound) {
+            ByteBuffer.wrap(frame).putLong(0, LogCopy.checksum(reader.payload()));
+            frame[frame.length - 1] = LogFormat.END_MARK;
+        }
+        return frame;
+    }
+
+    /** What is wrong where the newest flaw is or reading ended, null if nothing is. To be asked when no more is read. */
+    public Finding finding() throws IOException {
+        if (flawed == null || flawed.complete()) {
+            return null;
+        }
+        LogFileReader.Found found = reader.findRecordBehind(flawed, lastGoodZxid);
+        boolean unfinished = flawed.kind() == LogFileEnd.Kind.TORN || flawed.hollow();
+        boolean unwritten = flawed.kind() == LogFileEnd.Kind.CHECKSUM && flawed.zerosBehind();
+        boolean torn = found == null && (unfinished || unwritten);
+        return new Finding(
+                flawed.offset(),
+                flawed.detail(),
+                lastGoodZxid,
+                found == null ? null : new Behind(found.offset(), found.zxid()),
+                torn);
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}

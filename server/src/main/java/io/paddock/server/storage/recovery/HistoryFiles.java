@@ -1,0 +1,210 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.LogFileReader;
+import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.snapshot.RenamedCopy;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.TreeCapture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What synchronization with a leader does to the files of a history: it is cut, or it is replaced. A crash in between
+ * leaves a history that is longer than wanted, or the former one, never one with a hole.
+ *
+ * <p>Owned by the log thread. Nobody has a log file open for writing meanwhile.
+ */
+public final class HistoryFiles {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryFiles.class);
+
+    /** Begins the names of folders with files that a leader has replaced. */
+    private static final String REPLACED = "replaced-";
+
+    private final Disk disk;
+    private final Path snapDirectory;
+    private final Path logDirectory;
+    private final boolean keepReplaced;
+
+    /** What is replaced is removed. */
+    public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory) {
+        this(disk, snapDirectory, logDirectory, false);
+    }
+
+    /** @param keepReplaced {@link #replace} moves the former files into a folder beside them, instead of removing them */
+    public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory, boolean keepReplaced) {
+        this.disk = disk;
+        this.keepReplaced = keepReplaced;
+        this.snapDirectory = snapDirectory;
+        this.logDirectory = logDirectory;
+    }
+
+    /**
+     * Ends the history at that transaction, durably. Snapshots that go beyond it are removed first, or they would bring
+     * back what is cut off (hazard H6). Then the newest log files, and at last the end of the one that holds it (H12).
+     *
+     * @return false, and nothing is changed, if the log behind an older snapshot does not hold exactly this transaction
+     */
+    public boolean truncate(long zxid) throws IOException {
+        List<SnapshotFile> beyond = new ArrayList<>();
+        SnapshotFile base = null;
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
+            if (snapshot.zxid() > zxid) {
+                beyond.add(snapshot);
+            } else if (base == null && snapshot.looksComplete(disk)) {
+                base = snapshot;
+            }
+        }
+        if (base == null) {
+            return false;
+        }
+        spareCopies(beyond);
+        Place place;
+        try {
+            place = find(zxid, base.zxid());
+        } catch (DamagedData damage) {
+            LOG.warn(
+                    "Cannot truncate the transaction log, so the leader must send a full snapshot: {}",
+                    damage.getMessage());
+            return false;
+        }
+        if (place == null && base.zxid() != zxid) {
+            return false;
+        }
+        for (SnapshotFile snapshot : beyond) {
+            disk.delete(snapshot.path());
+        }
+        disk.forceDirectory(snapDirectory);
+        cut(zxid, place);
+        return true;
+    }
+
+    /**
+     * Replaces the history by a received tree, durably: the snapshot first, then all logs and newer snapshots go, so that no
+     * log can go on behind the snapshot with transactions that the leader never had (hazard H7). A snapshot of the same name
+     * is there until the new one is whole and takes its place; one that is packed in another way goes with the newer ones.
+     *
+     * @param moved called now and then while the snapshot is written
+     */
+    public void replace(TreeCapture received, SnapshotOptions options, Runnable moved) throws IOException {
+        replace(received, null, options, moved);
+    }
+
+    /** The same, without writing if the draft of that tree is there. It may be null. */
+    public void replace(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
+        SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
+        Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());
+        Path now = adopted == null ? writer.write(received, moved) : adopted;
+        List<Path> newer = new ArrayList<>();
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, snapDirectory)) {
+            if (snapshot.zxid() >= received.zxid() && !snapshot.path().equals(now)) {
+                if (!RenamedCopy.provesBehindItsName(disk, snapshot)) {
+                    newer.add(snapshot.path());
+                }
+            }
+        }
+        clear(snapDirectory, newer);
+        List<Path> logs = new ArrayList<>();
+        for (LogFile log : LogFile.list(disk, logDirectory)) {
+            logs.add(0, log.path());
+        }
+        clear(logDirectory, logs);
+    }
+
+    /** Recovery passes over them, so they bring nothing back. */
+    private void spareCopies(List<SnapshotFile> toRemove) throws IOException {
+        for (SnapshotFile snapshot : List.copyOf(toRemove)) {
+            if (RenamedCopy.provesBehindItsName(disk, snapshot)) {
+                toRemove.remove(snapshot);
+            }
+        }
+    }
+
+    /** Whether {@link #replace} gives this name to a folder. */
+    static boolean isReplaced(String name) {
+        return name.matches(REPLACED + "[0-9]+");
+    }
+
+    /** In this order. Nobody reads what is in the folder. */
+    private void clear(Path directory, List<Path> files) throws IOException {
+        Path folder = null;
+        if (keepReplaced && !files.isEmpty()) {
+            folder = Quarantine.newFolder(disk, directory, REPLACED);
+            LOG.info("The leader sent a full snapshot. The replaced files are kept in {}", folder);
+        }
+        for (Path file : files) {
+            if (folder == null) {
+                disk.delete(file);
+            } else {
+                disk.rename(file, folder.resolve(file.getFileName()));
+            }
+        }
+        if (folder != null) {
+            disk.forceDirectory(folder);
+        }
+        disk.forceDirectory(directory);
+    }
+
+    /** Where a record ends. */
+    private record Place(Path file, long end) {}
+
+    private Place find(long zxid, long afterZxid) throws IOException {
+        try (TxnLogReader reader = TxnLogReader.following(disk, logDirectory, afterZxid)) {
+            while (reader.next()) {
+                if (reader.zxid() == zxid) {
+                    return new Place(reader.file(), reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length);
+                }
+            }
+        }
+        return null;
+    }
+
+    private void cut(long zxid, Place place) throws IOException {
+        List<LogFile> logs = new ArrayList<>(LogFile.list(disk, logDirectory));
+        Collections.reverse(logs);
+        for (LogFile log : logs) {
+            if (log.zxid() > zxid) {
+                disk.delete(log.path());
+                disk.forceDirectory(logDirectory);
+            }
+        }
+        if (place != null && disk.exists(place.file)) {
+            try (DiskFile file = disk.edit(place.file)) {
+                file.truncate(place.end);
+                file.force();
+            }
+        } else if (place == null) {
+            cutBehindSnapshot(zxid);
+        }
+    }
+
+    /** The snapshot is the end: a log file that begins before it may go on behind it. */
+    private void cutBehindSnapshot(long zxid) throws IOException {
+        for (LogFile log : LogFile.list(disk, logDirectory)) {
+            long end = LogFormat.HEADER_BYTES;
+            try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+                while (reader.next() && reader.zxid() <= zxid) {
+                    end = reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length;
+                }
+            }
+            try (DiskFile file = disk.edit(log.path())) {
+                if (file.size() > end) {
+                    file.truncate(end);
+                    file.force();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.log.LogFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recovery of a member of an ensemble. Data that cannot be trusted is no reason to stay away while the others can bring
+ * everything back: it goes into {@link Quarantine}, and the member begins as one that may have lost its data.
+ *
+ * <p>Used once, by one thread, before the log is written.
+ */
+public final class MemberRecovery {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberRecovery.class);
+
+    private static final String WITHOUT_DATA = "it began without data";
+
+    private final Disk disk;
+    private final Path snapDirectory;
+    private final Path logDirectory;
+    private final RecoveryOptions options;
+    private final Quarantine quarantine;
+    private final boolean othersRestore;
+    private final boolean votes;
+
+    /**
+     * @param othersRestore whether the other members are a quorum without this one
+     * @param votes whether this member is a voter, which an observer has not to be asked for
+     */
+    public MemberRecovery(
+            Disk disk,
+            Path snapDirectory,
+            Path logDirectory,
+            RecoveryOptions options,
+            boolean othersRestore,
+            boolean votes) {
+        this.disk = disk;
+        this.snapDirectory = snapDirectory;
+        this.logDirectory = logDirectory;
+        this.options = options;
+        this.quarantine = new Quarantine(disk, snapDirectory, logDirectory);
+        this.othersRestore = othersRestore;
+        this.votes = votes;
+    }
+
+    /** As {@link Recovery#run}, but what nobody should believe is answered with the end -1. */
+    public RecoveredState run() throws IOException {
+        String reason = quarantine.reason();
+        if (WITHOUT_DATA.equals(reason) && recovery().markerExists()) { // The operator has said since that it is new.
+            quarantine.lift();
+            reason = null;
+        }
+        RecoveredState proven = reason == null ? null : proven(Quarantine.divergedAt(reason));
+        if (proven != null) {
+            LOG.warn(
+                    "This server's data had diverged from the leader's: {}.\n"
+                            + "  All digests in the transaction log match, so only the data in memory was corrupt."
+                            + " Continuing with the data on disk. If this happens again, test the machine's RAM.",
+                    reason.strip());
+            quarantine.lift();
+            return proven;
+        }
+        if (reason == null) {
+            try {
+                return begin();
+            } catch (DamagedData e) {
+                if (!othersRestore || !e.restorable()) {
+                    throw e;
+                }
+                reason = e.finding();
+                quarantine.declare(reason);
+            }
+        } else if (!othersRestore) {
+            throw Damage.quarantined(quarantine.marker(), reason);
+        } else {
+            quarantine.declareUnproven(reason); // What is restored from now on would prove nothing of the time before.
+        }
+        List<Path> folders = quarantine.setAside();
+        LOG.error(
+                "This server's data is corrupt or incomplete and has been quarantined: {}.\n"
+                        + "  {}. This server rejoins without voting, syncs a full snapshot from the leader, and"
+                        + " then votes again.\n"
+                        + "  No action is needed if the other servers have the correct data. If several servers"
+                        + " log this error, or the others were given older data: keep all copies, find the"
+                        + " intact copy, move it back from its quarantine directory, and remove {} on that"
+                        + " server.",
+                reason.strip(),
+                folders.isEmpty() ? "Its files were moved aside earlier" : "Its files are now in " + folders,
+                quarantine.marker());
+        return recovery().lost();
+    }
+
+    /** A server that begins as one that may have lost its data is marked, until it has got everything. */
+    private RecoveredState begin() throws IOException {
+        if (votes && othersRestore && options.createEmpty() && recovery().findsNothing()) {
+            LOG.info(
+                    "No data in {}. If the reachable voters have no data either, this server votes and"
+                            + " they form a new ensemble. Otherwise it first syncs from their leader",
+                    snapDirectory);
+            return recovery().lost().asFresh(); // The others know which it is (hazard H19).
+        }
+        RecoveredState state = recovery().run();
+        if (state.lastZxid() == -1 && othersRestore) {
+            quarantine.declare(WITHOUT_DATA);
+        } else if (othersRestore || votes) {
+            requireFirstLog(state.statistics());
+        }
+        return state;
+    }
+
+    /**
+     * Numbers do not tell whether an epoch went on behind a snapshot, so a log that was removed there leaves no gap. But no digest behind it fits. A member
+     * that led with such a tree would have the others take theirs for the wrong ones.
+     */
+    private void requireFirstLog(RecoveryStatistics found) throws IOException {
+        boolean noneFits = found.digestMismatches() > 0 && found.digestMismatches() >= found.digestChecks() - 1;
+        if (!noneFits || found.snapshot() == null || found.newerNodes() > 0 || found.earlyMismatches() > 0) {
+            return;
+        }
+        long snapshotZxid = FileName.of(found.snapshot()).zxid();
+        List<LogFile> logs = LogFile.list(disk, logDirectory);
+        if (!logs.isEmpty() && Zxid.epoch(logs.get(0).zxid()) > Zxid.epoch(snapshotZxid)) {
+            throw DamagedData.lost(
+                    "Transactions are missing between " + found.snapshot() + " and "
+                            + logs.get(0).path()
+                            + ": no digest in the log matches the data tree. A log file may have been deleted"
+                            + (othersRestore
+                                    ? ""
+                                    : ". If none was, start with -Dzookeeper.digest.enabled=false until the next snapshot"),
+                    "");
+        }
+    }
+
+    /**
+     * What the disk holds, if it says itself that it is right: the log has the digest of the leader behind each transaction.
+     *
+     * @param divergedAt what must be reached; -1 if nothing can be proven
+     * @return null if it is not proven
+     */
+    private RecoveredState proven(long divergedAt) throws IOException {
+        if (divergedAt < 0 || !quarantine.holdsSnapshot()) {
+            return null;
+        }
+        try {
+            RecoveredState state = recovery().run();
+            RecoveryStatistics statistics = state.statistics();
+            // What is behind the divergence may be cut off, and then only what fits all the way is right.
+            long mismatches = statistics.digestMismatches() + statistics.earlyMismatches();
+            boolean right = statistics.digestChecks() > 0 && mismatches == 0;
+            return right && state.lastZxid() >= divergedAt ? state : null;
+        } catch (DamagedData e) {
+            return null;
+        }
+    }
+
+    private Recovery recovery() {
+        return new Recovery(disk, snapDirectory, logDirectory, options);
+    }
+}

@@ -1,0 +1,214 @@
+package io.paddock.server.storage.recovery;
+
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.snapshot.RenamedCopy;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes snapshots and logs that recovery will not need (storage, section 12). Only snapshots that were written or read to their
+ * last seal count, so that as many usable ones remain as were asked for; of the log, everything from the oldest of them
+ * on remains. Only files with a name that a server gives are removed: copies and notes that people keep beside them stay,
+ * and so does a snapshot that is just being written. What a leader has replaced ({@link HistoryFiles}) goes when all in its
+ * folder is older than the snapshots that stay, and only where somebody asked for the removal.
+ *
+ * <p>Owned by the snapshot thread, or by the purge command while no server runs.
+ */
+public final class Retention {
+
+    /** Fewer snapshots are never kept. */
+    public static final int KEEP_MIN = 3;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
+
+    private final Disk disk;
+    private final Path snapDirectory;
+    private final Path logDirectory;
+    private final boolean asked;
+
+    /** Snapshots that were written or read whole by this process, with their lengths. */
+    private final Map<Path, Long> known = new HashMap<>();
+
+    /** For a removal that somebody asked for. */
+    public Retention(Disk disk, Path snapDirectory, Path logDirectory) {
+        this(disk, snapDirectory, logDirectory, true);
+    }
+
+    /** @param asked whether somebody asked for it, or this server does it by itself */
+    public Retention(Disk disk, Path snapDirectory, Path logDirectory, boolean asked) {
+        this.asked = asked;
+        this.disk = disk;
+        this.snapDirectory = snapDirectory;
+        this.logDirectory = logDirectory;
+    }
+
+    /** This process has written that snapshot, so it need not be read once it is not among the newest. */
+    public void onWritten(Path snapshot) {
+        try {
+            known.put(snapshot, disk.size(snapshot));
+        } catch (IOException gone) {
+            known.remove(snapshot);
+        }
+    }
+
+    /**
+     * The files that {@link #purge} would remove: snapshots, then logs. Reads the newest three of the snapshots that are to stay, and the others if they
+     * are not known to be whole; none if nothing would go even then.
+     */
+    public List<Path> removable(int keep) throws IOException {
+        if (keep < KEEP_MIN) {
+            throw new IllegalArgumentException("count should be greater than or equal to " + KEEP_MIN);
+        }
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
+        known.keySet().retainAll(snapshots.stream().map(SnapshotFile::path).collect(Collectors.toSet()));
+        List<Long> zxids = snapshots.stream()
+                .map(SnapshotFile::zxid)
+                .distinct()
+                .limit(keep)
+                .toList();
+        if (zxids.isEmpty() || needlessFrom(zxids.get(zxids.size() - 1), false).isEmpty()) {
+            return List.of(); // So none is read.
+        }
+        long oldestKept = oldestKept(snapshots, keep);
+        return oldestKept < 0 ? List.of() : needlessFrom(oldestKept, true);
+    }
+
+    private boolean isCopy(SnapshotFile snapshot, boolean thorough) throws IOException {
+        return thorough ? RenamedCopy.isOf(disk, snapshot) : RenamedCopy.isPlainlyOf(disk, snapshot);
+    }
+
+    /** @param thorough if not, copies that only a reading of all their bytes would show are among them */
+    private List<Path> needlessFrom(long oldestKept, boolean thorough) throws IOException {
+        List<Path> removable = new ArrayList<>();
+        for (String name : disk.list(snapDirectory)) {
+            if (SnapshotFile.isNamed(name)
+                    && FileName.of(name).zxid() < oldestKept
+                    && !isCopy(SnapshotFile.named(snapDirectory, name), thorough)) {
+                removable.add(snapDirectory.resolve(name));
+            }
+        }
+        long firstLog = firstLogNeeded(oldestKept);
+        for (LogFile log : LogFile.list(disk, logDirectory)) {
+            if (log.zxid() < firstLog) {
+                removable.add(log.path());
+            }
+        }
+        if (asked) {
+            for (Path directory : new LinkedHashSet<>(List.of(snapDirectory, logDirectory))) {
+                addReplaced(directory, oldestKept, removable);
+            }
+        }
+        return removable;
+    }
+
+    /** The folders stay, empty: a server may be about to move files into one. It uses them again. */
+    private void addReplaced(Path directory, long oldestKept, List<Path> removable) throws IOException {
+        for (String name : disk.list(directory)) {
+            if (HistoryFiles.isReplaced(name)) {
+                Path folder = directory.resolve(name);
+                List<String> files = filesIn(folder);
+                if (files.stream().allMatch(file -> isOlder(file, oldestKept))) {
+                    files.forEach(file -> removable.add(folder.resolve(file)));
+                }
+            }
+        }
+    }
+
+    private List<String> filesIn(Path folder) throws IOException {
+        try {
+            return disk.list(folder);
+        } catch (NotDirectoryException fileOfSomebody) {
+            return List.of();
+        }
+    }
+
+    private static boolean isOlder(String name, long zxid) {
+        return (SnapshotFile.isNamed(name) || LogFile.isNamed(name))
+                && FileName.of(name).zxid() < zxid;
+    }
+
+    /**
+     * Keeps the newest usable snapshots and what recovery from the oldest of them needs, and removes the rest.
+     *
+     * @param keep how many snapshots; at least {@link #KEEP_MIN}
+     */
+    public List<Path> purge(int keep) throws IOException {
+        List<Path> removable = removable(keep);
+        remove(removable);
+        return removable;
+    }
+
+    /** What {@link #removable} has answered, if no file was cut or replaced since. */
+    public void remove(List<Path> removable) throws IOException {
+        for (Path file : removable) {
+            LOG.info("Removing file: {}", file);
+            disk.delete(file);
+        }
+        if (!removable.isEmpty()) {
+            disk.forceDirectory(snapDirectory);
+            disk.forceDirectory(logDirectory);
+        }
+    }
+
+    /** The zxid of the oldest of the newest usable snapshots; -1 if there is none. */
+    private long oldestKept(List<SnapshotFile> snapshots, int keep) throws IOException {
+        Set<Long> usable = new LinkedHashSet<>();
+        long oldest = -1;
+        for (SnapshotFile snapshot : snapshots) {
+            if (usable.size() == keep) {
+                break;
+            }
+            if (isUsable(snapshot, usable.size() >= KEEP_MIN)) {
+                usable.add(snapshot.zxid());
+                oldest = snapshot.zxid();
+            }
+        }
+        return oldest;
+    }
+
+    private boolean isUsable(SnapshotFile snapshot, boolean mayBeKnown) throws IOException {
+        Long knownBytes = known.remove(snapshot.path());
+        if (!snapshot.looksComplete(disk)) {
+            return false;
+        }
+        try {
+            long bytes = disk.size(snapshot.path());
+            if (!mayBeKnown || knownBytes == null || knownBytes != bytes) {
+                SnapshotReader.check(disk, snapshot); // Of a packed copy of another day it throws.
+            }
+            known.put(snapshot.path(), bytes);
+            return true;
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} is unusable and does not count toward autopurge.snapRetainCount: {}",
+                    snapshot.path(),
+                    e.getMessage());
+            return false;
+        }
+    }
+
+    /** The log that was being written when the snapshot began holds, or is followed by, all that comes after it. */
+    private long firstLogNeeded(long snapshotZxid) throws IOException {
+        long first = 0;
+        for (LogFile log : LogFile.list(disk, logDirectory)) {
+            if (log.zxid() <= snapshotZxid) {
+                first = log.zxid();
+            }
+        }
+        return first;
+    }
+}

@@ -1,0 +1,158 @@
+package io.paddock.server.storage.snapshot;
+
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.io.TrailingWork;
+import io.paddock.server.storage.io.WritePace;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.zip.Adler32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file of a snapshot, written from a leader's bytes while they come: they lack only its header and its seals. It has a name that no
+ * server reads, until {@link SnapshotWriter#tryAdopt} gives it the real one.
+ *
+ * <p>It only saves time. If the disk fails or falls behind it is given up, and the tree is written afterwards. So anybody may remove a
+ * draft, and one that was left goes with the next draft, snapshot or start.
+ *
+ * <p>Owned by the thread that receives, and from {@link #finish} on by one of its own.
+ */
+public final class SnapshotDraft implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotDraft.class);
+
+    private static final String PREFIX = FileName.UNFINISHED + "received.";
+
+    /** The leader hears nothing during the last force, and must not be slowed down to the pace of this disk either. */
+    static final long UNFORCED_BYTES_MAX = 2L * WritePace.PIECE_BYTES_MAX;
+
+    private final Disk disk;
+    private final Path path;
+    private final Adler32 adler = new Adler32();
+
+    /** Null if it could not be made. */
+    private DiskFile file;
+
+    private final TrailingWork forces = new TrailingWork((from, to) -> file.force());
+    private long position;
+    private boolean givenUp;
+    private boolean finished;
+
+    private SnapshotDraft(Disk disk, Path path) {
+        this.disk = disk;
+        this.path = path;
+    }
+
+    public static SnapshotDraft begin(Disk disk, Path directory) {
+        String name = PREFIX + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        SnapshotDraft draft = new SnapshotDraft(disk, directory.resolve(name));
+        try {
+            removeAll(disk, directory);
+            draft.file = disk.create(draft.path);
+        } catch (IOException e) {
+            draft.fail(e);
+        }
+        WireOutput header = new WireOutput();
+        SnapshotFormat.header(header);
+        draft.append(header);
+        return draft;
+    }
+
+    public static void removeAll(Disk disk, Path directory) throws IOException {
+        for (String name : disk.list(directory)) {
+            if (name.startsWith(PREFIX) && name.substring(PREFIX.length()).matches("[0-9a-f]+")) {
+                remove(disk, directory.resolve(name));
+            }
+        }
+    }
+
+    public static void remove(Disk disk, Path draft) {
+        try {
+            disk.delete(draft);
+        } catch (IOException e) {
+            LOG.debug("{} is gone already, or stays: {}", draft, e.toString());
+        }
+    }
+
+    void append(byte[] bytes, int from, int length) {
+        if (!givenUp && position - forces.done() > UNFORCED_BYTES_MAX) {
+            givenUp = true;
+            LOG.info("The disk is slower than the leader's snapshot transfer; the snapshot will be written"
+                    + " after the transfer");
+        }
+        if (givenUp) {
+            return;
+        }
+        try {
+            file.write(position, ByteBuffer.wrap(bytes, from, length));
+            adler.update(bytes, from, length);
+            position += length;
+            forces.reached(position);
+        } catch (IOException e) {
+            fail(e);
+        }
+    }
+
+    private void append(WireOutput bytes) {
+        append(bytes.array(), 0, bytes.size());
+        bytes.clear();
+    }
+
+    /** Before {@link #finish}: it is going to leave no file. */
+    void giveUp() {
+        givenUp = true;
+    }
+
+    /** Behind the last znode. Does not wait for the disk: a link that ended meanwhile would take the whole tree with it. */
+    public Supplier<Path> finish(long zxid, long digest, SnapshotOptions options) {
+        WireOutput end = new WireOutput();
+        SnapshotFormat.end(end, zxid, digest, options, () -> {
+            append(end);
+            return adler.getValue();
+        });
+        append(end);
+        finished = true;
+        return CompletableFuture.supplyAsync(this::settle, TrailingWork::inBackground)::join;
+    }
+
+    /** Waits for the disk, and leaves a whole file or none. */
+    private Path settle() {
+        if (file == null) {
+            return null;
+        }
+        try (DiskFile open = file) {
+            forces.await();
+            if (finished && !givenUp) {
+                open.force();
+                return path;
+            }
+        } catch (IOException e) {
+            fail(e);
+        }
+        remove(disk, path);
+        return null;
+    }
+
+    private void fail(IOException cause) {
+        givenUp = true;
+        LOG.warn(
+                "Cannot write {}: {}. The snapshot will be written again after the transfer from the" + " leader",
+                path,
+                cause.toString());
+    }
+
+    @Override
+    public void close() {
+        if (!finished) {
+            settle();
+        }
+    }
+}

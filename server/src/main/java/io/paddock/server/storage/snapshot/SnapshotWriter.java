@@ -1,0 +1,238 @@
+package io.paddock.server.storage.snapshot;
+
+import io.paddock.common.Acl;
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.storage.io.BlockMemory;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.io.DiskOutputStream;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.io.UncachedFile;
+import io.paddock.server.storage.io.UncachedOutputStream;
+import io.paddock.server.storage.io.WritePace;
+import io.paddock.server.tree.TreeCapture;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Adler32;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes snapshots of exactly one zxid. A file gets its name only when it is whole and forced, so that a snapshot that
+ * can be seen can be read; until then its name is none that any server would look at.
+ *
+ * <p>An exception loses nothing: the log holds the same transactions. The owner goes on and tries again later.
+ *
+ * <p>Owned by the snapshot thread.
+ */
+public final class SnapshotWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+
+    private static final int FLUSH_BYTES = 64 << 10;
+
+    private final Disk disk;
+    private final Path directory;
+    private final SnapshotOptions options;
+
+    /** Null until it is needed. Kept, since only a garbage collection would free it. */
+    private ByteBuffer uncachedPiece;
+
+    public SnapshotWriter(Disk disk, Path directory, SnapshotOptions options) {
+        this.disk = disk;
+        this.directory = directory;
+        this.options = options;
+    }
+
+    /** Writes a snapshot file, named after the zxid of the capture, and returns it. Does not close the capture. */
+    public Path write(TreeCapture capture) throws IOException {
+        return write(capture, () -> {});
+    }
+
+    /** @param moved called now and then while bytes go to the disk */
+    public Path write(TreeCapture capture, Runnable moved) throws IOException {
+        return writePaced(capture, tookNanos -> moved.run());
+    }
+
+    /** As {@link #write(TreeCapture)}, at that pace. */
+    public Path writePaced(TreeCapture capture, WritePace pace) throws IOException {
+        return writeBy(capture, path -> new DiskOutputStream(disk.create(path), pace));
+    }
+
+    /** The same past the cache of the system, where it can be: for a snapshot that is likely to be outdated before anybody reads it. */
+    public Path writeUncached(TreeCapture capture, WritePace pace) throws IOException {
+        return writeBy(capture, path -> {
+            DiskFile file = disk.createUncached(path);
+            return file instanceof UncachedFile uncached
+                    ? new UncachedOutputStream(uncached, pace, uncachedPiece())
+                    : new DiskOutputStream(file, pace);
+        });
+    }
+
+    private ByteBuffer uncachedPiece() {
+        if (uncachedPiece == null) {
+            uncachedPiece = BlockMemory.ofHugePages(BlockMemory.HUGE_PAGE_BYTES);
+        }
+        return uncachedPiece;
+    }
+
+    @FunctionalInterface
+    private interface NewFile {
+        OutputStream create(Path path) throws IOException;
+    }
+
+    private Path writeBy(TreeCapture capture, NewFile newFile) throws IOException {
+        SnapshotFile snapshot = SnapshotFile.in(directory, capture.zxid(), options.compression());
+        LOG.info("Snapshotting: {} to {}", Zxid.toHex(capture.zxid()), snapshot.path());
+        long startNanos = System.nanoTime();
+        removeUnfinished();
+        Path unfinished = directory.resolve(FileName.UNFINISHED + snapshot.name());
+        try {
+            try (OutputStream file = newFile.create(unfinished);
+                    OutputStream out = options.compression().packing(file, capture::runsShortOfRoom)) {
+                stream(capture, options, out);
+            }
+            disk.rename(unfinished, snapshot.path());
+            disk.forceDirectory(directory);
+        } catch (IOException | RuntimeException e) {
+            removeAfter(unfinished, e);
+            throw e;
+        }
+        LOG.info("Snapshot taken in {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+        return snapshot.path();
+    }
+
+    /** Gives a finished {@link SnapshotDraft} its name, and returns that; null if the draft is gone. */
+    public Path tryAdopt(Path draft, long zxid) throws IOException {
+        Path snapshot = SnapshotFile.in(directory, zxid, Compression.NONE).path();
+        long startNanos = System.nanoTime();
+        try {
+            disk.rename(draft, snapshot);
+        } catch (NoSuchFileException gone) {
+            return null;
+        }
+        LOG.info("Snapshotting: {} to {}", Zxid.toHex(zxid), snapshot);
+        removeUnfinished();
+        disk.forceDirectory(directory);
+        LOG.info("Snapshot taken in {} ms", (System.nanoTime() - startNanos) / 1_000_000);
+        return snapshot;
+    }
+
+    /** Writes the bytes of a snapshot, not packed, as a file holds them and as a learner receives them. */
+    public static void stream(TreeCapture capture, SnapshotOptions options, OutputStream out) throws IOException {
+        try {
+            new Stream(out).write(capture, options);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /** Writes what follows a SNAP packet (specification, quorum protocol 9.4): content only, and the signature. */
+    public static void streamToLearner(TreeCapture capture, OutputStream out) throws IOException {
+        try {
+            new Stream(out).writeToLearner(capture);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private void removeUnfinished() throws IOException {
+        SnapshotDraft.removeAll(disk, directory);
+        for (String name : disk.list(directory)) {
+            if (name.startsWith(FileName.UNFINISHED)
+                    && SnapshotFile.isNamed(name.substring(FileName.UNFINISHED.length()))) {
+                disk.delete(directory.resolve(name));
+            }
+        }
+    }
+
+    private void removeAfter(Path unfinished, Exception cause) {
+        try {
+            if (disk.exists(unfinished)) {
+                disk.delete(unfinished);
+            }
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    /** One pass over a capture: bytes on their way out, and the checksum of all of them. */
+    private static final class Stream {
+        private final OutputStream out;
+        private final WireOutput buffer = new WireOutput(FLUSH_BYTES + (16 << 10));
+        private final Adler32 adler = new Adler32();
+
+        Stream(OutputStream out) {
+            this.out = out;
+        }
+
+        void write(TreeCapture capture, SnapshotOptions options) throws IOException {
+            SnapshotFormat.header(buffer);
+            sessions(capture.sessions());
+            acls(capture.acls());
+            nodes(capture);
+            SnapshotFormat.end(buffer, capture.zxid(), capture.digest(), options, this::checksum);
+            flush();
+            out.flush();
+        }
+
+        void writeToLearner(TreeCapture capture) throws IOException {
+            sessions(capture.sessions());
+            acls(capture.acls());
+            nodes(capture);
+            buffer.string(SnapshotFormat.SIGNATURE);
+            flush();
+            out.flush();
+        }
+
+        private void sessions(Map<Long, Integer> sessions) {
+            buffer.int32(sessions.size());
+            sessions.forEach((id, timeoutMs) -> {
+                buffer.int64(id).int32(timeoutMs);
+                flushIfFull();
+            });
+        }
+
+        private void acls(Map<Long, List<Acl>> acls) {
+            buffer.int32(acls.size());
+            acls.forEach((id, list) -> {
+                buffer.int64(id);
+                Acl.writeList(buffer, list);
+                flushIfFull();
+            });
+        }
+
+        private void nodes(TreeCapture capture) {
+            capture.writeNodes(buffer, this::flushIfFull);
+            buffer.string(SnapshotFormat.END);
+        }
+
+        private long checksum() {
+            flush();
+            return adler.getValue();
+        }
+
+        private void flushIfFull() {
+            if (buffer.size() >= FLUSH_BYTES) {
+                flush();
+            }
+        }
+
+        private void flush() {
+            adler.update(buffer.array(), 0, buffer.size());
+            try {
+                out.write(buffer.array(), 0, buffer.size());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            buffer.clear();
+        }
+    }
+}

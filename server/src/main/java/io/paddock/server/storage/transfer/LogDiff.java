@@ -1,0 +1,98 @@
+package io.paddock.server.storage.transfer;
+
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.zab.Lack;
+import io.paddock.server.zab.PacketType;
+import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.TxnFootprint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A DIFF from the log on disk (decision 0011). The log is read twice: once a packet has left, no snapshot can be sent in its place.
+ *
+ * <p>Used by one thread.
+ */
+public final class LogDiff {
+
+    /**
+     * Beyond any of these a snapshot is the better way.
+     *
+     * @param sentBytes of all packets
+     * @param heapBytes that the learner needs for the transactions, none of which it applies before it has all
+     * @param fileBytes of the file that is searched for the first transaction
+     */
+    public record Limits(long sentBytes, long heapBytes, long fileBytes) {
+        private boolean allow(long sent, long heap) {
+            return sent <= sentBytes && heap <= heapBytes;
+        }
+    }
+
+    /** Takes the packets, and may wait. */
+    public interface Sink {
+        void send(QuorumPacket packet) throws IOException;
+    }
+
+    /** The heads of a PROPOSAL and of a COMMIT. */
+    private static final int SENT_BYTES = 40;
+
+    private final LoggedSpans logged;
+    private final Lack lack;
+
+    private LogDiff(LoggedSpans logged, Lack lack) {
+        this.logged = logged;
+        this.lack = lack;
+    }
+
+    /**
+     * Null if it is beyond the limits.
+     *
+     * @param inTime whether the log may be read any further: the learner hears nothing meanwhile
+     * @throws IOException if the log does not give all of it, or not in time
+     */
+    public static LogDiff tryFind(Disk disk, Path directory, Lack lack, Limits limits, BooleanSupplier inTime)
+            throws IOException {
+        long count = lack.count();
+        long sentBytes = count * SENT_BYTES;
+        long heapBytes = count * TxnFootprint.KEPT_BYTES;
+        for (Proposal newer : lack.newer()) {
+            sentBytes += newer.bytes();
+            heapBytes += TxnFootprint.decoded(ByteBuffer.wrap(newer.payload()));
+        }
+        if (!limits.allow(sentBytes, heapBytes)) {
+            return null;
+        }
+        try (LoggedSpans logged = new LoggedSpans(disk, directory, lack.logged())) {
+            if (logged.firstFileBytes() > limits.fileBytes()) {
+                return null;
+            }
+            while (limits.allow(sentBytes, heapBytes) && logged.next(inTime)) {
+                sentBytes += logged.payloadBytes();
+                heapBytes += TxnFootprint.decoded(logged.payloadInPlace());
+            }
+            return limits.allow(sentBytes, heapBytes) ? new LogDiff(logged, lack) : null;
+        }
+    }
+
+    /** Throws also if the log has lost some of it meanwhile; what was sent is a true beginning then. */
+    public void sendTo(Sink sink) throws IOException {
+        sink.send(QuorumPacket.of(PacketType.DIFF, lack.end()));
+        try (logged) {
+            logged.rewind();
+            while (logged.next(() -> true)) {
+                send(logged.zxid(), logged.payload(), sink);
+            }
+        }
+        for (Proposal newer : lack.newer()) {
+            send(newer.zxid(), newer.payload(), sink);
+        }
+    }
+
+    private static void send(long zxid, byte[] payload, Sink sink) throws IOException {
+        sink.send(QuorumPacket.of(PacketType.PROPOSAL, zxid, payload));
+        sink.send(QuorumPacket.of(PacketType.COMMIT, zxid));
+    }
+}

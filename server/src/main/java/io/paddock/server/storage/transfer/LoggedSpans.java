@@ -1,0 +1,141 @@
+package io.paddock.server.storage.transfer;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.LogFileReader;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.zab.Lack;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Reads certain transactions from a log that is being written and purged. It gives these or fails: it is not the files that say what follows
+ * what, so a hole, damage or a file that is gone cannot be taken for the end of an epoch.
+ *
+ * <p>Used by one thread.
+ */
+final class LoggedSpans implements Closeable {
+
+    private final Disk disk;
+    private final List<Lack.Span> spans;
+
+    /** From the one that holds the first transaction. */
+    private final List<LogFile> logs;
+
+    private int nextLog;
+    private LogFileReader reader;
+    private int span;
+
+    /** That of the next transaction, while there is a span left. */
+    private long wanted;
+
+    /** Of the first transaction in its file; 0 until it is found. */
+    private long firstOffset;
+
+    LoggedSpans(Disk disk, Path directory, List<Lack.Span> spans) throws IOException {
+        this.disk = disk;
+        this.spans = spans;
+        this.wanted = spans.get(0).first();
+        List<LogFile> all = LogFile.list(disk, directory);
+        int first = all.size() - 1;
+        while (first >= 0 && all.get(first).zxid() > wanted) {
+            first--;
+        }
+        if (first < 0) {
+            throw missing();
+        }
+        this.logs = all.subList(first, all.size());
+    }
+
+    /** What has to be passed over at most, before the first transaction. */
+    long firstFileBytes() throws IOException {
+        return disk.size(logs.get(0).path());
+    }
+
+    /**
+     * Goes to the next transaction; false behind the last one.
+     *
+     * @param goesOn is asked for each record
+     * @throws IOException also if the log lacks it, or it is not to go on
+     */
+    boolean next(BooleanSupplier goesOn) throws IOException {
+        if (span == spans.size()) {
+            return false;
+        }
+        do {
+            if (!goesOn.getAsBoolean()) {
+                throw new IOException("the log is read too slowly");
+            }
+            nextRecord();
+        } while (reader.zxid() < wanted);
+        if (reader.zxid() > wanted) {
+            throw missing();
+        }
+        if (wanted == spans.get(0).first() && nextLog == 1) {
+            firstOffset = reader.offset();
+        }
+        if (wanted < spans.get(span).last()) {
+            wanted++;
+        } else if (++span < spans.size()) {
+            wanted = spans.get(span).first();
+        }
+        return true;
+    }
+
+    private void nextRecord() throws IOException {
+        while (reader == null || !reader.next()) {
+            close();
+            if (nextLog == logs.size()) {
+                throw missing();
+            }
+            reader = new LogFileReader(disk, logs.get(nextLog++), RecoveryOptions.RECORD_BYTES_MAX);
+            if (nextLog == 1 && firstOffset != 0) {
+                reader.skipTo(firstOffset);
+            }
+        }
+    }
+
+    private IOException missing() {
+        return new IOException("the log lacks transaction " + Zxid.toHex(wanted));
+    }
+
+    /** Begins again, and has nothing to pass over this time. */
+    void rewind() throws IOException {
+        close();
+        nextLog = 0;
+        span = 0;
+        wanted = spans.get(0).first();
+    }
+
+    long zxid() {
+        return reader.zxid();
+    }
+
+    /** Valid until the next. */
+    ByteBuffer payloadInPlace() {
+        return reader.payloadInPlace();
+    }
+
+    int payloadBytes() {
+        return reader.payloadBytes();
+    }
+
+    /** A copy. */
+    byte[] payload() {
+        return reader.payload();
+    }
+
+    @Override
+    public void close() throws IOException {
+        LogFileReader open = reader;
+        reader = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

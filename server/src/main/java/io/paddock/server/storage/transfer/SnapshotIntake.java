@@ -1,0 +1,42 @@
+package io.paddock.server.storage.transfer;
+
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.snapshot.Compression;
+import io.paddock.server.storage.snapshot.SnapshotDraft;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/** Reads what follows a SNAP packet. Any thread, also several at once. */
+@FunctionalInterface
+public interface SnapshotIntake {
+
+    /** Makes the tree and nothing else. */
+    SnapshotIntake IN_MEMORY = (stream, hashSeed, zxid, recordBytesMax) -> {
+        SnapshotReader.FromLeader received = SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax);
+        return new ReceivedSnapshot(received.tree(), received.unread());
+    };
+
+    /** As {@link SnapshotReader#readFromLeader}. */
+    ReceivedSnapshot read(InputStream stream, long hashSeed, long zxid, long recordBytesMax) throws IOException;
+
+    /** Also writes a {@linkplain ReceivedSnapshot#draft draft} of the file meanwhile, unless it is to be packed: the leader would wait for that. */
+    static SnapshotIntake drafting(Disk disk, Path directory, SnapshotOptions options) throws IOException {
+        SnapshotDraft.removeAll(disk, directory);
+        if (options.compression() != Compression.NONE) {
+            return IN_MEMORY;
+        }
+        return (stream, hashSeed, zxid, recordBytesMax) -> {
+            try (SnapshotDraft draft = SnapshotDraft.begin(disk, directory)) {
+                SnapshotReader.FromLeader received =
+                        SnapshotReader.readFromLeader(stream, hashSeed, zxid, recordBytesMax, draft);
+                return new ReceivedSnapshot(
+                        received.tree(),
+                        received.unread(),
+                        draft.finish(zxid, received.tree().digest(), options));
+            }
+        };
+    }
+}

@@ -1,0 +1,151 @@
+package io.paddock.server.storage.transfer;
+
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.io.DiskInputStream;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.snapshot.DamagedSnapshot;
+import io.paddock.server.storage.snapshot.SnapshotDraft;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.tree.Tree;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.zip.CRC32C;
+
+/**
+ * A leader's snapshot that waits in a file, because the heap has no room for its tree beside the one that this member has. The member keeps
+ * its own until all has come, so a transfer that breaks costs it nothing.
+ *
+ * <p>The file is no part of the history: it is not forced, no server reads its name, and one that was left goes with the next spool or start.
+ * Immutable.
+ */
+public final class SnapshotSpool {
+
+    private static final String PREFIX = FileName.UNFINISHED + "spooled.";
+    private static final int MOVED_BYTES = 4 << 20;
+
+    private final Disk disk;
+    private final Path path;
+    private final long checksum;
+    private final long hashSeed;
+    private final long zxid;
+    private final long recordBytesMax;
+
+    private SnapshotSpool(Disk disk, Path path, long checksum, long hashSeed, long zxid, long recordBytesMax) {
+        this.disk = disk;
+        this.path = path;
+        this.checksum = checksum;
+        this.hashSeed = hashSeed;
+        this.zxid = zxid;
+        this.recordBytesMax = recordBytesMax;
+    }
+
+    /** Makes no tree: what it answers has a spool instead. */
+    public static SnapshotIntake intake(Disk disk, Path directory) throws IOException {
+        removeAll(disk, directory);
+        return (stream, hashSeed, zxid, recordBytesMax) -> {
+            removeAll(disk, directory);
+            Path path = directory.resolve(
+                    PREFIX + Long.toHexString(ThreadLocalRandom.current().nextLong()));
+            try (DiskFile file = disk.create(path)) {
+                Watched copied = new Watched(stream, (position, bytes) -> write(path, file, position, bytes));
+                byte[] unread = SnapshotReader.passFromLeader(copied, zxid, recordBytesMax);
+                long checksum = copied.checksum.getValue();
+                SnapshotSpool spool = new SnapshotSpool(disk, path, checksum, hashSeed, zxid, recordBytesMax);
+                return new ReceivedSnapshot(null, unread, ReceivedSnapshot.NO_DRAFT, spool);
+            } catch (IOException | RuntimeException e) {
+                SnapshotDraft.remove(disk, path);
+                throw e;
+            }
+        };
+    }
+
+    private static void write(Path path, DiskFile file, long position, ByteBuffer bytes) throws IOException {
+        try {
+            file.write(position, bytes);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot write the leader's snapshot to " + path + ": " + e.getMessage()
+                            + ". Free space on that disk, or give this server a heap of 3 times its data size",
+                    e);
+        }
+    }
+
+    private static void removeAll(Disk disk, Path directory) throws IOException {
+        for (String name : disk.list(directory)) {
+            if (name.startsWith(PREFIX) && name.substring(PREFIX.length()).matches("[0-9a-f]+")) {
+                SnapshotDraft.remove(disk, directory.resolve(name));
+            }
+        }
+    }
+
+    /**
+     * Makes the tree, and removes the file.
+     *
+     * @param moved called now and then while it is read
+     */
+    public Tree load(Runnable moved) throws IOException {
+        try (InputStream file = new DiskInputStream(disk.read(path))) {
+            Watched in = new Watched(file, (position, bytes) -> {
+                if ((position + bytes.remaining()) / MOVED_BYTES > position / MOVED_BYTES) {
+                    moved.run();
+                }
+            });
+            Tree tree = SnapshotReader.readFromLeader(in, hashSeed, zxid, recordBytesMax)
+                    .tree();
+            in.transferTo(OutputStream.nullOutputStream());
+            if (in.checksum.getValue() != checksum) {
+                throw new DamagedSnapshot("the file does not hold what was written to it");
+            }
+            return tree;
+        } catch (IOException e) {
+            throw new IOException("cannot load the leader's snapshot from " + path + ": " + e.getMessage(), e);
+        } finally {
+            discard();
+        }
+    }
+
+    /** Nobody is going to load it. */
+    public void discard() {
+        SnapshotDraft.remove(disk, path);
+    }
+
+    @FunctionalInterface
+    private interface Watcher {
+        void onRead(long position, ByteBuffer bytes) throws IOException;
+    }
+
+    /** Sums and shows what is read through it. Does not close the stream. */
+    private static final class Watched extends InputStream {
+        private final InputStream stream;
+        private final Watcher watcher;
+        private final CRC32C checksum = new CRC32C();
+        private long position;
+
+        Watched(InputStream stream, Watcher watcher) {
+            this.stream = stream;
+            this.watcher = watcher;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            int count = stream.read(bytes, from, length);
+            if (count > 0) {
+                checksum.update(bytes, from, count);
+                watcher.onRead(position, ByteBuffer.wrap(bytes, from, count));
+                position += count;
+            }
+            return count;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.paddock.server.storage.io;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a file system does not offer is lived with; what it fails to do is not. */
+class FileSystemLimitsTest {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Invalid argument", "Operation not supported", "Function not implemented"})
+    void aDirectoryThatCannotBeForcedIsLivedWith(String message) {
+        assertThatCode(() -> failing(message).forceDirectory(folder)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Input/output error", "No space left on device", "Disk quota exceeded", "Stale file handle", "?"
+            })
+    void aForceThatFailsIsAFailure(String message) {
+        assertThatThrownBy(() -> failing(message).forceDirectory(folder)).hasMessage(message);
+    }
+
+    @Test
+    void aFailureWithoutAMessageIsAFailure() {
+        assertThatThrownBy(() -> failing(null).forceDirectory(folder)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRealFileSystemThatCannotForceItsDirectoriesIsKnownInTheLanguageOfThisProcess() {
+        assertThatCode(() -> new FileDisk().forceDirectory(Path.of("/proc"))).doesNotThrowAnyException();
+    }
+
+    private static FileDisk failing(String message) {
+        return new FileDisk(directory -> {
+            throw new IOException(message);
+        });
+    }
+}
