@@ -14,8 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,10 +24,6 @@ import java.util.function.Function;
  *
  * <p>A member does not wait at the gate at once: the other servers would wait for its readers, one of whom may list a million children. Its rounds go on, and
  * what is committed meanwhile is applied when the readers have left.
- *
- * <p>On a server that is alone, a thread that brings a little work and finds the replica idle takes the step itself, as a guest: to wake
- * this thread would cost more than the step. Whoever holds {@link #turn} is "the replica thread" to all that it owns. No step waits for the
- * log, so a disk that hangs keeps nobody from a turn.
  */
 public final class ReplicaThread implements Runnable {
 
@@ -38,9 +32,6 @@ public final class ReplicaThread implements Runnable {
 
     /** Proposals made in one round, about: none leaves before its end. */
     private static final long ROUND_BYTES = 4 << 20;
-
-    /** More writes than this are worth a thread of their own, which leaves the guest free for the next ones. */
-    private static final int GUEST_WRITES_MAX = 64;
 
     /** Submissions taken in one round, about: the log writes them while the next ones are prepared. */
     private static final int ROUND_SUBMISSIONS = 128;
@@ -78,16 +69,7 @@ public final class ReplicaThread implements Runnable {
     private final long tickNanos;
     private long laterNanosMax = Long.MAX_VALUE;
 
-    /** Held for a step. */
-    private final ReentrantLock turn = new ReentrantLock();
-
-    /** Not if the connections to other servers are driven here: only this thread can send on them. */
-    private final boolean hasGuests;
-
-    /** True between two steps of which the former has ended well. */
-    private boolean betweenSteps;
-
-    private final LongAdder guestNanos = new LongAdder();
+    private final boolean standalone;
 
     private Replica replica;
     private Consumer<List<Proposal>> log;
@@ -176,7 +158,7 @@ public final class ReplicaThread implements Runnable {
         this.onFailure = onFailure;
         this.tickNanos = tickNanos;
         this.waiting = waiting;
-        this.hasGuests = waiting instanceof ParkingWait;
+        this.standalone = waiting instanceof ParkingWait;
         this.mailbox = new Mailbox<>(waiting);
         this.thread = threads.apply(this, "paddock-replica");
     }
@@ -214,7 +196,7 @@ public final class ReplicaThread implements Runnable {
      * have asked and was not taken is lost, and so must be all that they ask later.
      */
     public Submission.Port portOf(long ofTerm) {
-        return batch -> bring(new Batch(batch, ofTerm, System.nanoTime()));
+        return batch -> mailbox.post(new Batch(batch, ofTerm, System.nanoTime()));
     }
 
     /** Only what clients of that term submit is taken from now on. Replica thread, or before the start. */
@@ -233,12 +215,12 @@ public final class ReplicaThread implements Runnable {
     }
 
     public long busyNanos() {
-        return mailbox.busyNanos() + guestNanos.sum();
+        return mailbox.busyNanos();
     }
 
     /** The log thread: everything up to this zxid is on disk. */
     public void onLogSynced(long zxid) {
-        bring(new Synced(zxid));
+        mailbox.post(new Synced(zxid));
     }
 
     /** Lets something happen to the replica, on its own thread, unless it has ended. In the order of the calls of one thread. */
@@ -355,62 +337,24 @@ public final class ReplicaThread implements Runnable {
         }
     }
 
-    private void bring(Object entry) {
-        if (!hasGuests || !tryStepAsGuest(entry)) {
-            mailbox.post(entry);
-        }
-    }
-
-    private boolean tryStepAsGuest(Object entry) {
-        if (!turn.tryLock()) {
-            return false;
-        }
-        try {
-            // What waits in the mailbox may be of the same thread, and must not be overtaken.
-            if (!betweenSteps || unwanted || stopping || !mailbox.isEmpty() || writesWith(entry) > GUEST_WRITES_MAX) {
-                return false;
-            }
-            long now = beginStep();
-            measurePrepared(take(entry, now), now);
-            endStep();
-            guestNanos.add(System.nanoTime() - now);
-        } catch (RuntimeException | Error cause) {
-            abandoned = true;
-            onFailure.failed(thread.getName(), cause);
-        } finally {
-            turn.unlock();
-        }
-        return true;
-    }
-
-    private int writesWith(Object entry) {
-        return replica.outstanding() + (entry instanceof Batch batch ? batch.submissions.size() : 0);
-    }
-
     private boolean isDone() {
         return abandoned || (stopping && (replica.outstanding() == 0 || System.nanoTime() - stopByNanos > 0));
     }
 
     /** False if it was the last one. */
     private boolean round() {
-        turn.lock();
-        try {
-            if (!abandoned) {
-                long now = beginStep();
-                boolean ticked = takeMailAndTick(now);
-                endStep();
-                long restNanos = ticked && !hasGuests ? TimeUnit.MILLISECONDS.toNanos(replica.restMs()) : 0;
-                wakeNanos = restNanos > tickNanos ? now + restNanos : nextTickNanos;
-            }
-            return !isDone();
-        } finally {
-            turn.unlock();
+        if (!abandoned) {
+            long now = beginStep();
+            boolean ticked = takeMailAndTick(now);
+            endStep();
+            long restNanos = ticked && !standalone ? TimeUnit.MILLISECONDS.toNanos(replica.restMs()) : 0;
+            wakeNanos = restNanos > tickNanos ? now + restNanos : nextTickNanos;
         }
+        return !isDone();
     }
 
     /** Answers the time of the step. */
     private long beginStep() {
-        betweenSteps = false;
         appendBytes = 0;
         acknowledges = false;
         long now = System.nanoTime();
@@ -458,12 +402,11 @@ public final class ReplicaThread implements Runnable {
             applyUnlessRead();
         }
         afterStep.run();
-        betweenSteps = true;
     }
 
     private void applyUnlessRead() {
         long startNanos = System.nanoTime();
-        boolean goesOn = !hasGuests && gate.doorHeldNanos(startNanos) < laterNanosMax && replica.mayApplyLater();
+        boolean goesOn = gate.doorHeldNanos(startNanos) < laterNanosMax && replica.mayApplyLater();
         long stamp = goesOn ? gate.tryEnterAlone(this::comeAgain) : gate.enterAlone();
         if (stamp == 0) {
             return;

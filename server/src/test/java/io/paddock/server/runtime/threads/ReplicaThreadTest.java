@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -152,35 +151,12 @@ class ReplicaThreadTest {
     }
 
     @Test
-    void smallBatchesThatAGuestCouldTakeDoNotOvertakeLargeOnes() throws Exception {
-        start();
-        long session = openSession();
-        for (int first = 0; first < 5_000; first += 100) {
-            List<Submission> batch = new ArrayList<>();
-            for (int i = first; i < first + 100; i++) {
-                batch.add(write(i, session, connection, "/n" + i));
-            }
-            rig.submissions().submit(batch.subList(0, 99));
-            rig.submissions().submit(batch.subList(99, 100));
-            assertThat(answers(100).get(99).origin()).isEqualTo(new Asker(first + 99));
-        }
-        rig.stop();
-    }
-
-    @Test
-    void aStepThatBreaksInTheHandsOfAGuestIsTheLastOne() throws Exception {
-        Thread guest = Thread.currentThread();
+    void aStepThatThrowsIsTheLastOne() throws Exception {
         RuntimeException defect = new IllegalStateException("a defect");
-        rig.replicaThread.afterStep(() -> {
-            if (guest.equals(Thread.currentThread())) {
-                throw defect;
-            }
-        });
         start();
-        while (rig.fatal.get() == null) {
-            rig.submissions().submit(List.of());
-            LockSupport.parkNanos(100_000); // Until it finds the replica idle.
-        }
+        rig.replicaThread.post(() -> {
+            throw defect;
+        });
 
         rig.submissions().submit(List.of(new Submission.OpenSession(connection, 30_000)));
         rig.stop();
