@@ -9,7 +9,6 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,11 +65,6 @@ final class Link {
 
     /** When it was last told that a snapshot gets on. */
     private long movedToldNanos = System.nanoTime();
-
-    private final CommitWait commitWait = new CommitWait(madeNanos);
-
-    /** Null unless COMMITs wait. */
-    private ScheduledFuture<?> lateFlush;
 
     private LinkTraffic traffic = new LinkTraffic();
 
@@ -206,19 +200,7 @@ final class Link {
             }
         }
         writeBatch();
-        flushUnlessCommitsWait();
-    }
-
-    private void flushUnlessCommitsWait() {
-        if (lateFlush != null) {
-            lateFlush.cancel(false);
-            lateFlush = null;
-        }
-        if (commitWait.waits(System.nanoTime()) && !ending && sending == null && channel.isWritable()) {
-            lateFlush = channel.eventLoop().schedule(this::drain, CommitWait.WAIT_NANOS, TimeUnit.NANOSECONDS);
-        } else {
-            channel.flush();
-        }
+        channel.flush();
     }
 
     /** Of a learner that has come here. */
@@ -227,7 +209,6 @@ final class Link {
     }
 
     void onReceived(QuorumPacket packet) {
-        commitWait.onReceived(packet);
         traffic.onReceived(packet);
     }
 
@@ -267,7 +248,6 @@ final class Link {
             batch = channel.alloc().ioBuffer(Math.max(bytes, (int) Math.min(BATCH_BYTES, untakenBytes.get())));
         }
         PacketCodec.write(packet, batch);
-        commitWait.onWritten(packet);
         traffic.onSent(packet);
         synchronizationSent |= packet.type() == PacketType.UP_TO_DATE;
         batchBytes += bytes;

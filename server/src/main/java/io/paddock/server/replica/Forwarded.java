@@ -131,10 +131,6 @@ final class Forwarded {
         return syncs.poll();
     }
 
-    boolean awaitsAnswers() {
-        return !writes.isEmpty() || !syncs.isEmpty() || !resumes.isEmpty();
-    }
-
     int resumptions() {
         return resumes.size();
     }

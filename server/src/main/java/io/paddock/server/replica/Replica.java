@@ -531,11 +531,6 @@ public final class Replica {
                 && !(role() instanceof Leading leading && leading.needsApplied() > tree.lastZxid());
     }
 
-    /** The transactions that this step is going to apply, if this is a follower whose clients wait for no answer; else 0. */
-    public int unawaitedCommits() {
-        return serving.followsUnawaited() ? history.unapplied().size() : 0;
-    }
-
     /** Applies what was committed and links it to the stream. Behind the gate. */
     public Applied applyCommitted() {
         for (int i = 0; history.hasUnapplied(); i++) {

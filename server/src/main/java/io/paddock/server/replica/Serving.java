@@ -79,11 +79,6 @@ interface Serving extends ClientSide {
         return false;
     }
 
-    /** Whether this is a follower at which no client waits for an answer. */
-    default boolean followsUnawaited() {
-        return false;
-    }
-
     default long changesQueued() {
         return 0;
     }

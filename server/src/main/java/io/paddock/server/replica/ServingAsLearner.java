@@ -116,11 +116,6 @@ final class ServingAsLearner implements Serving {
         return forwarded.resumptions();
     }
 
-    @Override
-    public boolean followsUnawaited() {
-        return observers != null && !forwarded.awaitsAnswers();
-    }
-
     private void send(QuorumPacket packet) {
         effects.send(forwarded.link(), packet);
     }

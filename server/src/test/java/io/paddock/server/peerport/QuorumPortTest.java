@@ -134,19 +134,6 @@ class QuorumPortTest {
     }
 
     @Test
-    void commitsThatWaitForAProposalArriveWithoutOne() {
-        LinkBench.Pair pair = links.pair();
-        int count = 3 * CommitWait.COMMITS_MIN;
-        for (int zxid = 1; zxid <= count; zxid++) {
-            pair.leader().send(pair.atLeader(), QuorumPacket.of(PacketType.COMMIT, zxid));
-        }
-        pair.leader().flush();
-
-        links.learnerTold.await(Told.Packet.class, told -> told.packet().zxid() == count);
-        assertThat(links.learnerTold.all(Told.Packet.class)).hasSize(count);
-    }
-
-    @Test
     void theLongestDataIsTakenAndIdentitiesTravel() {
         LinkBench.Pair pair = links.pair();
         byte[] longest = new byte[(int) TestPeers.PACKET_BYTES_MAX];

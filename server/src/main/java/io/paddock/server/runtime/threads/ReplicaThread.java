@@ -36,9 +36,6 @@ public final class ReplicaThread implements Runnable {
     /** Submissions taken in one round, about: the log writes them while the next ones are prepared. */
     private static final int ROUND_SUBMISSIONS = 128;
 
-    /** To apply fewer takes about as long as to change threads. */
-    private static final int YIELD_COMMITS_MIN = 16;
-
     private static final long FOREVER_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private static final long TICKS_PER_TICK_TIME = 20;
@@ -78,9 +75,6 @@ public final class ReplicaThread implements Runnable {
     private List<Proposal> appends = new ArrayList<>();
     /** Of a round. */
     private long appendBytes;
-
-    /** Whether this step may have an ACK to send at its end. */
-    private boolean acknowledges;
 
     private long nextTickNanos;
 
@@ -356,7 +350,6 @@ public final class ReplicaThread implements Runnable {
     /** Answers the time of the step. */
     private long beginStep() {
         appendBytes = 0;
-        acknowledges = false;
         long now = System.nanoTime();
         replica.at(TimeUnit.NANOSECONDS.toMillis(now), clock.nowMs(now), clock.wallMs());
         return now;
@@ -390,14 +383,9 @@ public final class ReplicaThread implements Runnable {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
     private void endStep() {
         replica.onStepEnd();
-        boolean logGoesFirst = !appends.isEmpty() && !acknowledges && replica.unawaitedCommits() >= YIELD_COMMITS_MIN;
         handOverAppends();
-        if (logGoesFirst) {
-            Thread.yield(); // The leader waits for the log thread, which may have been woken on this processor.
-        }
         if (replica.hasNews()) {
             applyUnlessRead();
         }
@@ -435,7 +423,6 @@ public final class ReplicaThread implements Runnable {
             }
             return batch.submissions.size();
         } else if (entry instanceof Synced synced) {
-            acknowledges = true;
             replica.onLogSynced(synced.zxid);
         } else if (entry instanceof Runnable event) {
             event.run();
