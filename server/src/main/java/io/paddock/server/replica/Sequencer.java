@@ -38,7 +38,6 @@ final class Sequencer {
     static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
 
     private final Leading leading;
-    private final boolean alone;
     /** Where there may be followers. */
     private final boolean enforcesQuotas;
 
@@ -82,7 +81,6 @@ final class Sequencer {
             ReplicaListener listener,
             long timeMs) {
         this.leading = leading;
-        this.alone = alone;
         this.enforcesQuotas = !alone && prepareOptions.enforceQuota();
         this.effects = effects;
         this.time = time;
@@ -167,8 +165,8 @@ final class Sequencer {
     }
 
     private void propose(LoggedTxn txn, WriteRequest request) {
-        Proposal proposal = alone ? Proposal.forLogOnly(txn, request) : Proposal.of(txn, request);
-        proposedBytes += proposal.isEncoded() ? proposal.bytes() : 0;
+        Proposal proposal = Proposal.of(txn, request);
+        proposedBytes += proposal.bytes();
         if (enforcesQuotas && changesQuota(txn.txn())) {
             leading.commitsNextFirst(); // Limits are those of the tree.
         }

@@ -157,10 +157,6 @@ public final class History {
         return outstandingBytes;
     }
 
-    private static int sentBytes(Proposal proposal) {
-        return proposal.isEncoded() ? proposal.bytes() : 0;
-    }
-
     /** Wall clock of the newest transaction that is still known; 0 without one. */
     public long newestTimeMs() {
         return recent.newestTimeMs();
@@ -202,7 +198,7 @@ public final class History {
         }
         end = proposal.zxid();
         outstanding.add(proposal);
-        outstandingBytes += sentBytes(proposal);
+        outstandingBytes += proposal.bytes();
         if (!skipsLog) {
             effects.append(proposal);
         }
@@ -210,11 +206,11 @@ public final class History {
 
     void commitOldest() {
         Proposal proposal = outstanding.remove();
-        outstandingBytes -= sentBytes(proposal);
+        outstandingBytes -= proposal.bytes();
         committed = proposal.zxid();
         recent.add(proposal);
         unapplied.add(proposal);
-        unappliedBytes += sentBytes(proposal);
+        unappliedBytes += proposal.bytes();
         if (committed > durable && !skipsLog) {
             lag.add(proposal);
         }
@@ -237,7 +233,7 @@ public final class History {
     /** The oldest that the tree does not show yet, which it shows from here on; null if there is none. */
     public Proposal takeUnapplied() {
         Proposal oldest = unapplied.poll();
-        unappliedBytes -= oldest == null ? 0 : sentBytes(oldest);
+        unappliedBytes -= oldest == null ? 0 : oldest.bytes();
         return oldest;
     }
 
@@ -247,7 +243,7 @@ public final class History {
         skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
 
         while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
-            outstandingBytes -= sentBytes(outstanding.removeLast());
+            outstandingBytes -= outstanding.removeLast().bytes();
         }
         end = zxid;
         if (zxid < committed) {

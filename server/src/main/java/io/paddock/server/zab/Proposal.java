@@ -1,10 +1,8 @@
 package io.paddock.server.zab;
 
-import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
-import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
 
@@ -12,21 +10,13 @@ import io.paddock.server.txn.WriteRequest;
  * A transaction on its way to agreement. Immutable.
  *
  * @param txn has no body if it has been carried out and is only kept to be sent again
- * @param payload the transaction, encoded once for the log and for all peers; must not be changed. May be given as null: then it is encoded
- *     whenever it is asked for
+ * @param payload the transaction, encoded once for the log and for all peers; must not be changed.
  * @param request that asked for it, here; null if it came from elsewhere
  */
 public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
 
     public static Proposal of(LoggedTxn txn, WriteRequest request) {
         return new Proposal(txn, txn.encode(), request);
-    }
-
-    /** Of a server that is alone. Only its log needs the bytes, so data gets no further array on its way there. */
-    public static Proposal forLogOnly(LoggedTxn txn, WriteRequest request) {
-        boolean lengthIsKnown = txn.txn() instanceof Txn.SetData
-                || (txn.txn() instanceof Txn.Create create && Acl.OPEN.equals(create.acl()));
-        return lengthIsKnown ? new Proposal(txn, null, request) : of(txn, request);
     }
 
     /** What a leader sent. Throws {@link io.paddock.common.wire.MalformedRecord} or {@link ProtocolViolation}. */
@@ -51,19 +41,9 @@ public record Proposal(LoggedTxn txn, byte[] payload, WriteRequest request) {
         return new Proposal(new LoggedTxn(TxnHeader.read(new WireInput(payload)), null, null), payload, null);
     }
 
-    @Override
-    public byte[] payload() {
-        return payload == null ? txn.encode() : payload;
-    }
-
-    /** Whether {@link #payload} costs nothing. */
-    public boolean isEncoded() {
-        return payload != null;
-    }
-
-    /** Of the payload; some bytes more or less, unless it {@link #isEncoded}. */
+    /** The length of the payload. */
     public int bytes() {
-        return payload == null ? txn.expectedBytes() : payload.length;
+        return payload.length;
     }
 
     public long zxid() {

@@ -46,18 +46,6 @@ class ReplicaTest {
     }
 
     @Test
-    void aServerThatIsAloneLeavesDataForItsLogToEncode() {
-        long session = bench.open(connection, 5000);
-        bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
-        bench.write(ASKER, session, connection, setData("/a"));
-
-        assertThat(bench.log.subList(bench.log.size() - 2, bench.log.size())).allSatisfy(proposal -> {
-            assertThat(proposal.isEncoded()).isFalse();
-            assertThat(proposal.payload()).hasSize(proposal.bytes());
-        });
-    }
-
-    @Test
     void eachStepIsALinkBehindTheOneBefore() {
         Applied start = bench.replica.tail();
         assertThat(start.next()).isNull();

@@ -1,6 +1,5 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.common.wire.WireOutput;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.FailureHandler;
@@ -45,9 +44,6 @@ public final class LogThread implements Runnable {
     }
 
     private final Mailbox<Object> mailbox = new Mailbox<>();
-
-    /** Stays as long as the longest record that it had, as the log's own buffer does. */
-    private final WireOutput encoded = new WireOutput();
 
     private final Linger linger = new Linger();
     private final Thread thread;
@@ -133,7 +129,7 @@ public final class LogThread implements Runnable {
             counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - batch.postedNanos));
             oldestNanos = Math.min(oldestNanos, batch.postedNanos);
             for (Proposal proposal : batch.proposals) {
-                write(proposal);
+                log.append(proposal.zxid(), proposal.payload());
                 appended++;
                 bytes += proposal.bytes();
             }
@@ -178,16 +174,6 @@ public final class LogThread implements Runnable {
         if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
             log.roll();
             snapshots.onRolled(log.wantsUncached());
-        }
-    }
-
-    private void write(Proposal proposal) {
-        if (proposal.isEncoded()) {
-            log.append(proposal.zxid(), proposal.payload());
-        } else {
-            encoded.clear();
-            proposal.txn().write(encoded);
-            log.append(proposal.zxid(), encoded.array(), encoded.size());
         }
     }
 

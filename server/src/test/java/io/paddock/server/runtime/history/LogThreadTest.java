@@ -13,7 +13,6 @@ import io.paddock.server.storage.log.TxnLogOptions;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
-import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Proposal;
 import java.nio.file.Path;
@@ -123,7 +122,7 @@ class LogThreadTest {
         Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, new byte[16 << 20], 1);
         for (long zxid = 1; zxid <= 4; zxid++) {
             thread.append(List.of(
-                    Proposal.forLogOnly(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
+                    Proposal.of(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
         }
         thread.start();
         assertThat(reportsUpTo(4)).hasSizeGreaterThan(2);
@@ -141,30 +140,6 @@ class LogThreadTest {
 
         assertThat(reportsUpTo(20)).containsExactly(20L);
         thread.stop();
-    }
-
-    @Test
-    void whatThisThreadEncodesIsWhatTheReplicaWould() throws Exception {
-        List<Proposal> proposals = new ArrayList<>();
-        for (byte[] data : new byte[][] {new byte[70_000], {1, 2}, null, {3}}) {
-            Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
-            TxnHeader header = new TxnHeader(1, 2, proposals.size() + 1, 3, set.type());
-            TxnDigest digest = data == null ? null : new TxnDigest(TxnDigest.VERSION, data.length);
-            proposals.add(Proposal.forLogOnly(new LoggedTxn(header, set, digest), null));
-        }
-        assertThat(proposals).noneMatch(Proposal::isEncoded);
-        LogThread thread = thread(Integer.MAX_VALUE);
-        thread.start();
-        thread.append(proposals);
-        reportsUpTo(proposals.size());
-        thread.stop();
-        try (TxnLogReader reader = TxnLogReader.recovering(disk, LOGS, 0, 1 << 20)) {
-            for (Proposal proposal : proposals) {
-                assertThat(reader.next()).isTrue();
-                assertThat(reader.payload()).isEqualTo(proposal.txn().encode()).isEqualTo(proposal.payload());
-                assertThat(reader.payload()).hasSize(proposal.bytes());
-            }
-        }
     }
 
     @Test
