@@ -76,7 +76,6 @@ public final class Replica {
 
     private Tree tree;
     private Apply apply;
-    private Apply applyUnanswered;
     private Lookahead lookahead;
     /** What this peer does for clients in its present role. Never null. */
     private Serving serving = Serving.NOBODY;
@@ -535,7 +534,7 @@ public final class Replica {
     public Applied applyCommitted() {
         for (int i = 0; history.hasUnapplied(); i++) {
             if (i % Lookahead.PATHS_MAX == 0) {
-                serving.expectCommitted(history.unapplied(), lookahead);
+                lookahead.fetch(history.unapplied(), next -> next.txn().txn().path());
             }
             apply(history.takeUnapplied());
         }
@@ -565,7 +564,7 @@ public final class Replica {
         if (answersHere) {
             waiting.request().origin().beforeApplied();
         }
-        Outcome outcome = serving.carryOut(txn, answersHere ? apply : applyUnanswered);
+        Outcome outcome = apply.apply(txn);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(time.plausible(lastTxnTimeMs), txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
@@ -605,7 +604,6 @@ public final class Replica {
     private void use(Tree newTree) {
         tree = newTree;
         apply = new Apply(newTree, stream.changes());
-        applyUnanswered = apply.unanswered();
         lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
         check.onRestored(newTree);

@@ -1,13 +1,8 @@
 package io.paddock.server.replica;
 
-import io.paddock.server.tree.Lookahead;
-import io.paddock.server.txn.Apply;
-import io.paddock.server.txn.LoggedTxn;
-import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.ClientSide;
 import io.paddock.server.zab.Proposal;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,16 +39,6 @@ interface Serving extends ClientSide {
     /** Who waits here for this transaction, which is applied now. Nobody for what an earlier leadership has left in the log. */
     default Waiting waitingFor(Proposal proposal) {
         return Waiting.NOBODY;
-    }
-
-    /** These are applied next. It changes nothing but the time that the first {@link Lookahead#PATHS_MAX} of them take. */
-    default void expectCommitted(Collection<Proposal> coming, Lookahead lookahead) {
-        lookahead.fetch(coming, next -> next.txn().txn().path());
-    }
-
-    /** Applies it by that, with whatever this role knows of it already. */
-    default Outcome carryOut(LoggedTxn txn, Apply apply) {
-        return apply.apply(txn);
     }
 
     /** Somebody has opened it, anywhere. */

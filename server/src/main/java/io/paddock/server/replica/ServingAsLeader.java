@@ -4,10 +4,6 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
-import io.paddock.server.tree.Lookahead;
-import io.paddock.server.txn.Apply;
-import io.paddock.server.txn.LoggedTxn;
-import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.ForwardedRequest;
@@ -19,7 +15,6 @@ import io.paddock.server.zab.Revalidation;
 import io.paddock.server.zab.SyncRounds;
 import io.paddock.server.zab.Touch;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -152,18 +147,6 @@ final class ServingAsLeader implements Serving {
         WriteRequest request = proposal.request();
         boolean nobody = connection == null && (request == null || request.origin() == null);
         return nobody ? Waiting.NOBODY : new Waiting(request, connection);
-    }
-
-    @Override
-    public void expectCommitted(Collection<Proposal> coming, Lookahead lookahead) {
-        if (coming.size() >= Lookahead.PATHS_MIN) {
-            sequencer.proposed().expect(coming.iterator().next().zxid(), lookahead);
-        }
-    }
-
-    @Override
-    public Outcome carryOut(LoggedTxn txn, Apply apply) {
-        return apply.applyProposed(txn, sequencer.proposed());
     }
 
     @Override

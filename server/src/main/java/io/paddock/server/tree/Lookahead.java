@@ -25,9 +25,6 @@ public final class Lookahead {
     private final int[] numbers = new int[PATHS_MAX];
     private int count;
 
-    /** Of {@link #numbers}. */
-    private int found;
-
     /** Of what was read, kept so that the reads are not left out. */
     @SuppressWarnings("UnusedVariable")
     private long sum;
@@ -39,21 +36,9 @@ public final class Lookahead {
 
     /** That path is about to be looked up, whether a znode is there or not. Null is passed over. */
     public void add(Path path) {
-        if (path != null && !isFull()) {
+        if (path != null && count < PATHS_MAX) {
             hashes[count++] = index.hash(path.utf8(), 0, path.length());
         }
-    }
-
-    /** The znode with that number is about to be worked on, if it is still there. */
-    public void addZnode(int n) {
-        if (!isFull()) {
-            numbers[found++] = n;
-        }
-    }
-
-    /** Whether it takes no more before the next {@link #fetch()}. */
-    public boolean isFull() {
-        return count + found == PATHS_MAX;
     }
 
     /** Fetches for the first {@link #PATHS_MAX} of these, unless they are too few to gain by it. */
@@ -70,6 +55,7 @@ public final class Lookahead {
 
     /** Fetches what was added, and forgets it. */
     public void fetch() {
+        int found = 0;
         long read = index.touch(hashes, count);
         for (int i = 0; i < count; i++) {
             int n = index.guess(hashes[i]);
@@ -83,6 +69,5 @@ public final class Lookahead {
         }
         sum = read;
         count = 0;
-        found = 0;
     }
 }

@@ -333,18 +333,6 @@ public final class Tree {
         writer.setData(n, path, data, writer.digestOfSet(n, path, data, version, zxid, timeMs), version, zxid, timeMs);
     }
 
-    /** The same, where the {@link NodeDigest} that the znode is going to have is at hand. */
-    public void setDigestedData(int n, Path path, byte[] data, long digest, int version, long zxid, long timeMs) {
-        setDigestedDataFrom(n, path, Slice.of(data), digest, version, zxid, timeMs);
-    }
-
-    /** The same, with data that is part of an array. */
-    public void setDigestedDataFrom(int n, Path path, Slice data, long digest, int version, long zxid, long timeMs) {
-        assert (int) digest == writer.digestOfSet(n, path, data, version, zxid, timeMs)
-                : "a digest is foreseen wrongly";
-        writer.setData(n, path, data, (int) digest, version, zxid, timeMs);
-    }
-
     /** The list as in {@link #create}. */
     public void setAcl(int n, List<Acl> acl, int aversion) {
         writer.setAcl(n, acl, aversion);

@@ -26,28 +26,15 @@ public final class Apply {
     private final Tree tree;
     private final Consumer<Change> changes;
 
-    /** Whether anybody looks at more of an outcome than its error. */
-    private final boolean answers;
-
     /** The consumer is told of every change that watches can see, in order. */
     public Apply(Tree tree, Consumer<Change> changes) {
-        this(tree, changes, true);
-    }
-
-    private Apply(Tree tree, Consumer<Change> changes, boolean answers) {
-        this.answers = answers;
         this.tree = tree;
         this.changes = changes;
     }
 
-    /** The same for transactions that nobody waits for here: their outcomes have no stat. */
-    public Apply unanswered() {
-        return new Apply(tree, changes, false);
-    }
-
     /** Replay while loading: nobody watches or gets a stat, and effects that are already there are passed over. */
     public static Outcome replay(Tree tree, LoggedTxn logged) {
-        return new Apply(tree, UNWATCHED, false).apply(logged);
+        return new Apply(tree, UNWATCHED).apply(logged);
     }
 
     /** Applies the transaction and then, its whole effect being visible, makes its zxid the tree's last one. */
@@ -55,31 +42,6 @@ public final class Apply {
         Outcome outcome = apply(logged.header(), logged.txn());
         tree.lastZxid(Math.max(tree.lastZxid(), logged.zxid()));
         return outcome;
-    }
-
-    /**
-     * The same at the leader, where a setData need not find its znode and digest it a second time.
-     *
-     * @param proposed that all transactions are prepared against while they are applied to this tree
-     */
-    public Outcome applyProposed(LoggedTxn logged, ProposedTree proposed) {
-        if (logged.txn() instanceof Txn.SetData set) {
-            ProposedZnode foreseen = proposed.advanceTo(logged.zxid());
-            if (foreseen != null && tree.isStill(foreseen.node, foreseen.czxid)) {
-                TxnHeader header = logged.header();
-                tree.setDigestedDataFrom(
-                        foreseen.node,
-                        set.path(),
-                        set.value(),
-                        foreseen.digest(),
-                        set.version(),
-                        header.zxid(),
-                        header.timeMs());
-                tree.lastZxid(header.zxid());
-                return dataChanged(header, set, foreseen.node);
-            }
-        }
-        return apply(logged);
     }
 
     private Outcome apply(TxnHeader header, Txn txn) {
@@ -176,7 +138,7 @@ public final class Apply {
     }
 
     private Stat stat(int node) {
-        return answers ? tree.stat(node) : null;
+        return changes == UNWATCHED ? null : tree.stat(node);
     }
 
     private boolean isOfDeadSession(int node) {
@@ -246,10 +208,6 @@ public final class Apply {
             return Outcome.done(set.type());
         }
         tree.setDataFrom(node, set.path(), set.value(), set.version(), header.zxid(), header.timeMs());
-        return dataChanged(header, set, node);
-    }
-
-    private Outcome dataChanged(TxnHeader header, Txn.SetData set, int node) {
         changes.accept(
                 new Change(WatchEventType.NODE_DATA_CHANGED, set.path(), tree.acl(node), null, null, header.zxid()));
         byte[] members = set.type() == OpCode.RECONFIG ? set.data() : null;

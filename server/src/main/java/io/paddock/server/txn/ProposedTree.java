@@ -2,12 +2,10 @@ package io.paddock.server.txn;
 
 import io.paddock.common.Path;
 import io.paddock.server.tree.EphemeralOwner;
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -146,37 +144,6 @@ public final class ProposedTree {
         }
         assert !nodes.isEmpty() || digest == tree.digest()
                 : "nothing is proposed, and the digest differs from that of the tree";
-    }
-
-    /** This transaction is applied next: forgets all before it, and answers the first form that it has put, or null. */
-    ProposedZnode advanceTo(long zxid) {
-        applied(zxid - 1);
-        ProposedZnode first = changes.peek();
-        return first != null && first.changedBy == zxid ? first : null;
-    }
-
-    /**
-     * This transaction is applied next: forgets all before it, and fetches the znodes of {@link Lookahead#PATHS_MAX} transactions. Those
-     * that were in the tree when they were prepared need no look-up.
-     */
-    public void expect(long zxid, Lookahead lookahead) {
-        applied(zxid - 1);
-        Iterator<ProposedZnode> each = changes.iterator();
-        for (int i = 0; i < 2 * Lookahead.PATHS_MAX && each.hasNext(); i++) { // A create or delete changes two.
-            ProposedZnode znode = each.next();
-            if (znode.changedBy - zxid >= Lookahead.PATHS_MAX) {
-                break;
-            }
-            if (lookahead.isFull()) {
-                lookahead.fetch();
-            }
-            if (znode.node == Tree.NONE) {
-                lookahead.add(znode.path);
-            } else {
-                lookahead.addZnode(znode.node);
-            }
-        }
-        lookahead.fetch();
     }
 
     /** Changes that were ever prepared. */

@@ -18,9 +18,6 @@ final class ProposedZnode {
     /** Where it was put into the overlay; null for one taken from the tree. */
     Path path;
 
-    /** Its number when it was taken from the tree; {@link Tree#NONE} if it was not there yet. */
-    int node = Tree.NONE;
-
     boolean exists = true;
     long czxid;
     long pzxid;
@@ -40,7 +37,6 @@ final class ProposedZnode {
 
     static ProposedZnode of(Tree tree, int node, Path path) {
         ProposedZnode znode = new ProposedZnode();
-        znode.node = node;
         znode.czxid = tree.czxid(node);
         znode.pzxid = tree.pzxid(node);
         znode.ctime = tree.ctime(node);
@@ -114,7 +110,6 @@ final class ProposedZnode {
 
     private ProposedZnode copy() {
         ProposedZnode znode = new ProposedZnode();
-        znode.node = node;
         znode.exists = exists;
         znode.czxid = czxid;
         znode.pzxid = pzxid;

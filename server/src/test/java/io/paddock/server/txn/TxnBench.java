@@ -119,8 +119,7 @@ final class TxnBench {
     /** Applies the oldest proposal. */
     Outcome applyNext() {
         LoggedTxn txn = outstanding.remove();
-        // As the leader does it, and as the others do.
-        Outcome outcome = txn.zxid() % 2 == 0 ? apply.applyProposed(txn, overlay) : apply.apply(txn);
+        Outcome outcome = apply.apply(txn);
         prepare.applied(txn.zxid());
         if (txn.digest() != null) {
             assertThat(tree.digest())

@@ -41,7 +41,7 @@ final class Transactions implements State {
     private final Lookahead lookahead = new Lookahead(tree);
     private final Prepare prepare = new Prepare(
             tree, new ProposedTree(tree), new AccessRules(AuthOptions.DEFAULT), id -> true, PrepareOptions.DEFAULT);
-    private final Apply apply = new Apply(tree, change -> {}).unanswered();
+    private final Apply apply = new Apply(tree, change -> {});
     private final WireOutput encoded = new WireOutput();
 
     /** Decided here, so they need not be decoded. */
