@@ -100,11 +100,6 @@ final class LocalSessions {
         }
     }
 
-    /** As {@link Replica#restMs}. */
-    long restMs() {
-        return table.restMs(time.nowMs());
-    }
-
     /** Nobody could be heard for a while: each has its full time again. */
     void forgive() {
         table.forgive(time.nowMs());

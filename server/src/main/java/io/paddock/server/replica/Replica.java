@@ -226,15 +226,6 @@ public final class Replica {
         }
     }
 
-    /**
-     * At the end of a step with a tick: for how long it needs no other, unless another event comes. Not positive if they are to go on. Less than a sixth of a
-     * tick of the configuration, so that a rest is not taken for a pause of the process.
-     */
-    public long restMs() {
-        long ofRole = stopping || hasNews() ? 0 : role().restMs(time.memberMs());
-        return ofRole <= 0 ? 0 : Math.min(ofRole, Math.min(serving.restMs(), locals.restMs()));
-    }
-
     public void onNotification(long from, Notification notification) {
         participation.onNotification(from, notification);
     }

@@ -199,11 +199,6 @@ final class Sequencer {
         onSwept(sweeper.onTick(nowMs, time.wallMs(), request -> write(request, null)));
     }
 
-    /** As {@link Replica#restMs}. */
-    long restMs() {
-        return Math.min(sessions.restMs(time.nowMs()), sweeper.restMs(time.nowMs()));
-    }
-
     private void onSwept(boolean leftSome) {
         sweptEnd = leftSome && leading.accepts() ? leading.nextZxid() - 1 : 0;
     }

@@ -51,11 +51,6 @@ interface Serving extends ClientSide {
 
     default void onTick() {}
 
-    /** As {@link Replica#restMs}. */
-    default long restMs() {
-        return Long.MAX_VALUE;
-    }
-
     /** This server ends. Learners are not heard any more: their clients, who never pause, would keep the end of a leader away. */
     default void onStopping() {}
 

@@ -167,11 +167,6 @@ final class ServingAsLeader implements Serving {
     }
 
     @Override
-    public long restMs() {
-        return sequencer.restMs();
-    }
-
-    @Override
     public void onStopping() {
         stopping = true;
     }

@@ -148,11 +148,6 @@ final class SessionTable {
         return ids;
     }
 
-    /** For how long no session expires. */
-    long restMs(long nowMs) {
-        return buckets.isEmpty() ? Long.MAX_VALUE : buckets.firstKey() - nowMs;
-    }
-
     /**
      * The process stood still: nobody could be heard meanwhile, so each has its whole timeout again. Who has not been heard since an earlier pause gains
      * only the length of this one, or pauses that come again and again would keep it for ever.

@@ -82,11 +82,6 @@ final class Sweeper {
         return !candidates.isEmpty() && nowMs >= nextDeletionMs;
     }
 
-    /** For how long it needs no tick. */
-    long restMs(long nowMs) {
-        return candidates.isEmpty() && !unseen.hasNext() && nextLookMs > nowMs ? nextLookMs - nowMs : 0;
-    }
-
     private void look(long wallMs) {
         for (int i = 0; i < LOOKS_PER_TICK && unseen.hasNext(); i++) {
             int node = unseen.nextInt();

@@ -80,11 +80,6 @@ public sealed interface EnsembleRole
         return this;
     }
 
-    /** Right behind a tick: for how long it needs no other, unless something else happens. */
-    default long restMs(long nowMs) {
-        return 0;
-    }
-
     /** Proposals that are not committed yet. */
     int outstanding();
 

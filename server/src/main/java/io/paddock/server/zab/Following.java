@@ -90,11 +90,6 @@ public final class Following implements InSync {
     }
 
     @Override
-    public long restMs(long nowMs) {
-        return Math.min(InSync.super.restMs(nowMs), observers.restMs(nowMs));
-    }
-
-    @Override
     public EnsembleRole onPacket(long from, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         if (from != link()) {
             observers.onPacket(from, packet, nowMs, effects);

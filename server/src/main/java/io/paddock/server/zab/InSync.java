@@ -69,11 +69,6 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     @Override
-    default long restMs(long nowMs) {
-        return leader().silence().restMs();
-    }
-
-    @Override
     default EnsembleRole onCaughtUp(long asked, long nowMs, EnsembleEffects effects) {
         return asked != link() ? this : orThis(leader().silence().onCaughtUp(nowMs, effects));
     }

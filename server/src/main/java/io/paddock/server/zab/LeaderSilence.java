@@ -17,7 +17,7 @@ package io.paddock.server.zab;
  */
 final class LeaderSilence {
 
-    /** More is not counted of the time between two looks. Behind its {@link #restMs} a replica looks every 20 ms, later only if it gets no processor. */
+    /** More is not counted of the time between two looks. A replica looks every 20 ms, later only if it gets no processor. */
     private static final long LOOK_MS_MAX = 40;
 
     /** The same for the limit of the configuration: what is longer is a pause. A busy machine does not put the limit off. */
@@ -70,11 +70,6 @@ final class LeaderSilence {
     /** A silence that every leader has between its PINGs, so that it need not be watched. */
     private long usualMs() {
         return Math.min(options.pingMs() + options.pingMs() / 4, options.silenceMs() / 4);
-    }
-
-    /** As {@link EnsembleRole#restMs}. */
-    long restMs() {
-        return leaderIsOurs ? usualMs() - silentMs : Math.min(usualMs(), options.syncLimitMs() - awaitedMs);
     }
 
     /** Null while the leader is not to be left; otherwise the role that follows. */

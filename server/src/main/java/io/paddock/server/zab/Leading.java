@@ -434,16 +434,6 @@ public final class Leading implements EnsembleRole {
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
     }
 
-    @Override
-    public long restMs(long nowMs) {
-        boolean settled = outstanding() == 0
-                && aloneSinceMs == NEVER
-                && next == null
-                && learners.allServe()
-                && self.quorums().isVoter(self.sid());
-        return settled ? nextPingMs - nowMs : 0;
-    }
-
     /** No event says that the oracle agrees now: what waits for a follower that is gone is looked at again. */
     private EnsembleRole tryAlone(long nowMs, EnsembleEffects effects) {
         syncs.onPong(effects);

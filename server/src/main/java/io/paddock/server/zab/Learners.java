@@ -376,8 +376,4 @@ final class Learners {
             drop(learner, learner + (stuck ? " does not acknowledge" : " timed out"), effects);
         }
     }
-
-    boolean allServe() {
-        return byLink.values().stream().allMatch(learner -> learner.phase() == Learner.Phase.SERVING);
-    }
 }

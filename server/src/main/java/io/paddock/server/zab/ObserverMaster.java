@@ -148,12 +148,4 @@ public final class ObserverMaster {
             observers.ping(history.committed(), effects);
         }
     }
-
-    /** As {@link EnsembleRole#restMs}. */
-    long restMs(long nowMs) {
-        if (observers.all().isEmpty()) {
-            return Long.MAX_VALUE;
-        }
-        return observers.allServe() ? nextPingMs - nowMs : 0;
-    }
 }

@@ -171,19 +171,6 @@ class LeaderSilenceTest {
         assertThat(limit.ms(380 * minute)).isEqualTo(2_200);
     }
 
-    @Test
-    void itRestsUntilAPingIsOverdueAndThatTimeCountsInFull() {
-        pings(3, 200);
-        assertThat(silence.restMs()).isEqualTo(250);
-        nowMs += 250;
-        look();
-        assertThat(silence.restMs()).isNotPositive();
-        pass(740);
-        assertThat(left).isNull();
-        pass(20);
-        assertThat(left).isNotNull();
-    }
-
     private static Self self() {
         Self any = Zab.self(1, 3, Zab.history(3));
         return new Self(1, any.configuration(), OPTIONS, any.history());

@@ -32,10 +32,7 @@ final class SimPeer implements Party {
     private final Luck luck;
     private final SimStorage storage;
     private final LongReaders longReaders;
-    private boolean rests;
     private long waitingBytesMax = Long.MAX_VALUE;
-    private long restsUntilMs;
-    private long ticks;
     private final SimClock clock;
     private final GhostLog ghosts;
 
@@ -239,39 +236,18 @@ final class SimPeer implements Party {
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "
                 + epochs.current());
         process = new SimProcess(this, world, luck, storage, clock, ghosts, state, epochs);
-        restsUntilMs = 0;
         tick(life);
     }
 
     private void tick(int ofLife) {
         if (ofLife == life && up) {
-            if (world.agenda().nowMs() >= restsUntilMs) {
-                awake(life, this::tickAndRest);
-            }
+            awake(life, () -> process.step(replica()::onTick));
             world.agenda().after((long) Math.max(1, TICK_MS / clock.rate()), () -> tick(ofLife));
         }
     }
 
-    private void tickAndRest() {
-        restsUntilMs = 0;
-        ticks++;
-        process.step(replica()::onTick);
-        if (rests && up) {
-            restsUntilMs = world.agenda().nowMs() + (long) (replica().restMs() / clock.rate()) - TICK_MS;
-        }
-    }
-
-    long ticks() {
-        return ticks;
-    }
-
     long localMs() {
         return clock.localMs();
-    }
-
-    /** From now on it leaves out the ticks that its replica does not need. */
-    void restWhenIdle() {
-        rests = true;
     }
 
     /** The power fails. */
@@ -432,10 +408,7 @@ final class SimPeer implements Party {
 
     /** Steps the process, when it is awake. */
     void deliver(Runnable event) {
-        awake(life, () -> {
-            restsUntilMs = 0;
-            process.step(event);
-        });
+        awake(life, () -> process.step(event));
     }
 
     @Override

@@ -127,9 +127,6 @@ final class Simulation {
         if (readers.chance(0.3)) {
             simulation.peers.values().forEach(peer -> peer.longReaders().comeBy(readers.fork()));
         }
-        if (readers.chance(0.7)) {
-            simulation.peers.values().forEach(SimPeer::restWhenIdle);
-        }
         Luck heaps = new Luck(seed ^ 0x4ea9);
         if (heaps.chance(0.3)) {
             simulation.peers.values().forEach(peer -> peer.allowWaiting(heaps.between(4_000, 20_000)));

@@ -66,8 +66,6 @@ public final class ReplicaThread implements Runnable {
     private final long tickNanos;
     private long laterNanosMax = Long.MAX_VALUE;
 
-    private final boolean standalone;
-
     private Replica replica;
     private Consumer<List<Proposal>> log;
     private Runnable onApplied;
@@ -77,9 +75,6 @@ public final class ReplicaThread implements Runnable {
     private long appendBytes;
 
     private long nextTickNanos;
-
-    /** Later than {@link #nextTickNanos} while a member rests. Whatever wakes it is followed by a tick as soon as ever. */
-    private long wakeNanos;
 
     private boolean stopping;
     private long stopByNanos;
@@ -152,7 +147,6 @@ public final class ReplicaThread implements Runnable {
         this.onFailure = onFailure;
         this.tickNanos = tickNanos;
         this.waiting = waiting;
-        this.standalone = waiting instanceof ParkingWait;
         this.mailbox = new Mailbox<>(waiting);
         this.thread = threads.apply(this, "paddock-replica");
     }
@@ -324,7 +318,7 @@ public final class ReplicaThread implements Runnable {
         nextTickNanos = System.nanoTime();
         try {
             while (round()) {
-                mailbox.await(mailbox.isEmpty() ? wakeNanos - System.nanoTime() : 0);
+                mailbox.await(mailbox.isEmpty() ? nextTickNanos - System.nanoTime() : 0);
             }
         } finally {
             gate.releaseDoor();
@@ -339,10 +333,8 @@ public final class ReplicaThread implements Runnable {
     private boolean round() {
         if (!abandoned) {
             long now = beginStep();
-            boolean ticked = takeMailAndTick(now);
+            takeMailAndTick(now);
             endStep();
-            long restNanos = ticked && !standalone ? TimeUnit.MILLISECONDS.toNanos(replica.restMs()) : 0;
-            wakeNanos = restNanos > tickNanos ? now + restNanos : nextTickNanos;
         }
         return !isDone();
     }
@@ -355,8 +347,7 @@ public final class ReplicaThread implements Runnable {
         return now;
     }
 
-    /** Answers whether a tick was due. */
-    private boolean takeMailAndTick(long now) {
+    private void takeMailAndTick(long now) {
         int submitted = 0;
         for (int i = 0; i < ROUND_ENTRIES && appendBytes < ROUND_BYTES && submitted < ROUND_SUBMISSIONS; i++) {
             Object entry = mailbox.poll();
@@ -374,7 +365,6 @@ public final class ReplicaThread implements Runnable {
             nextTickNanos = now + tickNanos;
             replica.onTick();
         }
-        return due;
     }
 
     private void measurePrepared(int submitted, long sinceNanos) {
