@@ -170,6 +170,8 @@ public enum Metric {
     // what the server has left.
     REPLICA_BUSY_SHARE(Kind.ROLE_GAUGE),
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
+    /** How long commits waited for readers while the replica continued its steps. */
+    APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),
     /** Of the event loop that has the most to do. */
     CLIENT_IO_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** The limit of each share of the memory budget. */

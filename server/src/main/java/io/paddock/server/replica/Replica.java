@@ -418,7 +418,7 @@ public final class Replica {
     }
 
     /** These are told next. It changes nothing but the time that the first {@link Lookahead#PATHS_MAX} of them take. */
-    public void expect(List<Submission> coming) {
+    void expect(List<Submission> coming) {
         if (serving.leads()) {
             lookahead.fetch(
                     coming,

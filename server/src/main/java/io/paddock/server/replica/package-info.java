@@ -7,6 +7,8 @@
  * one before, and what operators may want to know by {@link ReplicaListener}. The runtime, the simulator and the transcripts of tests
  * use no other way.
  *
+ * <p>{@link ReplicaDriver} groups {@link ReplicaInput}s into steps. It decides when proposals go to the log and when commits are applied.
+ *
  * <p>{@link Serving} is what it does for clients in the role that it has, {@link LocalSessions} what needs no role. {@link
  * ForeignHistory} tells whether a member has the data of another ensemble.
  *

@@ -146,8 +146,9 @@ class EnsembleWordsTest {
             assertThat(our).as(role).containsAllEntriesOf(forms(APACHES.get(role)));
             our.keySet().removeAll(forms(APACHES.get(role)).keySet());
             our.keySet()
-                    .removeIf(key ->
-                            key.matches("zk_(lag|#_learner_lag|.*_busy_share|.*_memory_budget_bytes|.*#_ack_latency)"));
+                    .removeIf(
+                            key -> key.matches(
+                                    "zk_(lag|#_learner_lag|.*_busy_share|.*_apply_deferred_time_ms|.*_memory_budget_bytes|.*#_ack_latency)"));
             // Apache's takes a sample of acknowledgements now and then, and shows them only then.
             assertThat(our)
                     .as(role + ": has keys that are neither Apache's nor documented")

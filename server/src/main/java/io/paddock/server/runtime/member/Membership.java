@@ -368,7 +368,7 @@ final class Membership implements RunMode, PeerWorld {
             gauges.proposed(proposal.payload().length);
             times.proposed();
         }
-        replicaThread.append(proposal.toBeSent()); // The disk may keep it long after it was carried out.
+        replicaThread.driver().append(proposal.toBeSent()); // The disk may keep it long after it was carried out.
     }
 
     @Override
@@ -377,7 +377,7 @@ final class Membership implements RunMode, PeerWorld {
                 "Truncating the transaction log after zxid {}: later transactions were never committed",
                 Zxid.toHex(zxid));
         boolean reload = replica.tree().lastZxid() > zxid;
-        replicaThread.handOverAppends();
+        replicaThread.driver().flushAppends();
         changes.begin();
         history.truncate(
                 zxid,
@@ -394,7 +394,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void persistEpochs(long acceptedEpoch, long currentEpoch) {
-        replicaThread.handOverAppends();
+        replicaThread.driver().flushAppends();
         history.persistEpochs(
                 acceptedEpoch,
                 currentEpoch,
@@ -429,7 +429,7 @@ final class Membership implements RunMode, PeerWorld {
         LOG.info(
                 "Releasing this server's data tree ({} MB of heap) before loading the leader's snapshot",
                 replica.tree().heapBytes() >> 20);
-        replicaThread.handOverAppends();
+        replicaThread.driver().flushAppends();
         changes.begin();
         replica.makeRoomForSnapshot();
         history.replace(
@@ -443,7 +443,7 @@ final class Membership implements RunMode, PeerWorld {
     }
 
     private void save(Tree tree, Supplier<Path> draft, long zxid, Runnable saved) {
-        replicaThread.handOverAppends();
+        replicaThread.driver().flushAppends();
         changes.begin();
         history.replace(
                 tree,
@@ -500,7 +500,7 @@ final class Membership implements RunMode, PeerWorld {
         } else if (!from.serves() && to.serves()) {
             beginsToServe = config.leaderServes() || !(to instanceof Leading);
             joined = true;
-            replicaThread.alone(this::showConfiguration);
+            replicaThread.driver().runExclusive(this::showConfiguration);
         }
     }
 
@@ -537,7 +537,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void alone(Runnable change) {
-        replicaThread.alone(change);
+        replicaThread.driver().runExclusive(change);
     }
 
     @Override

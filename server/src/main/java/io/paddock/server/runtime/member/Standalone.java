@@ -46,7 +46,7 @@ final class Standalone implements RunMode {
                 acls,
                 CoreSettings.prepare(parts.config()),
                 CoreSettings.replica(parts.config()),
-                parts.replicaThread()::append,
+                parts.replicaThread().driver()::append,
                 listener,
                 beginning);
     }

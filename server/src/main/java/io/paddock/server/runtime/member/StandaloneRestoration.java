@@ -46,7 +46,7 @@ final class StandaloneRestoration implements Restoration.Target {
     private void replace(Tree given, CompletableFuture<Long> done) {
         Replica former = replicaThread.replica();
         if (former.hasNews()) {
-            replicaThread.alone(former::applyCommitted);
+            replicaThread.driver().runExclusive(former::applyCommitted);
         }
         if (former.outstanding() > 0) {
             replicaThread.post(() -> replace(given, done));
@@ -57,7 +57,7 @@ final class StandaloneRestoration implements Restoration.Target {
         given.lastZxid(Math.max(zxid, former.tree().lastZxid()) + 1);
         parts.database().changes().begin();
         try {
-            replicaThread.handOverAppends();
+            replicaThread.driver().flushAppends();
             Path kept = parts.database().replace(former.tree(), given).join();
             LOG.info(
                     "Restored the snapshot with last zxid {}; continuing at zxid {}. The previous data is in {}",
@@ -65,7 +65,7 @@ final class StandaloneRestoration implements Restoration.Target {
                     Zxid.toHex(given.lastZxid()),
                     kept);
             Replica restored = replicas.apply(given);
-            replicaThread.goOnWith(restored);
+            replicaThread.driver().drive(restored);
             serve(restored);
             done.complete(zxid);
         } catch (CompletionException unwritten) {

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.threads;
 
+import io.paddock.server.replica.TreeLock;
 import io.paddock.server.session.ReadGate;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.StampedLock;
 
@@ -14,34 +14,32 @@ import java.util.concurrent.locks.StampedLock;
  * lock alone would let them pass, since it is never free while loops hand it on to each other. The replica may do other work
  * meanwhile, and is called when somebody has left. Not reentrant.
  */
-public final class TreeGate implements ReadGate {
+public final class TreeGate implements ReadGate, TreeLock {
 
     private final StampedLock lock = new StampedLock();
     private final ReentrantLock door = new ReentrantLock();
     private volatile boolean doorHeld;
-    private long doorHeldSinceNanos;
+
+    /** Accessed only by the replica thread. */
+    private long writeStamp;
 
     /** Null unless the replica holds the door and is busy elsewhere. */
     private volatile Runnable callWriter;
 
+    private Runnable wakeWriter = () -> {};
+
     private final ThreadLocal<long[]> stamps = ThreadLocal.withInitial(() -> new long[1]);
-    private final LongAdder readerWaits = new LongAdder();
-    private final LongAdder readerWaitNanos = new LongAdder();
-    private final LongAdder writerWaitNanos = new LongAdder();
 
     @Override
     @SuppressWarnings("LockNotBeforeTry") // It only waits at the door.
     public void enter() {
         long stamp = doorHeld ? 0 : lock.tryReadLock();
         if (stamp == 0) {
-            long start = System.nanoTime();
             if (doorHeld) {
                 door.lock();
                 door.unlock();
             }
             stamp = lock.readLock();
-            readerWaits.increment();
-            readerWaitNanos.add(System.nanoTime() - start);
         }
         stamps.get()[0] = stamp;
     }
@@ -55,47 +53,47 @@ public final class TreeGate implements ReadGate {
         }
     }
 
-    /** For the replica thread: nobody else is inside until {@link #leaveAlone}. */
-    long enterAlone() {
-        long stamp = lock.tryWriteLock();
-        if (stamp == 0) {
-            holdDoor();
-            stamp = lock.writeLock();
-        }
-        releaseDoor();
-        return stamp;
+    /** Sets the action that each reader runs when it unlocks after a failed {@link #tryLockExclusive}. Call before the first lock. */
+    void wakeWriterBy(Runnable action) {
+        wakeWriter = action;
     }
 
-    /**
-     * The same, or 0 if somebody is inside. Then the door is held until this thread enters or calls {@link #releaseDoor}.
-     *
-     * @param call run by each who leaves meanwhile
-     */
-    long tryEnterAlone(Runnable call) {
-        long stamp = lock.tryWriteLock();
-        if (stamp == 0) {
+    @Override
+    public void lockExclusive() {
+        writeStamp = lock.tryWriteLock();
+        if (writeStamp == 0) {
             holdDoor();
-            callWriter = call;
-            stamp = lock.tryWriteLock(); // The last one may have left without a call.
+            writeStamp = lock.writeLock();
         }
-        if (stamp != 0) {
+        releaseDoor();
+    }
+
+    /** After a failure, the door is held until this thread gets the lock or calls {@link #releaseDoor}. */
+    @Override
+    public boolean tryLockExclusive() {
+        writeStamp = lock.tryWriteLock();
+        if (writeStamp == 0) {
+            holdDoor();
+            callWriter = wakeWriter;
+            writeStamp = lock.tryWriteLock(); // The last one may have left without a call.
+        }
+        if (writeStamp != 0) {
             releaseDoor();
         }
-        return stamp;
+        return writeStamp != 0;
+    }
+
+    @Override
+    public void unlockExclusive() {
+        lock.unlockWrite(writeStamp);
     }
 
     @SuppressWarnings("LockNotBeforeTry") // It is held across the steps of its thread.
     private void holdDoor() {
         if (!doorHeld) {
-            doorHeldSinceNanos = System.nanoTime();
             door.lock();
             doorHeld = true;
         }
-    }
-
-    /** 0 while it is not held. For the replica thread. */
-    long doorHeldNanos(long nowNanos) {
-        return doorHeld ? nowNanos - doorHeldSinceNanos : 0;
     }
 
     /** Does nothing if this thread does not hold it. */
@@ -103,24 +101,7 @@ public final class TreeGate implements ReadGate {
         if (doorHeld && door.isHeldByCurrentThread()) {
             callWriter = null;
             doorHeld = false;
-            writerWaitNanos.add(System.nanoTime() - doorHeldSinceNanos);
             door.unlock();
         }
-    }
-
-    void leaveAlone(long stamp) {
-        lock.unlockWrite(stamp);
-    }
-
-    long readerWaits() {
-        return readerWaits.sum();
-    }
-
-    long readerWaitNanos() {
-        return readerWaitNanos.sum();
-    }
-
-    long writerWaitNanos() {
-        return writerWaitNanos.sum();
     }
 }

@@ -2,7 +2,7 @@
  * The threads room: the thread that owns the replica, and what threads have in common: how they hand work to each
  * other, how they wait, and the gate, by which they share mutable data.
  *
- * <p>{@link ReplicaThread} steps the replica; {@link Mailbox} is what a thread is asked to do, {@link WaitStrategy} how
+ * <p>{@link ReplicaThread} runs the steps of the replica's driver; {@link Mailbox} is what a thread is asked to do, {@link WaitStrategy} how
  * it waits for more, {@link TreeGate} keeps the tree still for those who read it. <b>Uses:</b> no other part of the
  * runtime room.
  */

@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
@@ -15,7 +16,9 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -148,6 +151,39 @@ class ReplicaThreadTest {
         rig.gate.leave();
         rig.replicaThread.onLogSynced(2); // A lie that lets the thread of this test end.
         rig.stop();
+    }
+
+    @Test
+    void ownerOnlyMethodsRejectAnotherThread() throws Exception {
+        start();
+        assertThatThrownBy(rig.replicaThread::driver).hasMessageStartingWith("owned by paddock-replica, called from");
+        assertThatThrownBy(() -> rig.replicaThread.accept(2)).isInstanceOf(AssertionError.class);
+        assertThat(rig.replicaThread.ask(unused -> rig.replicaThread.replica()).get())
+                .isSameAs(rig.replica);
+        rig.stop();
+    }
+
+    @Test
+    void aStandaloneServerDefersApplyForAReaderAndCountsIt() throws Exception {
+        start();
+        long session = openSession();
+        rig.gate.enter();
+        try {
+            rig.submissions().submit(List.of(write(1, session, connection, "/a")));
+            // The second query runs in a later step than the one that took the commit.
+            while (!rig.replicaThread.ask(Replica::hasNews).get()) {
+                Thread.onSpinWait();
+            }
+            assertThat(rig.replicaThread.ask(Replica::hasNews).get()).isTrue();
+        } finally {
+            rig.gate.leave();
+        }
+        assertThat(answers(1).get(0).outcome().err()).isZero();
+        rig.stop();
+
+        Map<String, Number> metrics = new HashMap<>();
+        rig.metrics.forEach(metrics::put);
+        assertThat(metrics.get("cnt_apply_deferred_time_ms").longValue()).isPositive();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.paddock.server.peerport.PeerLoop;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaDriver;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.Submission;
@@ -56,10 +57,10 @@ final class Rig {
     /** @param loop that the replica thread drives; null if it has none */
     Rig(Consumer<Tree> contents, PeerLoop loop) {
         // Who drives has to be woken: its tick is no help.
-        long tickNanos = loop == null ? ReplicaThread.tickNanos(TICK_MS) : TimeUnit.HOURS.toNanos(1);
-        replicaThread = loop == null
-                ? new ReplicaThread(gate, tickNanos, metrics.newCounters(), this::fail)
-                : new ReplicaThread(gate, tickNanos, metrics.newCounters(), this::fail, loop);
+        long tickIntervalMs = loop == null ? ReplicaDriver.tickIntervalMs(TICK_MS, false) : TimeUnit.HOURS.toMillis(1);
+        // With this tickTime, a deferred apply never times out.
+        replicaThread =
+                new ReplicaThread(Integer.MAX_VALUE, tickIntervalMs, gate, metrics.newCounters(), this::fail, loop);
         contents.accept(tree);
         disk.createDirectories(LOGS);
         TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(1 << 20, true, 1000, -1), TxnLogListener.NONE);
@@ -75,7 +76,7 @@ final class Rig {
                 new AccessRules(AuthOptions.DEFAULT),
                 PrepareOptions.DEFAULT,
                 new ReplicaOptions(1, TICK_MS, 60_000, 10_000, 0, true),
-                replicaThread::append,
+                replicaThread.driver()::append,
                 ReplicaListener.NONE,
                 Beginning.at(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System.currentTimeMillis()));
         tail = replica.tail();

@@ -44,9 +44,9 @@ class TreeGateTest {
 
     private Thread writer(String name) {
         return started(() -> {
-            long stamp = gate.enterAlone();
+            gate.lockExclusive();
             seen.add(name);
-            gate.leaveAlone(stamp);
+            gate.unlockExclusive();
         });
     }
 
@@ -97,11 +97,11 @@ class TreeGateTest {
         two.go.countDown();
         writer.join();
 
-        long stamp = gate.enterAlone();
+        gate.lockExclusive();
         Reader late = new Reader("late");
         untilItWaitsOrEnds(late.thread);
         assertThat(seen).doesNotContain("late");
-        gate.leaveAlone(stamp);
+        gate.unlockExclusive();
         await(late.inside);
         late.go.countDown();
     }
@@ -126,16 +126,17 @@ class TreeGateTest {
         Reader inside = new Reader("inside");
         await(inside.inside);
         CountDownLatch called = new CountDownLatch(1);
-        assertThat(gate.tryEnterAlone(called::countDown)).isZero();
+        gate.wakeWriterBy(called::countDown);
+        assertThat(gate.tryLockExclusive()).isFalse();
         Reader behind = new Reader("behind");
         behind.go.countDown();
         untilItWaitsOrEnds(behind.thread);
 
         inside.go.countDown();
         await(called);
-        long stamp = gate.tryEnterAlone(called::countDown);
+        assertThat(gate.tryLockExclusive()).isTrue();
         seen.add("writer");
-        gate.leaveAlone(stamp);
+        gate.unlockExclusive();
 
         behind.thread.join();
         assertThat(seen).containsExactly("inside", "writer", "behind");
@@ -145,7 +146,7 @@ class TreeGateTest {
     void aWriterThatGivesUpLetsReadersPass() {
         Reader inside = new Reader("inside");
         await(inside.inside);
-        assertThat(gate.tryEnterAlone(() -> {})).isZero();
+        assertThat(gate.tryLockExclusive()).isFalse();
         Reader behind = new Reader("behind");
 
         gate.releaseDoor();
@@ -154,19 +155,5 @@ class TreeGateTest {
         behind.go.countDown();
         inside.go.countDown();
         assertThat(seen).containsExactly("inside", "behind");
-    }
-
-    @Test
-    void waitsAreCounted() throws InterruptedException {
-        assertThat(gate.readerWaits()).isZero();
-        long stamp = gate.enterAlone();
-        Reader late = new Reader("late");
-        untilItWaitsOrEnds(late.thread);
-        gate.leaveAlone(stamp);
-        await(late.inside);
-        late.go.countDown();
-        late.thread.join();
-        assertThat(gate.readerWaits()).isEqualTo(1);
-        assertThat(gate.readerWaitNanos()).isPositive();
     }
 }

@@ -1,0 +1,249 @@
+package io.paddock.server.replica;
+
+import io.paddock.server.tree.Lookahead;
+import io.paddock.server.zab.Proposal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Runs a {@link Replica} in steps, in the same way for a standalone server, an ensemble and the simulator. A step:
+ *
+ * <ol>
+ *   <li>passes a bounded number of inputs to the replica, and a tick if one is due;
+ *   <li>hands all new proposals to the log as one batch;
+ *   <li>applies all commits during one hold of the tree lock, and notifies the client event loops once.
+ * </ol>
+ *
+ * <p><b>Deferred apply.</b> If readers hold the tree lock, the driver leaves the commits to a later step. Otherwise one client that
+ * lists a million children would stop the log and the other servers. {@link Replica#mayApplyLater} says when that is safe.
+ *
+ * <p>Deterministic: the caller supplies the inputs, the time and the lock. Owned by the replica thread.
+ */
+public final class ReplicaDriver {
+
+    /** The surroundings of the replica. The driver calls them only inside a step. */
+    public interface Host {
+
+        /** Writes the proposals to the log, and takes ownership of the list. Completion arrives as {@link ReplicaInput.LogSynced}. */
+        void log(List<Proposal> proposals);
+
+        /** Notifies the client event loops that the {@link Applied} stream may have grown. */
+        void wakeClientLoops();
+
+        /** Whether the server still serves the clients that connected in this term. */
+        boolean accepts(long term);
+    }
+
+    /** Inputs per step, so that a flood does not keep commits from being applied. */
+    static final int STEP_INPUTS_MAX = 512;
+
+    /** A step takes no further input after proposing this much, because no proposal is sent before the step ends. */
+    static final long STEP_BYTES = 4 << 20;
+
+    /** A step takes no further input after this many submissions. The log writes them while the next ones are prepared. */
+    static final int STEP_SUBMISSIONS = 128;
+
+    /** Limits the shutdown: a leader without followers would wait forever for its outstanding proposals. */
+    static final long DRAIN_MS = 5_000;
+
+    /**
+     * Apply is deferred for at most {@code tickTime} divided by this. Event loops that wait for the tree lock cannot report heartbeats,
+     * and the replica extends session timeouts only if it was paused itself.
+     */
+    private static final int DEFERRALS_PER_TICK_TIME = 10;
+
+    private static final int TICKS_PER_TICK_TIME = 20;
+
+    /** Timeouts between servers are much shorter than session timeouts. */
+    private static final long ENSEMBLE_TICK_INTERVAL_MS_MAX = 20;
+
+    private final long tickIntervalMs;
+    private final long deferralMsMax;
+    private final TreeLock treeLock;
+    private final Host host;
+    private final StepListener listener;
+
+    private Replica replica;
+    private long nowMs;
+    private long nextTickMs = Long.MIN_VALUE;
+
+    /** Not yet handed to the log. */
+    private List<Proposal> appends = new ArrayList<>();
+
+    /** Appended in the current step. */
+    private long appendedBytes;
+
+    private boolean deferring;
+    private long deferringSinceMs;
+
+    private boolean stopping;
+    private long stopDeadlineMs;
+
+    /**
+     * Call {@link #drive} before the first step.
+     *
+     * @param tickTimeMs the tickTime of the configuration
+     * @param tickIntervalMs time between two calls of {@link Replica#onTick}; see {@link #tickIntervalMs}
+     */
+    public ReplicaDriver(int tickTimeMs, long tickIntervalMs, TreeLock treeLock, Host host, StepListener listener) {
+        this.tickIntervalMs = tickIntervalMs;
+        this.deferralMsMax = tickTimeMs / DEFERRALS_PER_TICK_TIME;
+        this.treeLock = treeLock;
+        this.host = host;
+        this.listener = listener;
+    }
+
+    /** How often a replica needs a tick. */
+    public static long tickIntervalMs(int tickTimeMs, boolean inEnsemble) {
+        long intervalMs = Math.max(1, tickTimeMs / TICKS_PER_TICK_TIME);
+        return inEnsemble ? Math.min(intervalMs, ENSEMBLE_TICK_INTERVAL_MS_MAX) : intervalMs;
+    }
+
+    /** Sets the replica. A previous replica must have no transaction in flight. */
+    public void drive(Replica newReplica) {
+        replica = newReplica;
+    }
+
+    public Replica replica() {
+        return replica;
+    }
+
+    /**
+     * Runs one step. The caller runs the next one when an input is waiting, and at {@link #nextTickMs} at the latest.
+     *
+     * @param inputs removes and returns the oldest input, or returns null; the step may leave some
+     * @param monotonicMs the clock for ticks and for timeouts between servers
+     * @param sessionMs the monotonic clock by which sessions and znodes expire; differs from {@code monotonicMs} only in tests
+     * @param wallMs the wall clock, for transactions
+     */
+    public void step(Supplier<ReplicaInput> inputs, long monotonicMs, long sessionMs, long wallMs) {
+        nowMs = monotonicMs;
+        replica.at(monotonicMs, sessionMs, wallMs);
+        takeInputs(inputs);
+        if (nowMs >= nextTickMs) {
+            nextTickMs = nowMs + tickIntervalMs;
+            replica.onTick();
+        }
+        replica.onStepEnd();
+        flushAppends();
+        if (replica.hasNews()) {
+            applyOrDefer();
+        }
+    }
+
+    /** When the next tick is due, on the monotonic clock. Valid after the first step. */
+    public long nextTickMs() {
+        return nextTickMs;
+    }
+
+    /** Whether a {@link ReplicaInput.Stop} was taken, and the earlier writes are applied or their time is up. */
+    public boolean isStopped() {
+        return stopping && (replica.outstanding() == 0 || nowMs > stopDeadlineMs);
+    }
+
+    private void takeInputs(Supplier<ReplicaInput> inputs) {
+        appendedBytes = 0;
+        int submissions = 0;
+        for (int i = 0; i < STEP_INPUTS_MAX && appendedBytes < STEP_BYTES && submissions < STEP_SUBMISSIONS; i++) {
+            ReplicaInput input = inputs.get();
+            if (input == null) {
+                break;
+            } else if (input instanceof ReplicaInput.Requests batch) {
+                submissions += batch.submissions().size();
+                take(batch);
+            } else if (input instanceof ReplicaInput.LogSynced synced) {
+                replica.onLogSynced(synced.zxid());
+                if (replica.hasNews()) {
+                    break; // These clients get their responses while the remaining requests are prepared.
+                }
+            } else if (input instanceof ReplicaInput.Event event) {
+                event.action().run();
+            } else if (input instanceof ReplicaInput.Stop) {
+                stopping = true;
+                stopDeadlineMs = nowMs + DRAIN_MS;
+                replica.onStopping();
+            }
+        }
+        if (submissions > 0) {
+            listener.onPrepared(submissions);
+        }
+    }
+
+    private void take(ReplicaInput.Requests batch) {
+        listener.onTaken(batch);
+        if (!stopping && host.accepts(batch.term())) {
+            List<Submission> submissions = batch.submissions();
+            for (int i = 0; i < submissions.size(); i++) {
+                if (i % Lookahead.PATHS_MAX == 0) {
+                    replica.expect(submissions.subList(i, submissions.size()));
+                }
+                submit(submissions.get(i));
+            }
+        }
+    }
+
+    private void submit(Submission submission) {
+        if (submission instanceof Submission.Write write) {
+            replica.onWrite(write.request(), write.connection());
+        } else if (submission instanceof Submission.Touched touched) {
+            for (int i = 0; i < touched.sessionIds().size(); i++) {
+                replica.onTouched(touched.sessionIds().get(i), touched.heardMs().get(i));
+            }
+        } else if (submission instanceof Submission.OpenSession open) {
+            replica.onOpenSession(open.connection(), open.timeoutMs());
+        } else if (submission instanceof Submission.ResumeSession resume) {
+            replica.onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
+        }
+    }
+
+    private void applyOrDefer() {
+        listener.onApplyStart();
+        long deferredMs = deferring ? nowMs - deferringSinceMs : 0;
+        if (deferredMs >= deferralMsMax || !replica.mayApplyLater()) {
+            treeLock.lockExclusive();
+        } else if (!treeLock.tryLockExclusive()) {
+            if (!deferring) {
+                deferring = true;
+                deferringSinceMs = nowMs;
+            }
+            listener.onApplyDeferred();
+            return;
+        }
+        changeAndUnlock(replica::applyCommitted);
+        listener.onApplied(replica.tail());
+    }
+
+    /** Changes the tree in the middle of a step, after waiting for all readers. Implements {@link PeerWorld#alone}. */
+    public void runExclusive(Runnable change) {
+        treeLock.lockExclusive();
+        changeAndUnlock(change);
+    }
+
+    private void changeAndUnlock(Runnable change) {
+        try {
+            change.run();
+        } finally {
+            treeLock.unlockExclusive();
+        }
+        host.wakeClientLoops();
+        if (deferring) {
+            deferring = false;
+            listener.onDeferralEnded(nowMs - deferringSinceMs);
+        }
+    }
+
+    /** Adds a proposal to the batch that the log gets in this step. Implements {@link PeerWorld#append}. */
+    public void append(Proposal proposal) {
+        appends.add(proposal);
+        appendedBytes += proposal.bytes();
+    }
+
+    /** Hands the batch to the log now, so that the next disk operation is ordered after it. */
+    public void flushAppends() {
+        if (!appends.isEmpty()) {
+            host.log(appends);
+            appends = new ArrayList<>();
+        }
+    }
+}

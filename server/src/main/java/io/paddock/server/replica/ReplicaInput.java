@@ -1,0 +1,24 @@
+package io.paddock.server.replica;
+
+import java.util.List;
+
+/** An input that {@link ReplicaDriver} passes to the replica. Any thread may create one; the creator must not change it afterwards. */
+public sealed interface ReplicaInput {
+
+    /**
+     * A batch of requests from one client event loop.
+     *
+     * @param term the period of serving in which the clients connected; a batch of another term is dropped
+     * @param postedNanos when the batch was queued, only for metrics
+     */
+    record Requests(List<Submission> submissions, long term, long postedNanos) implements ReplicaInput {}
+
+    /** The log is on disk up to and including {@code zxid}. */
+    record LogSynced(long zxid) implements ReplicaInput {}
+
+    /** An action that runs inside a step: packets from other servers, a finished disk operation or an operator's query. */
+    record Event(Runnable action) implements ReplicaInput {}
+
+    /** Shutdown begins. The replica finishes the writes in flight and drops later requests. */
+    record Stop() implements ReplicaInput {}
+}
