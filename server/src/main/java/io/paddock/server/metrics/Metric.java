@@ -172,6 +172,8 @@ public enum Metric {
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** How long commits waited for readers while the replica continued its steps. */
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),
+    LEADER_HELD_REQUESTS(Kind.GAUGE),
+    WAITING_SYNCS(Kind.GAUGE),
     /** Of the event loop that has the most to do. */
     CLIENT_IO_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** The limit of each share of the memory budget. */

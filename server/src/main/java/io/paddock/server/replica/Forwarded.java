@@ -131,6 +131,10 @@ final class Forwarded {
         return syncs.poll();
     }
 
+    int waitingSyncs() {
+        return syncs.size();
+    }
+
     int resumptions() {
         return resumes.size();
     }

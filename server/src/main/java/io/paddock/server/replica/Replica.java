@@ -480,6 +480,16 @@ public final class Replica {
         return serving.pendingRevalidations();
     }
 
+    /** Requests that the leader has not proposed yet, because of its limits or a zxid rollover. */
+    public int heldRequests() {
+        return serving.heldRequests();
+    }
+
+    /** Syncs and session resumptions that wait for a quorum or a commit; on a learner, for the leader. */
+    public int waitingSyncs() {
+        return serving.waitingSyncs();
+    }
+
     /** Sessions that only this server knows. */
     public long localSessions() {
         return locals.count();

@@ -72,6 +72,14 @@ interface Serving extends ClientSide {
         return 0;
     }
 
+    default int heldRequests() {
+        return 0;
+    }
+
+    default int waitingSyncs() {
+        return 0;
+    }
+
     default TreeMap<Long, List<Long>> sessionsByDeadline() {
         return new TreeMap<>();
     }

@@ -253,6 +253,16 @@ final class ServingAsLeader implements Serving {
     }
 
     @Override
+    public int heldRequests() {
+        return held.size();
+    }
+
+    @Override
+    public int waitingSyncs() {
+        return leading.waitingSyncs();
+    }
+
+    @Override
     public long changesQueued() {
         return sequencer.proposed().queued();
     }

@@ -116,6 +116,11 @@ final class ServingAsLearner implements Serving {
         return forwarded.resumptions();
     }
 
+    @Override
+    public int waitingSyncs() {
+        return forwarded.waitingSyncs();
+    }
+
     private void send(QuorumPacket packet) {
         effects.send(forwarded.link(), packet);
     }

@@ -121,6 +121,10 @@ public final class Leading implements EnsembleRole {
                 && !history.lag().holdsWritesBack();
     }
 
+    public int waitingSyncs() {
+        return syncs.waiting();
+    }
+
     public long committed() {
         return history.committed();
     }

@@ -64,6 +64,13 @@ public final class SyncRounds {
         clients = newClients;
     }
 
+    /** Returns the number of syncs that wait for a round of PINGs or for a commit. */
+    int waiting() {
+        return nextRound.size()
+                + rounds.stream().mapToInt(round -> round.syncs.size()).sum()
+                + confirmed.size();
+    }
+
     void onProposed(long sessionId, long zxid) {
         lastProposals.add(sessionId, zxid);
     }

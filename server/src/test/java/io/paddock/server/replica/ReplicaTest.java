@@ -9,9 +9,13 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.CloseSession;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +47,41 @@ class ReplicaTest {
         assertThat(applied.answers().get(0).zxid()).isEqualTo(2);
         assertThat(applied.lastZxid()).isEqualTo(2);
         assertThat(bench.exists("/a")).isTrue();
+    }
+
+    @Test
+    void requestsCountAsHeldWhileTooManyBytesAreOutstanding() {
+        long session = bench.open(connection, 5000);
+        bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
+        SetData large = new SetData(Path.of("/a"), new byte[512 << 10], -1);
+        for (int i = 0; i < Leading.OUTSTANDING_BYTES_MAX / large.data().length + 3; i++) {
+            bench.write(ASKER, session, connection, large);
+        }
+        assertThat(bench.replica.heldRequests()).isEqualTo(3);
+
+        bench.sync();
+        assertThat(bench.replica.heldRequests()).isZero();
+    }
+
+    @Test
+    void aSyncCountsAsWaitingUntilTheWriteBeforeItIsCommitted() {
+        long session = bench.open(connection, 5000);
+        bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
+        bench.write(ASKER, session, connection, new Sync(Path.ROOT));
+        assertThat(bench.replica.waitingSyncs()).isEqualTo(1);
+
+        bench.sync();
+        assertThat(bench.replica.waitingSyncs()).isZero();
+    }
+
+    @Test
+    void aForwardedSyncCountsAsWaitingUntilTheLeaderResponds() {
+        Forwarded forwarded = new Forwarded(1);
+        forwarded.sync(new WriteRequest(ASKER, 1, 1, OpCode.SYNC, new Sync(Path.ROOT), List.of()), true);
+        assertThat(forwarded.waitingSyncs()).isEqualTo(1);
+
+        forwarded.synced();
+        assertThat(forwarded.waitingSyncs()).isZero();
     }
 
     @Test

@@ -79,6 +79,7 @@ class MetricsTest {
             assertThat(now.get("outstanding_changes_queued")).isGreaterThan(WRITES);
             assertThat(now.get("outstanding_changes_removed")).isEqualTo(now.get("outstanding_changes_queued"));
             assertThat(now.get("unrecoverable_error_count")).isZero();
+            assertThat(now).containsKeys("leader_held_requests", "waiting_syncs", "cnt_apply_deferred_time_ms");
             assertThat(now.get("tree_memory_budget_bytes"))
                     .isPositive()
                     .isLessThan(now.get("heap_memory_budget_bytes"));

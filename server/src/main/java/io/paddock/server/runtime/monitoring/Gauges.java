@@ -18,14 +18,23 @@ import org.slf4j.LoggerFactory;
 final class Gauges {
 
     /** Asked as one: each question waits for a step of the replica, which may be a long one. */
-    private record OfReplica(long znodes, long ephemerals, long dataBytes, long globalSessions, long localSessions) {
+    private record OfReplica(
+            long znodes,
+            long ephemerals,
+            long dataBytes,
+            long globalSessions,
+            long localSessions,
+            int heldRequests,
+            int waitingSyncs) {
         OfReplica(Replica replica) {
             this(
                     ServerState.reportedNodes(replica.tree()),
                     replica.tree().ephemeralCount(),
                     replica.tree().dataSize(),
                     replica.tree().sessions().size(),
-                    replica.localSessions());
+                    replica.localSessions(),
+                    replica.heldRequests(),
+                    replica.waitingSyncs());
         }
     }
 
@@ -50,6 +59,8 @@ final class Gauges {
         metrics.gauge(Metric.APPROXIMATE_DATA_SIZE, replica, OfReplica::dataBytes);
         metrics.gauge(Metric.GLOBAL_SESSIONS, replica, OfReplica::globalSessions);
         metrics.gauge(Metric.LOCAL_SESSIONS, replica, OfReplica::localSessions);
+        metrics.gauge(Metric.LEADER_HELD_REQUESTS, replica, OfReplica::heldRequests);
+        metrics.gauge(Metric.WAITING_SYNCS, replica, OfReplica::waitingSyncs);
         BusyShare replicaShare = new BusyShare(() -> server.replicaThread().busyNanos());
         BusyShare log = new BusyShare(() -> server.database().logThread().busyNanos());
         metrics.gauge(Metric.REPLICA_BUSY_SHARE, replicaShare::now);
