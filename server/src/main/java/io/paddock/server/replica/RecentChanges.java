@@ -65,13 +65,8 @@ public final class RecentChanges {
         return zxid >= since;
     }
 
-    /** In the order in which they came. */
-    public void forEachBehind(long zxid, Consumer<Change> action) {
-        forEachWatched(List.of(), List.of(Path.ROOT), zxid, action);
-    }
-
     /**
-     * Those of them that would fire such watches, and seldom others. When a leader is lost all clients ask at once, so none may go through everything.
+     * Passes on, in order, the changes after that zxid that would fire such watches, and seldom others. When a leader is lost all clients ask at once, so none may go through everything.
      *
      * @return how many changes it has looked at
      */

@@ -14,9 +14,6 @@ public final class NodeDigest {
     /** The version that logs and snapshots carry. */
     public static final int VERSION = 2;
 
-    /** Digest of a tree with its initial contents. */
-    public static final long EMPTY_TREE = 1371985504;
-
     private static final byte[] LEFT_OUT = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
 
     // Bytes of the stat that are digested behind a field.

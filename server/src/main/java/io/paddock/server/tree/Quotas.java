@@ -78,10 +78,6 @@ final class Quotas {
         this.setText = setText;
     }
 
-    boolean isEmpty() {
-        return usages.isEmpty();
-    }
-
     /** Counts everything; from now on usage is kept up to date. */
     void countAll() {
         counting = true;

@@ -150,11 +150,6 @@ public final class Tree {
         return znodes.digest(n);
     }
 
-    /** CRC of path and data, computed anew; 0 for a znode that does not count in the digest. */
-    public int prefixCrc(int n) {
-        return Znode.isLeftOut(znodes.packed(n)) ? 0 : NodeDigest.prefix(path(n).utf8(), data(n));
-    }
-
     /** Never null. Lists of equal content are the same object. */
     public List<Acl> acl(int n) {
         return acls.list(Znode.aclId(znodes.packed(n)));
@@ -272,12 +267,6 @@ public final class Tree {
     }
 
     /** As {@link #create}, if the parent exists and the znode does not. Otherwise nothing changes, and it returns {@link #NONE}. */
-    public int tryCreate(
-            Path path, byte[] data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
-        return tryCreateFrom(path, Slice.of(data), acl, owner, parentCVersion, zxid, timeMs);
-    }
-
-    /** The same, with data that is part of an array. */
     public int tryCreateFrom(
             Path path, Slice data, List<Acl> acl, long owner, int parentCVersion, long zxid, long timeMs) {
         return writer.tryCreate(path, data, acl, owner, parentCVersion, zxid, timeMs);
@@ -488,20 +477,6 @@ public final class Tree {
     /** In order of creation: a copy. See {@link #isInUse}. */
     public int[] ttlNumbers() {
         return owned.ttlNodes();
-    }
-
-    /** In order of creation, by number. The tree must not change meanwhile. */
-    public void forEachContainer(IntConsumer visit) {
-        for (int n : owned.containers()) {
-            visit.accept(n);
-        }
-    }
-
-    /** In order of creation, by number. The tree must not change meanwhile. */
-    public void forEachTtlNode(IntConsumer visit) {
-        for (int n : owned.ttlNodes()) {
-            visit.accept(n);
-        }
     }
 
     // The whole.

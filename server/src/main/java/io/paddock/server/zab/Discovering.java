@@ -41,14 +41,11 @@ public final class Discovering implements EnsembleRole {
     private LeaderInfo leader;
 
     /**
+     * An observer master is dialled once, and has a tick for its first word: there are others.
+     *
      * @param failedOften this peer could not follow several times in a row: who does not let it in will hardly do so in a
      *     moment, and the pause between two attempts is long by now
      */
-    public Discovering(Self self, long leaderSid, boolean failedOften, long nowMs, EnsembleEffects effects) {
-        this(self, Master.leading(leaderSid), failedOften, nowMs, effects);
-    }
-
-    /** An observer master is dialled once, and has a tick for its first word: there are others. */
     public Discovering(Self self, Master master, boolean failedOften, long nowMs, EnsembleEffects effects) {
         this.self = self;
         this.master = master;

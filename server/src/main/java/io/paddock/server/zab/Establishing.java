@@ -59,10 +59,6 @@ public final class Establishing implements EnsembleRole {
 
     private long nextPingMs;
 
-    public Establishing(Self self, long nowMs) {
-        this(self, false, nowMs);
-    }
-
     public Establishing(Self self, boolean byOracle, long nowMs) {
         this.byOracle = byOracle;
         this.self = self;

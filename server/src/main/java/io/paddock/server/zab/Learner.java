@@ -54,7 +54,6 @@ final class Learner {
     /** Since then, while the leader ran and this one might have left it early. */
     private long silentMs;
 
-    private final long acceptedMs;
     private final Pings pings = new Pings();
 
     /** What the last of its syncs waits for. */
@@ -62,7 +61,6 @@ final class Learner {
 
     Learner(long link, long nowMs) {
         this.link = link;
-        this.acceptedMs = nowMs;
         this.lastHeardMs = nowMs;
     }
 
@@ -214,10 +212,6 @@ final class Learner {
 
     long lastHeardMs() {
         return lastHeardMs;
-    }
-
-    long acceptedMs() {
-        return acceptedMs;
     }
 
     /** The barrier of its next sync, which needs that one: it takes each SYNC for the answer to its oldest. */

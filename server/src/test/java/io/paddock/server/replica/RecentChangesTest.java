@@ -30,7 +30,7 @@ class RecentChangesTest {
 
     private List<Long> behind(long zxid) {
         List<Long> zxids = new ArrayList<>();
-        recent.forEachBehind(zxid, change -> zxids.add(change.zxid()));
+        recent.forEachWatched(List.of(), List.of(Path.ROOT), zxid, change -> zxids.add(change.zxid()));
         return zxids;
     }
 
@@ -71,7 +71,7 @@ class RecentChangesTest {
         recent.add(changes);
 
         List<Change> told = new ArrayList<>();
-        recent.forEachBehind(7, told::add);
+        recent.forEachWatched(List.of(), List.of(Path.ROOT), 7, told::add);
         assertThat(told).isEqualTo(changes);
     }
 

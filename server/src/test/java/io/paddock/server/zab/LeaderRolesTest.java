@@ -77,7 +77,7 @@ class LeaderRolesTest {
 
     @Test
     void aPromiseOutlivesTheLinkThatItCameBy() {
-        role = new Establishing(Zab.self(1, 5, history), nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -414,7 +414,7 @@ class LeaderRolesTest {
     @Test
     void whoHasALaterConfigurationStaysOutUnlessItIsOurs() {
         Self self = Zab.self(1, 5, history);
-        role = new Establishing(self, nowMs);
+        role = new Establishing(self, false, nowMs);
         byte[] info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 1L << 32).toBytes();
         QuorumPacket follower = QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(1, 0), info);
         role = role.onLinked(21, EnsembleRole.INBOUND, nowMs, world);
@@ -444,7 +444,7 @@ class LeaderRolesTest {
 
     @Test
     void aForeignerThatComesWhileALeaderIsOnItsWayCostsNobodyElse() {
-        role = new Establishing(Zab.self(1, 5, history), nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -530,7 +530,7 @@ class LeaderRolesTest {
     }
 
     private void establish() {
-        role = new Establishing(Zab.self(1, 3, history), nowMs);
+        role = new Establishing(Zab.self(1, 3, history), false, nowMs);
         role = ((Establishing) role).begin(nowMs, world);
         assertThat(world.take()).isEmpty();
     }
