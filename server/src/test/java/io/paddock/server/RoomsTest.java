@@ -1,7 +1,9 @@
 package io.paddock.server;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
@@ -15,6 +17,19 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.read.DeferredReadLookup;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.replica.ClientConnection;
+import io.paddock.server.replica.ClientWrite;
+import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.txn.WriteRequest;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,9 +57,10 @@ class RoomsTest {
             tree     ->
             txn      -> tree
             zab      -> ensemble, txn
-            replica  -> ensemble, election, zab, txn, tree
             watch    ->
-            session  -> txn, tree, watch, replica
+            read     -> tree
+            replica  -> ensemble, election, zab, txn, tree, watch, read
+            session  -> flow, txn, tree, watch, read, replica
             """);
 
     private static final Map<String, Set<String>> EDGES = arrows("""
@@ -54,7 +70,7 @@ class RoomsTest {
             storage    -> flow, buffers, tree, txn, zab, config, metrics
             auth       -> tree, config, metrics
             tls        -> metrics
-            clientport -> flow, session, auth, tls, buffers, config, metrics
+            clientport -> flow, replica, session, auth, tls, buffers, config, metrics
             peerport   -> zab, election, ensemble, storage, auth, tls, buffers, config, metrics
             admin      -> ensemble, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
@@ -297,6 +313,79 @@ class RoomsTest {
                 .check(OURS);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "connection, session session.notify session.pipeline",
+        "notify, session session.pipeline",
+        "pipeline, session"
+    })
+    void aSubpackageOfSessionUsesOnlyThoseBelowIt(String subpackage, String above) {
+        String[] closed = Stream.of(above.split(" ")).map(SERVER::concat).toArray(String[]::new);
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "session." + subpackage)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(closed))
+                .check(OURS);
+    }
+
+    /**
+     * The arrows forbid direct calls. A call could still arrive through a callback, so no data that a shard gives to the replica may hold one. The
+     * only such interfaces are markers, and the replica's view of a request is {@code Object}.
+     */
+    @Test
+    void theReplicaNeverCallsIntoSession() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "session..")
+                .should()
+                .beAssignableTo(resideInAnyPackage(SERVER + "replica", SERVER + "zab", SERVER + "txn", SERVER + "read"))
+                .check(OURS);
+        assertThat(Stream.of(WriteRequest.Origin.class, ClientConnection.class)
+                        .flatMap(marker -> Stream.of(marker.getMethods())))
+                .allMatch(method -> Modifier.isStatic(method.getModifiers()));
+        assertThat(Stream.concat(
+                                Stream.of(Submission.class.getPermittedSubclasses()),
+                                Stream.of(
+                                        ClientWrite.class,
+                                        DeferredRead.class,
+                                        DeferredReadLookup.class,
+                                        NodeReads.class,
+                                        WakeFilter.class))
+                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                        .map(Field::getType)
+                        .filter(Class::isInterface))
+                .isSubsetOf(List.class, ClientConnection.class, ClientRequest.class, AclRules.class);
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "runtime.threads")
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(SERVER + "session..").and(not(simpleName("ReadGate"))))
+                .check(OURS);
+    }
+
+    @Test
+    void aConnectionHasFewFieldsAndAllArePrivate() {
+        assertThat(Stream.of(Connection.class.getDeclaredFields()).filter(field -> !field.isSynthetic()))
+                .hasSizeLessThanOrEqualTo(15)
+                .allMatch(field -> Modifier.isPrivate(field.getModifiers()));
+    }
+
+    @Test
+    void onlyFlowControlSharesCountersBetweenThreadsOfTheCore() {
+        String[] others = CORE.keySet().stream()
+                .filter(name -> !name.equals("flow"))
+                .map(name -> SERVER + name + "..")
+                .toArray(String[]::new);
+        noClasses()
+                .that()
+                .resideInAnyPackage(others)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("java.util.concurrent.atomic")
+                .check(OURS);
+    }
+
     @Test
     void everyPackageSaysWhatItIsFor() {
         assertThat(OURS.getPackage("io.paddock").getSubpackagesInTree())
@@ -411,7 +500,8 @@ class RoomsTest {
                         "java.nio.channels..",
                         "java.nio.file..",
                         "java.net..",
-                        "java.util.concurrent..",
+                        "java.util.concurrent",
+                        "java.util.concurrent.locks",
                         "io.netty..",
                         "org.slf4j..")
                 .orShould()

@@ -19,10 +19,10 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.paddock.server.auth.ClientLogins;
-import io.paddock.server.flow.MemoryBudget;
-import io.paddock.server.session.Connection;
+import io.paddock.server.replica.WakeFilter;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.ShardMeter;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.ShardMeter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public final class ClientPort {
                 }
                 reportMs = ms;
                 reports = executor.scheduleAtFixedRate(
-                        () -> services.guarded(SessionShard::reportTouched), 0, ms, TimeUnit.MILLISECONDS);
+                        () -> services.guarded(SessionShard::reportHeartbeats), 0, ms, TimeUnit.MILLISECONDS);
             }
         }
     }
@@ -119,7 +119,6 @@ public final class ClientPort {
      */
     public ClientPort(
             ClientPortOptions options,
-            MemoryBudget memory,
             Supplier<ShardMeter> meters,
             WordPort words,
             ClientLogins logins,
@@ -131,14 +130,13 @@ public final class ClientPort {
         this.desk = new LoginDesk(logins);
         this.limits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         this.secureLimits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
-        UntakenOutput untakenOutput = new UntakenOutput(memory.outboundBytesPerClient(), memory.outboundBytes());
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         serverChannel = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
         group = new MultiThreadIoEventLoopGroup(
                 options.ioThreads(), new DefaultThreadFactory("paddock-client-io", true), io);
         for (EventExecutor executor : group) {
-            LoopServices services = new LoopServices(meters.get(), executor, limits, untakenOutput, words, onFailure);
+            LoopServices services = new LoopServices(meters.get(), executor, limits, words, onFailure);
             Loop loop = new Loop(executor, services);
             loops.put(executor, loop);
             loopList.add(loop);
@@ -228,13 +226,7 @@ public final class ClientPort {
 
     private static void execute(Loop loop, Runnable change) {
         try {
-            loop.executor.execute(() -> {
-                try {
-                    change.run();
-                } catch (RuntimeException | Error broken) {
-                    loop.services.fail(broken);
-                }
-            });
+            loop.executor.execute(() -> loop.services.run(change));
         } catch (RejectedExecutionException ended) {
             // The port is closed: nobody is left.
         }
@@ -264,14 +256,13 @@ public final class ClientPort {
                 .handler(new AcceptPause())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, options.keepAlive())
-                .childOption(
-                        ChannelOption.ALLOW_HALF_CLOSURE, true) // The frame handler closes, or answers a word first.
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true) // A four-letter command is answered first.
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         Loop loop = loops.get(channel.eventLoop());
                         wires.accept(channel);
-                        channel.pipeline().addLast(new FrameHandler(loop.services, counted, options, desk, tls));
+                        channel.pipeline().addLast(new AdmissionHandler(loop.services, counted, options, desk, tls));
                     }
                 });
         if (options.backlog() > 0) {
@@ -306,14 +297,14 @@ public final class ClientPort {
 
     /** The stream has been extended: every loop that has a connection looks at it soon. */
     public void onApplied() {
-        onApplied(shard -> true);
+        onApplied(filter -> true);
     }
 
     /** The same, but loops whose shards are not concerned sleep on. That is asked on the calling thread. */
-    public void onApplied(Predicate<SessionShard> isConcerned) {
+    public void onApplied(Predicate<WakeFilter> isConcerned) {
         for (Loop loop : loopList) {
-            SessionShard shard = loop.services.shard();
-            boolean cares = !loop.services.isIdle() && shard != null && isConcerned.test(shard);
+            WakeFilter filter = loop.services.wakeFilter();
+            boolean cares = filter != null && isConcerned.test(filter);
             if (!cares && ++loop.untold < UNTOLD_MAX) {
                 continue;
             }
@@ -322,7 +313,7 @@ public final class ClientPort {
                 try {
                     loop.executor.execute(() -> {
                         loop.awake.set(false);
-                        loop.services.guarded(SessionShard::onApplied);
+                        loop.services.guarded(SessionShard::endOfBurst);
                     });
                 } catch (RejectedExecutionException ended) {
                     // The port is closed: nobody is left to be told, and the replica may still apply.

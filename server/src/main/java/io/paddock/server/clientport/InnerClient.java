@@ -5,9 +5,9 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.session.Connection;
-import io.paddock.server.session.LoginStep;
 import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class InnerClient implements Located {
     void enter() {
         String refusal = loop.limits().enter(peer.getAddress());
         if (refusal != null) {
-            loop.guarded(SessionShard::onConnectionRefused);
+            loop.onConnectionRefused();
             ended = true;
             listener.onEnd(refusal);
             return;
@@ -74,8 +74,7 @@ public final class InnerClient implements Located {
             end("This server does not serve clients now");
             return;
         }
-        String address = peer.getAddress().getHostAddress().split("%", -1)[0];
-        connection = shard.accept(this, List.of(new AuthId("ip", address)));
+        connection = shard.accept(this, List.of(new AuthId("ip", Located.ipOf(peer))));
     }
 
     /** The client sends a frame, given without its length. Any thread. */
@@ -91,24 +90,22 @@ public final class InnerClient implements Located {
     }
 
     private void takeWaiting() {
-        try {
+        loop.run(() -> {
             while (wanted && !ended && !waiting.isEmpty()) {
                 take(waiting.remove());
             }
-        } catch (RuntimeException | Error broken) {
-            loop.fail(broken);
-        }
+        });
     }
 
     private void take(byte[] frame) {
-        loop.received(Integer.BYTES + frame.length);
+        loop.meter().bytesReceived(Integer.BYTES + frame.length);
         String problem = frame.length > frameBytesMax
                 ? "A request of " + frame.length + " bytes is longer than jute.maxbuffer (" + frameBytesMax + ") allows"
                 : shard.onFrame(connection, frame, 0, frame.length);
         if (problem == null) {
             loop.endBurstLater();
         } else {
-            shard.disconnected(connection);
+            shard.onClosed(connection);
             end(problem);
         }
     }
@@ -153,8 +150,22 @@ public final class InnerClient implements Located {
 
     /** So it is heard whenever sessions are reported. */
     @Override
-    public boolean tookOutput() {
+    public boolean madeProgress() {
         return true;
+    }
+
+    @Override
+    public long queuedBytes() {
+        return 0;
+    }
+
+    /** Never called: this link has no read quota. */
+    @Override
+    public void readLater() {}
+
+    @Override
+    public void abort(String reason) {
+        end(reason);
     }
 
     @Override

@@ -1,10 +1,17 @@
 package io.paddock.server.clientport;
 
-import io.paddock.server.session.ClientLink;
+import io.paddock.server.session.connection.ClientLink;
 import java.net.InetSocketAddress;
 
-/** The link of a client that is somewhere. */
+/** The link of a client with a network address. */
 interface Located extends ClientLink {
 
     InetSocketAddress peer();
+
+    /** The IP address as text, without the interface name of a link-local address. */
+    static String ipOf(InetSocketAddress peer) {
+        String text = peer.getAddress().getHostAddress();
+        int zone = text.indexOf('%');
+        return zone < 0 ? text : text.substring(0, zone);
+    }
 }

@@ -4,7 +4,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.auth.ClientLogins;
-import io.paddock.server.session.LoginStep;
+import io.paddock.server.session.connection.LoginStep;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,167 +1,110 @@
 package io.paddock.server.clientport;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.paddock.server.replica.WakeFilter;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.ShardMeter;
+import io.paddock.server.session.connection.ShardMeter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** What the connections of one event loop share. Owned by that loop. */
+/** What the connections of one event loop share. It tells the loop's shard when a burst ends and when a deadline has passed. Owned by that loop. */
 final class LoopServices {
 
-    /** The longest frame that is usually allowed. */
+    /** The longest frame that is allowed by default. */
     private static final int SCRATCH_BYTES_KEPT = 1 << 20;
 
-    /** So many requests go on without the rest of their turn: the replica works on them while the next ones are read. Not
-     * if the shard has more than a burst can do: each would take its full time, and the last socket of the turn would wait for all. */
-    private static final int BURST_FRAMES = 128;
-
-    /** Null while this server does not serve. Written by the loop, read by any thread. */
-    private volatile SessionShard shard;
+    /**
+     * After this many frames the shard works before the burst ends, so that the replica gets writes while the loop reads on. An overloaded shard does
+     * not: each part would take its full time, and the last socket would wait for all parts.
+     */
+    private static final int BURST_PART_FRAMES = 128;
 
     private final ShardMeter meter;
     private final EventExecutor executor;
     private final ConnectionLimits limits;
-    private final UntakenOutput untakenOutput;
     private final WordPort words;
     private final Consumer<Throwable> onFailure;
     private final Runnable endBurst = this::endBurst;
-    private final Runnable onDue = this::onDue;
-    private final Crowd crowd = new Crowd(this::shard);
+    private final Runnable onDeadline = this::onDeadline;
+
+    /** Null while the server is not serving. */
+    private SessionShard shard;
+
+    /** Null while there is no shard or no connection. Written by the loop, read by the replica thread. */
+    private volatile WakeFilter wakeFilter;
+
     private byte[] scratch = new byte[1024];
     private boolean burstOpen;
     private int burstFrames;
     private int connections;
-    /** Whether there is nobody to tell anything. Written by the loop, read by any thread. */
-    private volatile boolean idle = true;
-    /** Whether the shard is going to be called, because it wants to be. */
-    private boolean callDue;
+    private boolean deadlineScheduled;
 
     LoopServices(
             ShardMeter meter,
             EventExecutor executor,
             ConnectionLimits limits,
-            UntakenOutput untakenOutput,
             WordPort words,
             Consumer<Throwable> onFailure) {
         this.meter = meter;
         this.executor = executor;
         this.limits = limits;
-        this.untakenOutput = untakenOutput;
         this.words = words;
         this.onFailure = onFailure;
     }
 
-    /** Null while this server does not serve. Any thread. */
     SessionShard shard() {
         return shard;
+    }
+
+    /** Any thread may call this. */
+    WakeFilter wakeFilter() {
+        return wakeFilter;
     }
 
     ShardMeter meter() {
         return meter;
     }
 
-    /** Ends all connections of the former shard: what they were in the middle of is not answered. */
-    void use(SessionShard next) {
-        if (shard != null) {
-            shard.closeAll();
-        }
-        shard = next;
-    }
-
-    boolean serves(SessionShard other) {
-        return shard == other;
-    }
-
-    void entered() {
-        connections++;
-        idle = false;
-    }
-
-    void left() {
-        connections--;
-        idle = connections == 0;
-    }
-
-    /** Any thread. */
-    boolean isIdle() {
-        return idle;
-    }
-
     ConnectionLimits limits() {
         return limits;
-    }
-
-    UntakenOutput untakenOutput() {
-        return untakenOutput;
-    }
-
-    Crowd crowd() {
-        return crowd;
     }
 
     WordPort words() {
         return words;
     }
 
-    /**
-     * A connection has given the shard what it had. The burst ends when every connection that was ready in this turn of
-     * the loop has been read: so the requests of all of them pass the gate, and go to the replica, together.
-     */
-    void endBurstLater() {
-        if (!burstOpen) {
-            burstOpen = true;
-            executor.execute(endBurst);
-        }
-        if (burstFrames >= BURST_FRAMES && (shard == null || !shard.isPaused())) {
-            burstFrames = 0;
-            guarded(SessionShard::amidBurst);
-        }
-    }
-
-    /** Ends the burst, if one is open: a connection goes, and what it sent before must not go with it. */
-    void endBurst() {
-        if (burstOpen) {
-            burstOpen = false;
-            crowd.onBurstEnded();
-            burstFrames = 0;
-            guarded(SessionShard::endOfBurst);
-        }
-    }
-
-    /** Lets the shard do something outside of a handler, where nobody else would see an exception. */
-    void guarded(Consumer<SessionShard> action) {
-        try {
-            if (shard != null) {
-                action.accept(shard);
-                callWhenDue();
-            }
-        } catch (RuntimeException | Error broken) {
-            fail(broken);
-        }
-    }
-
-    /** The shard may have kept some of that work for later. */
-    void onDisconnected() {
+    /** Closes all connections of the previous shard, without responses to their outstanding requests. */
+    void use(SessionShard next) {
         if (shard != null) {
-            callWhenDue();
+            shard.closeAll();
         }
+        shard = next;
+        addConnections(0);
     }
 
-    private void callWhenDue() {
-        long atNanos = shard.callAtNanos();
-        if (atNanos != 0 && !callDue) {
-            callDue = true;
-            executor.schedule(onDue, atNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-        }
+    void entered() {
+        addConnections(1);
     }
 
-    private void onDue() {
-        callDue = false;
-        guarded(SessionShard::onDue);
+    void left() {
+        addConnections(-1);
     }
 
-    /** An array of at least that length, until the next call. */
+    private void addConnections(int count) {
+        connections += count;
+        wakeFilter = shard == null || connections == 0 ? null : shard.wakeFilter();
+    }
+
+    void onConnectionRefused() {
+        guarded(serving -> serving.services().listener().connectionRefused());
+    }
+
+    /** The size of one socket read. */
+    int readBytes() {
+        return shard == null ? Integer.MAX_VALUE : shard.flow().readBytes();
+    }
+
+    /** Returns an array of at least this length, valid until the next call. */
     byte[] scratch(int length) {
         if (length > SCRATCH_BYTES_KEPT) {
             return new byte[length];
@@ -172,16 +115,79 @@ final class LoopServices {
         return scratch;
     }
 
-    /** We broke an invariant of our own: nothing goes on as if nothing had happened. */
-    void fail(Throwable cause) {
-        onFailure.accept(cause);
-    }
-
     void tookFrame() {
         burstFrames++;
     }
 
-    void received(int bytes) {
-        meter.bytesReceived(bytes);
+    /**
+     * A connection has delivered its frames. The burst ends after the loop has read every ready socket, so that all their requests share one hold of the
+     * tree lock and one submission.
+     */
+    void endBurstLater() {
+        if (!burstOpen) {
+            burstOpen = true;
+            executor.execute(endBurst);
+        }
+        if (burstFrames >= BURST_PART_FRAMES && (shard == null || !shard.isOverloaded())) {
+            burstFrames = 0;
+            guarded(SessionShard::amidBurst);
+        }
+    }
+
+    /** Ends the burst now, if one is open. */
+    void endBurst() {
+        if (burstOpen) {
+            burstOpen = false;
+            burstFrames = 0;
+            guarded(SessionShard::endOfBurst);
+        }
+    }
+
+    /** Lets the shard do the work that has become ready. An overloaded shard does it at its deadline anyway. */
+    void continueBurst() {
+        if (shard != null && !shard.isOverloaded()) {
+            guarded(SessionShard::amidBurst);
+        }
+    }
+
+    /** A disconnect can leave work for the shard's deadline. */
+    void onDisconnected() {
+        guarded(serving -> {});
+    }
+
+    /** Calls the shard, if there is one, and then schedules its deadline. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The task handles its own failure.
+    void guarded(Consumer<SessionShard> action) {
+        try {
+            if (shard != null) {
+                action.accept(shard);
+                long atNanos = shard.deadlineNanos();
+                if (atNanos != 0 && !deadlineScheduled) {
+                    deadlineScheduled = true;
+                    executor.schedule(onDeadline, atNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                }
+            }
+        } catch (RuntimeException | Error broken) {
+            fail(broken);
+        }
+    }
+
+    private void onDeadline() {
+        deadlineScheduled = false;
+        guarded(SessionShard::onDeadline);
+    }
+
+    /** Runs a task outside a handler, where Netty would only log an exception. */
+    void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error broken) {
+            fail(broken);
+        }
+    }
+
+    /** An invariant is broken, so the server must stop. */
+    void fail(Throwable cause) {
+        onFailure.accept(cause);
     }
 }

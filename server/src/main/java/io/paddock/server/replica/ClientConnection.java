@@ -1,4 +1,10 @@
 package io.paddock.server.replica;
 
-/** A connection of a client to this server. For the replica it only has an identity. */
-public non-sealed interface ClientConnection extends SessionOwner {}
+/** Identifies a client's connection to this server. A session can outlive its connection, so an ID must not refer to the connection's buffers. */
+public non-sealed interface ClientConnection extends SessionOwner {
+
+    /** Returns an ID that equals only itself. */
+    static ClientConnection newId() {
+        return new ClientConnection() {};
+    }
+}

@@ -9,6 +9,7 @@ import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.read.DeferredRead;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
@@ -562,15 +563,14 @@ public final class Replica {
         int changesBefore = stream.changeCount();
         Waiting waiting = serving.waitingFor(proposal);
         boolean answersHere = waiting.request() != null && waiting.request().origin() != null;
-        if (answersHere) {
-            waiting.request().origin().beforeApplied();
-        }
+        List<DeferredRead.Result> readsBefore =
+                answersHere ? ClientWrite.lookUpReadsBefore(waiting.request().origin()) : List.of();
         Outcome outcome = apply.apply(txn);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(time.plausible(lastTxnTimeMs), txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
         check.onApplied(txn, tree.digest());
-        publish(txn, outcome, waiting);
+        publish(txn, outcome, waiting, readsBefore);
         if (txn.header().type() == OpCode.CLOSE_SESSION) {
             for (Change change : stream.changesSince(changesBefore)) {
                 listener.ephemeralDeleted(txn.header().sessionId(), change.path());
@@ -578,7 +578,7 @@ public final class Replica {
         }
     }
 
-    private void publish(LoggedTxn txn, Outcome outcome, Waiting waiting) {
+    private void publish(LoggedTxn txn, Outcome outcome, Waiting waiting, List<DeferredRead.Result> readsBefore) {
         long id = txn.header().sessionId();
         OpCode type = txn.header().type();
         if (type == OpCode.CREATE_SESSION) {
@@ -594,7 +594,8 @@ public final class Replica {
         WriteRequest request = waiting.request();
         if (request != null && request.origin() != null) {
             boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code();
-            stream.answered(new Answer(request.origin(), txn.zxid(), moved ? null : locals.toClient(request, outcome)));
+            stream.answered(new Answer(
+                    request.origin(), txn.zxid(), moved ? null : locals.toClient(request, outcome), readsBefore));
             if (!moved) {
                 listener.carriedOut(request, outcome);
             }

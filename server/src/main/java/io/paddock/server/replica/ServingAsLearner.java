@@ -39,7 +39,7 @@ final class ServingAsLearner implements Serving {
      * older connection of it still brings must not get there behind the return. The values are
      * {@link SessionOwner#token}s.
      */
-    private final Map<Long, Object> owners = new HashMap<>();
+    private final Map<Long, SessionOwner> owners = new HashMap<>();
 
     /** @param sessions a view of those in the tree, with their timeouts in ms. That tree stays the peer's while it serves */
     ServingAsLearner(
@@ -67,7 +67,7 @@ final class ServingAsLearner implements Serving {
 
     @Override
     public void resumeSession(long id, int timeoutMs, ClientConnection connection) {
-        owners.put(id, connection.token());
+        owners.put(id, connection);
         heard.resumed(id, timeoutMs, sessions.get(id));
         Resumption resumption = new Resumption(connection, id, timeoutMs);
         send(forwarded.resume(resumption));
@@ -96,8 +96,8 @@ final class ServingAsLearner implements Serving {
     }
 
     private boolean mayWrite(long sessionId, SessionOwner asking) {
-        Object owner = owners.isEmpty() ? null : owners.get(sessionId);
-        return owner == null || owner.equals(asking.token());
+        SessionOwner owner = owners.isEmpty() ? null : owners.get(sessionId);
+        return owner == null || owner.equals(asking);
     }
 
     @Override
@@ -146,7 +146,7 @@ final class ServingAsLearner implements Serving {
         long id = question.sessionId();
         heard.resumed(id, question.timeoutMs(), sessions.get(id));
         SessionOwner observer = new SessionOwner.AtLearner(link);
-        owners.put(id, observer.token());
+        owners.put(id, observer);
         forwarded.relayedRevalidation(new Forwarded.OfObserver(link, id));
         send(packet);
     }

@@ -33,7 +33,7 @@ final class SessionTable {
         private long excusedFromMs = HEARD;
 
         /** The {@link SessionOwner#token}; null until somebody takes it. */
-        private Object owner;
+        private SessionOwner owner;
 
         Session(long id, int timeoutMs) {
             this.id = id;
@@ -54,7 +54,7 @@ final class SessionTable {
     void add(long id, int timeoutMs, SessionOwner owner, long nowMs) {
         remove(id);
         Session session = new Session(id, timeoutMs);
-        session.owner = owner == null ? null : owner.token();
+        session.owner = owner;
         sessions.put(id, session);
         move(session, nowMs);
     }
@@ -84,9 +84,9 @@ final class SessionTable {
     boolean takeOrIsOwnedBy(long id, SessionOwner asking) {
         Session session = sessions.get(id);
         if (session != null && session.owner == null) {
-            session.owner = asking.token();
+            session.owner = asking;
         }
-        return session == null || session.owner.equals(asking.token());
+        return session == null || session.owner.equals(asking);
     }
 
     /** A client came back: false if there is no such session. */
@@ -96,7 +96,7 @@ final class SessionTable {
         }
         Session session = sessions.get(id);
         session.timeoutMs = timeoutMs;
-        session.owner = owner.token();
+        session.owner = owner;
         session.excusedFromMs = HEARD;
         move(session, nowMs);
         return true;

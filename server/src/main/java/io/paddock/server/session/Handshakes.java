@@ -7,118 +7,180 @@ import io.paddock.common.protocol.SessionPassword;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.SessionOpened;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.Outbox;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.pipeline.ServingMode;
+import io.paddock.server.session.pipeline.ShardServices;
+import io.paddock.server.session.pipeline.Submissions;
 import io.paddock.server.tree.Tree;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
-/**
- * Leads a connection from its connect request to its session, or to its end (client protocol, section 2).
- *
- * <p>Owned by the event loop of its shard.
- */
+/** Takes a connection from its connect request to an open session, or closes it (client protocol, section 2). Owned by the event loop. */
 final class Handshakes {
 
-    private final Tree tree;
-    private final ShardOptions options;
-    private ShardOptions timeouts;
-    private final Admission admission;
-    private final LimitListener listener;
-    private final Outbox outbox;
-    private final ShardClock clock;
-    private final ShardMeter meter;
+    private record Handshake(Connection connection, ConnectRequest request) {}
 
-    Handshakes(Tree tree, ShardOptions options, Outbox outbox, ShardClock clock, ShardMeter meter) {
+    private final Tree tree;
+    private final Outbox outbox;
+    private final Submissions submissions;
+    private final WakeFilter wakeFilter;
+    private final ShardServices services;
+    private final Map<ClientConnection, Handshake> unfinished = new LinkedHashMap<>();
+    private final Map<Long, Connection> bySession = new HashMap<>();
+    private ShardOptions options;
+
+    Handshakes(
+            Tree tree,
+            ShardOptions options,
+            Outbox outbox,
+            Submissions submissions,
+            WakeFilter wakeFilter,
+            ShardServices services) {
         this.tree = tree;
         this.options = options;
-        this.timeouts = options;
-        this.admission = options.limits().admission();
-        this.listener = options.limits().listener();
         this.outbox = outbox;
-        this.clock = clock;
-        this.meter = meter;
+        this.submissions = submissions;
+        this.wakeFilter = wakeFilter;
+        this.services = services;
     }
 
-    /** The first frame has come. Null, or why the connection is to be closed at once. */
-    String knock(Connection connection, WireInput in) {
+    /** Applies to clients that connect from now on. */
+    void use(ShardOptions newOptions) {
+        options = newOptions;
+    }
+
+    /** Takes a connection's first frame. Returns the reason to close the connection at once, or null. */
+    String onConnectRequest(Connection connection, WireInput in) {
+        ConnectRequest request;
         try {
-            connection.knock = ConnectRequest.read(in);
-            meter.connectRequested();
+            request = ConnectRequest.read(in);
         } catch (MalformedRecord e) {
             return "the connect request is malformed: " + e.getMessage();
         }
-        int deficit = admission.admit(connection.knock.sessionId() != 0);
+        services.meter().connectRequested();
+        int deficit = options.admission().admit(request.sessionId() != 0);
         if (deficit == Admission.REFUSED) {
-            listener.connectRefused(connection);
-            turnAway(connection);
-            return null;
+            services.listener().connectRefused(connection);
+            close(connection);
+        } else {
+            services.listener().connectAdmitted(deficit);
+            connection.moveTo(Connection.Phase.CONNECTING);
+            unfinished.put(connection.id(), new Handshake(connection, request));
+            wakeFilter.setAwaitsSessions(true);
         }
-        listener.connectAdmitted(deficit);
-        connection.phase = Connection.Phase.KNOCKING;
         return null;
     }
 
-    /** Judges a connect request, behind the gate (section 2.5). Gives what the replica is to be asked, or null. */
-    Submission judge(Connection connection) {
-        ConnectRequest knock = connection.knock;
-        if (knock.lastZxidSeen() > tree.lastZxid()) {
-            // The client has seen more than this server: it must find another one.
-            turnAway(connection);
-            return null;
-        } else if (options.readOnly() && !knock.readOnly()) {
-            turnAway(connection); // It wants to write.
-            return null;
+    /** Checks the request of a connecting client (section 2.5), and asks the replica for the session. Requires the tree lock. */
+    void check(Connection connection) {
+        ConnectRequest request = unfinished.get(connection.id()).request;
+        int timeoutMs = options.negotiate(request.timeoutMs());
+        if (request.lastZxidSeen() > tree.lastZxid() || (isReadOnly() && !request.readOnly())) {
+            close(connection); // The client needs a server that is further ahead, or one that accepts writes.
+        } else if (request.sessionId() == 0) {
+            connection.moveTo(Connection.Phase.OPENING);
+            submissions.addUrgent(new Submission.OpenSession(connection.id(), timeoutMs));
+        } else if (SessionPassword.matches(request.sessionId(), request.password())) {
+            connection.moveTo(Connection.Phase.OPENING);
+            services.meter().resumeRequested();
+            submissions.addUrgent(new Submission.ResumeSession(connection.id(), request.sessionId(), timeoutMs));
+        } else {
+            refuse(connection, request);
         }
-        int timeoutMs = timeouts.negotiate(knock.timeoutMs());
-        if (knock.sessionId() == 0) {
-            connection.phase = Connection.Phase.OPENING;
-            return new Submission.OpenSession(connection, timeoutMs);
-        } else if (SessionPassword.matches(knock.sessionId(), knock.password())) {
-            connection.phase = Connection.Phase.OPENING;
-            meter.resumeRequested();
-            return new Submission.ResumeSession(connection, knock.sessionId(), timeoutMs);
-        }
-        refuse(connection);
-        return null;
     }
 
-    /** The replica has granted the session. */
-    void open(Connection connection, SessionOpened session, long zxid) {
-        connection.sessionId = session.sessionId();
-        connection.timeoutMs = session.timeoutMs();
-        byte[] password = SessionPassword.of(session.sessionId());
+    /** Takes the replica's decision on a session of any loop. Returns the connection of this loop that is now open, or null. */
+    Connection onDecision(SessionOpened session, long zxid) {
+        Connection former = bySession.get(session.sessionId());
+        if (former != null && !former.id().equals(session.connection()) && session.timeoutMs() > 0) {
+            outbox.closeAfterFlush(former); // The session has moved to another connection.
+        }
+        Handshake handshake = finish(session.connection());
+        if (handshake == null) {
+            return null;
+        } else if (session.refused()) {
+            refuse(handshake.connection, handshake.request);
+            return null;
+        } else if (session.isElsewhere()) {
+            close(handshake.connection);
+            return null;
+        }
+        open(handshake.connection, handshake.request, session, zxid);
+        return handshake.connection;
+    }
+
+    private void open(Connection connection, ConnectRequest request, SessionOpened session, long zxid) {
+        long id = session.sessionId();
         respond(
                 connection,
-                ConnectResponse.accepted(
-                        connection.knock, session.timeoutMs(), session.sessionId(), password, options.readOnly()));
-        int cxid = connection.knock.sessionId() == 0 ? 0 : -1; // Parsers of cons want one where the original has one.
-        connection.heardMs = clock.nowMs();
-        connection.stats.answered(OpCode.CREATE_SESSION, cxid, zxid, connection.heardMs, 0);
-        connection.phase = Connection.Phase.OPEN;
-        connection.knock = null;
+                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), isReadOnly()));
+        long nowMs = services.clock().nowMs();
+        connection.onSessionOpened(id, session.timeoutMs(), nowMs);
+        int cxid = request.sessionId() == 0 ? 0 : -1; // As in ZooKeeper's output of cons.
+        connection.stats().answered(OpCode.CREATE_SESSION, cxid, zxid, nowMs, 0);
+        if (bySession.put(id, connection) == null) {
+            wakeFilter.addSession(id);
+        }
     }
 
-    void refuse(Connection connection) {
-        respond(connection, ConnectResponse.refused(connection.knock, options.readOnly()));
-        turnAway(connection);
+    /** Returns null if the session has no connection here. */
+    Connection connectionOf(long sessionId) {
+        return bySession.get(sessionId);
     }
 
-    /** Without a word: the client goes to another server. */
-    void turnAway(Connection connection) {
-        connection.phase = Connection.Phase.CLOSED;
-        outbox.end(connection);
+    /** The sessions that the replica is resuming. Their clients wait, and cannot send heartbeats. */
+    List<Long> resumingSessions() {
+        return unfinished.values().stream()
+                .filter(each -> each.connection.phase() == Connection.Phase.OPENING && each.request.sessionId() != 0)
+                .map(each -> each.request.sessionId())
+                .toList();
+    }
+
+    void onDisconnected(Connection connection) {
+        finish(connection.id());
+        if (bySession.remove(connection.sessionId(), connection)) {
+            wakeFilter.removeSession(connection.sessionId());
+        }
+    }
+
+    private Handshake finish(ClientConnection id) {
+        Handshake handshake = unfinished.remove(id);
+        if (handshake != null) {
+            wakeFilter.setAwaitsSessions(!unfinished.isEmpty());
+        }
+        return handshake;
+    }
+
+    /** Tells the client that its session has expired. */
+    private void refuse(Connection connection, ConnectRequest request) {
+        respond(connection, ConnectResponse.refused(request, isReadOnly()));
+        close(connection);
+    }
+
+    /** Without a response, the client tries another server. */
+    private void close(Connection connection) {
+        connection.moveTo(Connection.Phase.CLOSING);
+        outbox.closeAfterFlush(connection);
     }
 
     private void respond(Connection connection, ConnectResponse response) {
-        WireOutput out = outbox.of(connection);
+        WireOutput out = outbox.of(connection).buffer();
         int start = out.size();
         out.int32(0);
         response.write(out);
         Replies.end(out, start);
-        meter.sent();
+        services.meter().sent();
     }
 
-    /** For clients that connect from now on. */
-    void negotiateBy(ShardOptions bounds) {
-        timeouts = bounds;
+    private boolean isReadOnly() {
+        return options.mode() == ServingMode.READ_ONLY;
     }
 }

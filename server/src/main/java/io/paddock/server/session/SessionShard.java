@@ -3,628 +3,400 @@ package io.paddock.server.session;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.flow.FlowControl;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.read.DeferredReadLookup;
+import io.paddock.server.read.NodeReads;
 import io.paddock.server.replica.Answer;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.SessionOpened;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.tree.AclRules;
+import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.session.connection.ClientLink;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.Outbox;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.notify.WatchDelivery;
+import io.paddock.server.session.notify.WatchRequests;
+import io.paddock.server.session.pipeline.DeferredReads;
+import io.paddock.server.session.pipeline.EagerAclCheck;
+import io.paddock.server.session.pipeline.ReadyQueue;
+import io.paddock.server.session.pipeline.RequestDecoder;
+import io.paddock.server.session.pipeline.RequestOrder;
+import io.paddock.server.session.pipeline.RequestThrottle;
+import io.paddock.server.session.pipeline.Responder;
+import io.paddock.server.session.pipeline.ResponseLimits;
+import io.paddock.server.session.pipeline.ShardServices;
+import io.paddock.server.session.pipeline.StreamCursor;
+import io.paddock.server.session.pipeline.Submissions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.watch.WatchTable;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
- * The connections of one event loop.
+ * The connections of one event loop during one term.
  *
- * <p>Frames of a burst are decoded as they come; {@link #endOfBurst} then follows the {@code Applied} stream (events,
- * answers to writes). If reads are due, or it is still behind, it passes the gate once, follows the stream to its end, and serves them.
- * The gate being left, it
- * submits writes and sends what there is to send. {@link RequestOrder} keeps the order within a connection.
+ * <p>The transport delivers the frames that have arrived, which are a <em>burst</em>, and then calls {@link #endOfBurst}. The shard serves reads,
+ * submits writes, and flushes its output once. A burst may leave work undone so that the loop can poll its sockets; see {@link #deadlineNanos}.
  *
- * <p>A burst may leave work undone, events by the million or costly reads, so that the loop gets to its sockets: see {@link #callAtNanos}.
- *
- * <p>Owned by its event loop, but for {@link #isConcernedBy}.
+ * <p>Owned by the event loop.
  */
 public final class SessionShard {
 
-    /** A loop that is further behind follows the rest inside the gate, where the stream cannot grow. */
-    private static final int LINKS_BEFORE_GATE = 4;
+    /** Nothing signals that outbound memory is free again, so reads that wait for it are retried at this interval. */
+    private static final long MEMORY_RETRY_NANOS = 2_000_000;
 
-    /** Long reads come first in one of so many passages: short ones may fill all of the others. */
-    private static final int LONG_READ_PASSAGES = 4;
-
-    private static final long ROOM_LOOK_NANOS = 2_000_000;
-
+    /** At the end of a term, the next term waits at most about this long for slow watchers. */
     static final long FINISH_MS = 200;
 
-    private final ReadGate gate;
-    private final Submission.Port replica;
+    private final Term term;
+    private final ShardServices services;
     private final ShardClock clock;
-    private final ShardMeter meter;
-    private final LimitListener limitListener;
-    private final boolean gathersWrites;
-
-    private final WatchTable<Connection> watches;
-    private final Departures departures;
-    private final Concerns concerns;
-    final Outbox outbox = new Outbox();
-    final Backlog backlog;
-    final RequestThrottle throttle;
-    private final Handshakes handshakes;
-    private final Intake intake;
-    private final Events events;
-    final StreamCursor cursor;
-    final Reads reads;
-    private final NodeReads nodes;
-    final ReadBudget budget = new ReadBudget();
-    private final RequestOrder order;
-    private final Gathering gathering = new Gathering();
-    final Overtaking overtaking;
-
     private final Set<Connection> connections = new LinkedHashSet<>();
-    private final Map<Long, Connection> bySession = new HashMap<>();
-    final DueConnections due = new DueConnections();
-    private final SignsOfLife signsOfLife;
+    private final Outbox outbox = new Outbox();
+    private final WorkBudget work = new WorkBudget();
+    private final FlowControl flow;
+    private final WatchTable<Connection> watches;
+    private final WakeFilter wakeFilter;
+    private final WatchDelivery events;
+    private final WatchRequests watchRequests;
+    private final StreamCursor cursor;
+    private final ReadyQueue ready;
+    private final Submissions submissions;
+    private final RequestOrder order;
+    private final RequestThrottle throttle;
+    private final RequestDecoder decoder;
+    private final Handshakes handshakes;
+    private final Heartbeats heartbeats;
+    private final Scheduler scheduler;
 
-    private ArrayList<Submission> submissions = new ArrayList<>();
-    /** Something among them is no write, and does not wait. */
-    private boolean urgent;
+    /** The last burst left work undone. */
+    private boolean overloaded;
 
-    private Consumer<Applied> onAdvanced = reached -> {};
-    /** The last burst has left work undone. */
-    private boolean paused;
-
-    private int passages;
-
-    public SessionShard(
-            Tree tree,
-            ReadGate gate,
-            Submission.Port replica,
-            AclRules acls,
-            Authenticator authenticator,
-            ShardOptions options,
-            ShardClock clock,
-            Applied start,
-            long hashSeed,
-            ShardMeter meter) {
-        ShardLimits limits = options.limits();
-        this.gate = gate;
-        this.replica = replica;
-        this.clock = clock;
-        this.meter = meter;
-        this.limitListener = limits.listener();
-        this.gathersWrites = options.gathersWrites();
-        this.watches = new WatchTable<>(hashSeed);
-        this.departures = new Departures(watches);
-        this.concerns = new Concerns(watches);
-        this.signsOfLife = new SignsOfLife(clock, due);
-        this.backlog = new Backlog(options);
-        this.throttle = new RequestThrottle(limits.throttle(), limitListener);
-        this.handshakes = new Handshakes(tree, options, outbox, clock, meter);
-        this.intake = new Intake(authenticator, options, clock, backlog, this::enqueue);
-        this.events = new Events(watches, departures, acls, outbox, meter, limitListener);
-        this.cursor = new StreamCursor(start, gate, clock, events, new Told());
-        this.nodes = new NodeReads(tree, acls, limits.multiReadBytesMax());
-        this.reads = new Reads(tree, acls, authenticator, watches, start.recent(), nodes);
-        this.overtaking = new Overtaking(tree, nodes, limits.multiReadBytesMax());
-        this.order = new RequestOrder(
-                this,
-                new Answers(tree, reads, outbox, limits, clock, meter),
-                limits.eagerAclCheck() ? new EagerAclCheck(tree, acls) : null,
-                limitListener);
+    public SessionShard(Term term, ShardServices services, ShardOptions options) {
+        this.term = term;
+        this.services = services;
+        Tree tree = term.tree();
+        LimitListener listener = services.listener();
+        ResponseLimits limits = options.responses();
+        NodeReads nodes = new NodeReads(tree, services.acls(), limits.multiReadBytesMax(), limits.listingCacheBytes());
+        DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());
+        clock = services.clock();
+        flow = new FlowControl(options.flow(), clock::nanos, listener::held);
+        watches = new WatchTable<>(services.hashSeed());
+        wakeFilter = new WakeFilter(watches);
+        events = new WatchDelivery(watches, services.acls(), outbox, services.meter(), listener);
+        watchRequests =
+                new WatchRequests(tree, services.acls(), watches, term.start().recent(), work);
+        cursor = new StreamCursor(term.start(), term.gate(), clock, events);
+        ready = new ReadyQueue(flow);
+        submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
+        RequestOrder.Parts parts = new RequestOrder.Parts(
+                ready,
+                cursor,
+                new DeferredReads(nodes, flow, work, limits, listener),
+                submissions,
+                new Responder(tree, nodes, watchRequests, outbox, work, services, limits.frameBytesMax()),
+                options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null);
+        order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
+        throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
+        decoder = new RequestDecoder(services.authenticator(), options.mode(), clock, listener, this::onRequest);
+        handshakes = new Handshakes(tree, options, outbox, submissions, wakeFilter, services);
+        heartbeats = new Heartbeats(clock, flow, ready);
+        scheduler =
+                new Scheduler(term.gate(), cursor, new StreamListener(), ready, order, handshakes, work, wakeFilter);
     }
 
-    /** Takes up what an operator may change: the bounds of session timeouts, and the throttle. */
-    public void tune(ShardOptions options) {
-        handshakes.negotiateBy(options);
-        throttle.use(options.limits().throttle());
-        endOfBurst();
-    }
+    // From the transport.
 
-    /** From now on that is told of each link of the stream that this shard has come to: it needs none before it. */
-    public void reportCursorTo(Consumer<Applied> listener) {
-        onAdvanced = listener;
-    }
-
-    /** Before its first client. */
-    public void borrowFrom(SpareRoom spare) {
-        backlog.borrowFrom(spare);
-    }
-
-    /**
-     * Beyond what each loop has for long replies. Before its first client.
-     *
-     * @param overtaken bytes for replies that writes have passed
-     * @param listingBytes for lists of children that are kept
-     */
-    public void allowLongReplies(SpareRoom overtaken, long listingBytes) {
-        overtaking.borrowFrom(overtaken);
-        nodes.keepListings(listingBytes);
-    }
-
-    /** Sessions that begin here may be known to this server alone. Before its first client. */
-    public void expectLocalSessions() {
-        overtaking.expectLocalSessions();
-    }
-
-    /** A client has connected. */
     public Connection accept(ClientLink link, List<AuthId> identities) {
-        Connection connection = new Connection(this, link, identities);
-        connection.stats.established(clock.wallMs());
+        Connection connection = new Connection(link, flow.open(link), identities);
+        connection.stats().established(clock.wallMs());
         connections.add(connection);
         return connection;
     }
 
-    /**
-     * The client has closed its end, behind a burst. Its writes are still carried out, whatever they have waited for: the last one often ends its
-     * session, and not every client waits for that answer. To be followed by {@link #disconnected}.
-     */
-    public void onLeaving(Connection connection) {
-        if (connection.newestWaitingWrite != null) {
-            throttle.cameBack(connection.outsideThrottle);
-            connection.outsideThrottle = 0;
-            connection.waiting.stream().filter(Pending::isWrite).forEach(this::submit);
-            connection.waiting.removeIf(Pending::isWrite);
-            connection.newestWaitingWrite = null;
-            urgent = true;
-        }
-    }
-
-    /** The client is gone: its watches, identities and unanswered requests go with it, its session stays. */
-    public void disconnected(Connection connection) {
-        if (connection.gone) {
-            return;
-        }
-        connection.phase = Connection.Phase.CLOSED;
-        if (connections.remove(connection)) {
-            meter.disconnected();
-        }
-        forgetUnanswered(connection);
-        departures.onGone(connection);
-        if (connection.sessionId != 0) {
-            if (bySession.remove(connection.sessionId, connection)) {
-                concerns.onSessionLeft(connection.sessionId);
-            }
-            signsOfLife.onGone(connection);
-        }
-    }
-
-    private void forgetUnanswered(Connection connection) {
-        connection.gone = true;
-        gathering.left(connection);
-        due.onGone(connection);
-        connection.dropped |= connection.newestWaitingWrite != null;
-        backlog.forget(connection);
-        // What the replica has stays inside the throttle until its answer comes.
-        throttle.left(connection.waiting.size() - connection.outsideThrottle);
-        connection.throttled = 0;
-        connection.outsideThrottle = 0;
-        overtaking.onGone(connection);
-        connection.inFlight.clear();
-        connection.waiting.clear();
-        connection.newestWaitingWrite = null;
-        connection.held.clear();
-    }
-
-    /**
-     * One frame, without its length. The bytes are only borrowed.
-     *
-     * @return null, or why the connection is to be closed at once
-     */
+    /** Takes one frame without its length, and only borrows the bytes. Returns the reason to close the connection at once, or null. */
     public String onFrame(Connection connection, byte[] bytes, int from, int to) {
-        connection.stats.received();
-        meter.received();
-        switch (connection.phase) {
+        connection.stats().received();
+        services.meter().received();
+        return switch (connection.phase()) {
             case NEW -> {
-                String problem = handshakes.knock(connection, new WireInput(bytes, from, to));
-                if (connection.phase == Connection.Phase.KNOCKING) {
-                    due.add(connection);
-                }
-                return problem;
+                ready.add(connection);
+                yield handshakes.onConnectRequest(connection, new WireInput(bytes, from, to));
             }
-            case KNOCKING, OPENING, LOGGING_IN -> {
-                connection.held.add(Arrays.copyOfRange(bytes, from, to));
-                // Not sooner: most clients wait for their session, and to stop and go on are two system calls.
-                connection.link.wantFrames(false);
+            case CONNECTING, OPENING, AUTHENTICATING -> {
+                connection.requests().hold(Arrays.copyOfRange(bytes, from, to));
+                // Not earlier: most clients wait for their session, and suspending costs two system calls.
+                connection.credit().setSuspended(true);
+                flow.onHold(Hold.HANDSHAKE);
+                yield null;
             }
-            case OPEN -> {
-                long heardBeforeMs = connection.heardMs;
-                String problem = intake.take(connection, new WireInput(bytes, from, to));
-                if (connection.heardMs - heardBeforeMs > connection.timeoutMs / 2) {
-                    // The next report may be too late for a client that pings as seldom as it may.
-                    submissions.add(new Submission.Touched(List.of(connection.sessionId), List.of(connection.heardMs)));
-                    urgent = true;
-                }
-                return problem;
-            }
-            case CLOSED -> {
-                // Nothing behind a last request is looked at.
+            case OPEN -> decode(connection, new WireInput(bytes, from, to));
+            case COMMAND, CLOSING, DISCONNECTED -> null;
+        };
+    }
+
+    private String decode(Connection connection, WireInput frame) {
+        long activeBeforeMs = connection.lastActiveMs();
+        String problem = decoder.decode(connection, frame);
+        if (connection.lastActiveMs() - activeBeforeMs > connection.timeoutMs() / 2) {
+            // The next periodic report could be too late for a client that pings as seldom as it may.
+            submissions.addUrgent(
+                    new Submission.Touched(List.of(connection.sessionId()), List.of(connection.lastActiveMs())));
+        }
+        return problem;
+    }
+
+    private void onRequest(Request request) {
+        order.onReceived(request);
+        throttle.add(request);
+    }
+
+    /** A SASL step has finished on another thread. Call {@link #endOfBurst} afterwards. */
+    public void onSaslResult(Connection connection, LoginStep result) {
+        if (connection.phase() == Connection.Phase.AUTHENTICATING) {
+            decoder.onSaslResult(connection, result);
+            decodeHeldFrames(connection);
+        }
+    }
+
+    private void decodeHeldFrames(Connection connection) {
+        while (connection.phase() == Connection.Phase.OPEN) {
+            byte[] frame = connection.requests().takeHeld();
+            if (frame == null) {
+                connection.credit().setSuspended(false);
+                return;
+            } else if (decoder.decode(connection, new WireInput(frame)) != null) {
+                outbox.closeAfterFlush(connection);
+                return;
             }
         }
-        return null;
     }
 
-    private void enqueue(Pending pending) {
-        Connection connection = pending.connection;
-        gathering.asked(connection, pending.receivedNanos);
-        backlog.add(pending);
-        if (throttle.isOn()) {
-            connection.throttled++;
-            throttle.add(pending);
-        } else {
-            throttle.passed();
-            connection.addWaiting(pending);
-        }
-        if (pending.last) {
-            connection.phase = Connection.Phase.CLOSED;
-            connection.link.wantFrames(false);
-        } else {
-            backlog.stallIfOver(connection);
-        }
-        due.add(connection);
-    }
-
-    /** All frames that had arrived have been given. */
-    public void endOfBurst() {
-        amidBurst();
-        budget.beginBurst();
-    }
-
-    /** The same while the loop has further sockets to see to. All such parts of a burst share its budget, or a turn of the loop would have none. */
-    public void amidBurst() {
-        boolean crowded = paused;
-        do {
-            if (throttle.isOn()) {
-                admit();
-            }
-            workBeforeGate();
-            if (!due.isEmpty() || !cursor.isAtEnd()) {
-                passGate(crowded);
-            }
-            if (!submissions.isEmpty() && !writesWait()) {
-                List<Submission> batch = submissions;
-                submissions = new ArrayList<>();
-                urgent = false;
-                replica.submit(batch);
-            }
-            flush();
-            paused = cursor.isBehind() || budget.isBurstFull();
-        } while (!paused && (!due.isEmpty() || throttle.hasRoom()));
-    }
-
-    /** The time of {@link #callAtNanos} has come, and the loop has been to its sockets. */
-    public void onDue() {
-        endOfBurst();
-        departures.removePortion();
-    }
-
-    /** Whether the last burst has left work undone. */
-    public boolean isPaused() {
-        return paused;
-    }
-
-    private boolean writesWait() {
-        return gathersWrites && !urgent && gathering.waits(submissions.size(), clock.nanos());
-    }
-
-    /** When {@link #onDue} is to be called, by the clock's nanoseconds; 0 if it need not be. */
-    public long callAtNanos() {
-        if (paused || (urgent && !submissions.isEmpty()) || !departures.isEmpty()) {
-            return clock.nanos() | 1; // Now, but not 0.
-        }
-        if (!submissions.isEmpty()) {
-            return gathering.askAgainNanos();
-        }
-        return due.doesAnyWaitForRoom() ? (clock.nanos() + ROOM_LOOK_NANOS) | 1 : 0;
-    }
-
-    /** The client has taken what was sent: {@link #endOfBurst} serves what waited for that. */
+    /** The socket accepts output again. The next burst serves the reads that waited for it. */
     public void onWritable(Connection connection) {
-        if (connection.blocked) {
-            backlog.unblock(connection);
-            due.add(connection);
+        connection.credit().onOutputGone();
+        if (connection.credit().isBlocked()) {
+            connection.credit().setBlocked(false);
+            ready.add(connection);
         }
     }
 
-    private void admit() {
-        long nowNanos = clock.nanos();
-        Pending next = throttle.next(nowNanos, outbox::end);
-        while (next != null) {
-            Connection connection = next.connection;
-            if (connection.gone) {
-                submissions.add(new Submission.Write(next.write, connection));
-            } else {
-                connection.throttled--;
-                connection.addWaiting(next);
-                due.add(connection);
+    /** The client has closed its end. Call after the burst with its last frames, and before {@link #onClosed}. */
+    public void onEndOfInput(Connection connection) {
+        order.onEndOfInput(connection);
+    }
+
+    /** The transport is closed. The connection's watches and unanswered requests are dropped; its session stays. */
+    public void onClosed(Connection connection) {
+        connection.credit().onOutputGone();
+        disconnect(connection);
+    }
+
+    private void close(Connection connection) {
+        outbox.closeAfterFlush(connection);
+        disconnect(connection);
+    }
+
+    private void disconnect(Connection connection) {
+        if (connections.remove(connection)) {
+            connection.moveTo(Connection.Phase.DISCONNECTED);
+            services.meter().disconnected();
+            order.onDisconnected(connection);
+            decoder.onDisconnected(connection);
+            handshakes.onDisconnected(connection);
+            watchRequests.onDisconnected(connection);
+            events.departures().onGone(connection);
+            heartbeats.collect(connection);
+        }
+    }
+
+    // From the event loop.
+
+    /** The loop has delivered all frames that had arrived, or the replica has extended the stream. */
+    public void endOfBurst() {
+        flow.endOfIteration();
+        amidBurst();
+        work.beginBurst();
+    }
+
+    /** As {@link #endOfBurst}, while the loop has more sockets to read. All parts of a burst share one work budget. */
+    public void amidBurst() {
+        boolean wasOverloaded = overloaded;
+        do {
+            if (throttle.queued() > 0) {
+                throttle.admit(clock.nanos());
             }
-            next = throttle.next(nowNanos, outbox::end);
+            scheduler.run(wasOverloaded);
+            submissions.flush();
+            flush();
+            overloaded = cursor.isBehind() || work.isBurstFull();
+        } while (!overloaded && (!ready.isEmpty() || throttle.canAdmit()));
+        if (overloaded && !ready.isEmpty()) {
+            flow.onHold(cursor.isBehind() ? Hold.EVENT_BACKLOG : Hold.WORK_BUDGET);
         }
     }
 
-    /**
-     * False if that link has nothing for a client of this shard, and may wait until the shard has to read. For the thread that has
-     * made the link.
-     */
-    public boolean isConcernedBy(Applied link) {
-        return concerns.include(link, this);
+    private void flush() {
+        events.beforeFlush();
+        outbox.flush(this::disconnect);
+        flow.afterFlush();
     }
 
-    /** The replica has extended the stream. */
-    public void onApplied() {
+    /** Returns true if the last burst left work undone. */
+    public boolean isOverloaded() {
+        return overloaded;
+    }
+
+    /** When to call {@link #onDeadline}, by the clock's nanoseconds; 0 if there is no need. */
+    public long deadlineNanos() {
+        if (overloaded || !events.departures().isEmpty()) {
+            return clock.nanos() | 1;
+        }
+        long ofWrites = submissions.deadlineNanos();
+        return ofWrites == 0 && ready.anyWaitsForMemory() ? (clock.nanos() + MEMORY_RETRY_NANOS) | 1 : ofWrites;
+    }
+
+    /** The deadline has passed, and the loop has polled its sockets. */
+    public void onDeadline() {
+        endOfBurst();
+        events.departures().removePortion();
+    }
+
+    /** Reports the active sessions to the replica. Call several times per session timeout. */
+    public void reportHeartbeats() {
+        Submission.Touched report = heartbeats.report(connections, handshakes.resumingSessions());
+        if (report != null) {
+            term.replica().submit(List.of(report));
+        }
+    }
+
+    /** Applies the settings that an operator can change. */
+    public void tune(ShardOptions options) {
+        handshakes.use(options);
+        throttle.use(options.throttle());
         endOfBurst();
     }
 
-    /**
-     * The connections are about to end: they are told all of the stream that is theirs, without a pause. The next term waits for this loop, so
-     * after a moment the busiest watchers are cut off, and the answers of the others come at once.
-     */
+    /** The server is stopping. It reads nothing more, and still answers what it has read. */
+    public void stopReading() {
+        flow.stop();
+        connections.forEach(connection -> connection.credit().setSuspended(true));
+    }
+
+    /** Delivers the rest of this term's stream. After {@link #FINISH_MS} the busiest watchers are disconnected, so that the others get their responses. */
     public void finishStream() {
-        long patientUntilMs = clock.nowMs() + FINISH_MS;
+        long deadlineMs = clock.nowMs() + FINISH_MS;
         do {
-            if (clock.nowMs() > patientUntilMs) {
-                events.cutOffBusiest();
+            if (clock.nowMs() > deadlineMs) {
+                events.disconnectBusiest();
             }
             endOfBurst();
         } while (cursor.isBehind());
     }
 
-    /** What needs no tree: so a loop that has only writes, and keeps up, neither waits for the replica nor keeps it waiting. */
-    private void workBeforeGate() {
-        if (!cursor.isBehind()) { // Else it goes on inside the gate, which slows the stream down.
-            cursor.advance(LINKS_BEFORE_GATE);
-        }
-        while (due.count() > 0 && !order.needsTree(due.peek()) && gate.isOpen()) {
-            order.drain(due.take(), false);
-        }
+    /** Closes all connections. Their sessions stay. */
+    public void closeAll() {
+        watches.clear(); // Removing millions of watches one connection at a time would delay the next term.
+        connections.forEach(outbox::closeAfterFlush);
+        flush();
     }
 
-    /** @param crowded whether the burst before has left work undone */
-    private void passGate(boolean crowded) {
-        budget.beginPassage();
-        gate.enter();
-        try {
-            cursor.advance(Integer.MAX_VALUE);
-            if (!gate.isOpen()) { // Asked last: the end of the term may have cut the stream short.
-                due.clear();
-                return;
+    private final class StreamListener implements StreamCursor.Listener {
+        @Override
+        public void onSessionOpened(SessionOpened session) {
+            Connection opened = handshakes.onDecision(session, cursor.batchZxid());
+            if (opened != null) {
+                decodeHeldFrames(opened);
             }
-            if (++passages % LONG_READ_PASSAGES == 0) {
-                serveLongReaders();
-            }
-            int round = due.count();
-            while (round-- > 0 && !budget.isPassageFull()) {
-                Connection connection = due.take();
-                if (connection.phase == Connection.Phase.KNOCKING) {
-                    open(connection);
-                } else if ((crowded || due.doesAnyWaitForRoom()) && hasLongReadDue(connection)) {
-                    due.addLongReader(connection);
-                    budget.walked(reads.takeSteps());
-                } else {
-                    order.drain(connection, true);
-                }
-            }
-            serveLongReaders();
-        } finally {
-            concerns.publish();
-            gate.leave();
         }
-    }
 
-    private void serveLongReaders() {
-        while (due.hasLongReaders() && !budget.isPassageFull() && !cursor.isBehind()) {
-            Connection reader = due.takeLongReader();
-            backlog.unblock(reader); // If it still has to wait, it is blocked again.
-            order.drain(reader, true);
-        }
-    }
-
-    private boolean hasLongReadDue(Connection connection) {
-        Pending next = connection.due();
-        return next != null && (Reads.setsManyWatches(next) || reads.mayBeLong(next));
-    }
-
-    private void open(Connection connection) {
-        Submission submission = handshakes.judge(connection);
-        if (submission != null) {
-            submissions.add(submission);
-            urgent = true;
-        }
-    }
-
-    /** What the stream means for the connections here. */
-    private final class Told implements StreamCursor.Listener {
         @Override
         public boolean hasReadsBefore(Answer answer) {
-            Pending write = (Pending) answer.origin();
-            return write.connection.shard == SessionShard.this && write.readsBefore != null;
+            return order.hasReadsBefore(answer);
         }
 
         @Override
         public void onReadsBefore(Answer answer) {
-            order.answerReadsBefore((Pending) answer.origin(), answer.outcome() == null);
-            concerns.publish(); // Before the next link is looked for: the replica has linked that, or will see this.
+            order.onReadsBefore(answer);
+            wakeFilter.publish(); // The reads may have set watches outside the tree lock.
         }
 
         @Override
         public void onAnswer(Answer answer) {
-            Pending pending = (Pending) answer.origin();
-            Connection connection = pending.connection;
-            if (connection.shard != SessionShard.this || pending.taken) {
-                return;
-            }
-            throttle.left(1); // Also if its reply has to wait behind a read that its client has no room for.
-            if (connection.gone) {
-                limitListener.replyStale();
-            } else {
-                order.onAnswer(pending, answer);
-                if (gathersWrites && connection.unanswered() == 0 && !connection.gone) {
-                    gathering.answered(connection, clock.nanos());
-                }
-                due.add(connection); // What waited behind it is due.
-            }
-        }
-
-        @Override
-        public void onOpened(SessionOpened session) {
-            Connection former = bySession.get(session.sessionId());
-            if (former != null && former != session.connection() && session.timeoutMs() > 0) {
-                outbox.end(former); // The session lives on another connection now.
-            }
-            if (!connections.contains(session.connection())) {
-                return;
-            }
-            Connection connection = (Connection) session.connection();
-            if (connection.phase != Connection.Phase.OPENING) {
-                return;
-            }
-            if (session.refused()) {
-                handshakes.refuse(connection);
-                return;
-            } else if (session.isElsewhere()) {
-                handshakes.turnAway(connection);
-                return;
-            }
-            handshakes.open(connection, session, cursor.lastZxid());
-            if (bySession.put(session.sessionId(), connection) == null) {
-                concerns.onSessionCame(session.sessionId());
-            }
-            backlog.read(connection);
-            takeHeld(connection);
+            order.onAnswer(answer);
         }
 
         @Override
         public void onSessionClosed(long sessionId) {
-            Connection connection = bySession.get(sessionId);
+            Connection connection = handshakes.connectionOf(sessionId);
             if (connection != null) {
-                connection.sessionEnded = true;
-                due.add(connection);
+                connection.onSessionEnded();
+                ready.add(connection);
             }
         }
 
         @Override
-        public void onPassed(Applied link) {
-            onAdvanced.accept(link);
+        public void onPassed(Applied batch) {
+            term.onPassed().accept(batch);
         }
     }
 
-    /** A step of a login that took longer is done. To be followed by {@link #endOfBurst}. */
-    public void onLogin(Connection connection, LoginStep result) {
-        if (connection.phase != Connection.Phase.LOGGING_IN) {
-            return; // It is gone.
-        }
-        intake.answerLogin(connection, result);
-        if (!connection.stalled && connection.phase == Connection.Phase.OPEN) {
-            backlog.read(connection);
-        }
-        takeHeld(connection);
+    // For the server's other parts.
+
+    /** The only part of a shard that another thread may use. */
+    public WakeFilter wakeFilter() {
+        return wakeFilter;
     }
 
-    private void takeHeld(Connection connection) {
-        while (connection.phase == Connection.Phase.OPEN && !connection.held.isEmpty()) {
-            if (intake.take(connection, new WireInput(connection.held.remove())) != null) {
-                outbox.end(connection);
-                return;
-            }
-        }
+    public FlowControl flow() {
+        return flow;
     }
 
-    void submit(Pending write) {
-        write.connection.inFlight.add(write);
-        Overtaking.onSubmitted(write);
-        submissions.add(new Submission.Write(write.write, write.connection));
+    public ShardServices services() {
+        return services;
     }
 
-    private void flush() {
-        events.beforeFlush();
-        outbox.flush(this::disconnected);
-        backlog.resumeAllUnder();
-    }
-
-    /** Reports the sessions that were heard since the last call. To be called several times per session timeout. */
-    public void reportTouched() {
-        Submission.Touched touched = signsOfLife.report(connections);
-        if (touched != null) {
-            replica.submit(List.of(touched));
-        }
-    }
-
-    /** Nothing new is read: what was taken is to be answered before the end. */
-    public void stopReading() {
-        backlog.stopReading();
-        signsOfLife.onDeaf();
-        connections.forEach(connection -> connection.link.wantFrames(false));
-    }
-
-    /** Ends all connections; their sessions stay. */
-    public void closeAll() {
-        watches.clear(); // One by one, millions would keep the next term waiting.
-        outbox.endAll(connections);
-        flush();
-    }
-
-    /** The connection that a session has here; null if it has none. */
-    public Connection connectionOf(long sessionId) {
-        return bySession.get(sessionId);
-    }
-
-    /** Ends a session as its client would. */
-    public void closeSession(Connection connection) {
-        WriteRequest close =
-                new WriteRequest(null, connection.sessionId, 0, OpCode.CLOSE_SESSION, null, connection.identities);
-        replica.submit(List.of(new Submission.Write(close, connection)));
+    /** The requests that wait at the throttle, including those of closed connections. */
+    public int throttled() {
+        return throttle.queued();
     }
 
     public Collection<Connection> connections() {
         return Collections.unmodifiableCollection(connections);
     }
 
-    /** Without those of connections that are gone, which may take its time. */
+    /** Returns null if the session has no connection here. */
+    public Connection connectionOf(long sessionId) {
+        return handshakes.connectionOf(sessionId);
+    }
+
+    /** Closes a session for an operator, as its client would. */
+    public void closeSession(Connection connection) {
+        WriteRequest close =
+                new WriteRequest(null, connection.sessionId(), 0, OpCode.CLOSE_SESSION, null, connection.identities());
+        term.replica().submit(List.of(new Submission.Write(close, connection.id())));
+    }
+
+    /** Removes the watches of closed connections first, which can take long. */
     public WatchTable<Connection> watches() {
-        departures.removeAll();
+        events.departures().removeAll();
         return watches;
     }
 
-    /** At once: watches of connections that have just gone may count. */
+    /** May include the watches of connections that have just closed. */
     public int watchCount() {
         return watches.watchCount();
-    }
-
-    public int outstanding() {
-        return backlog.outstanding();
-    }
-
-    /** Connections that are not read until this server has answered more. */
-    public int stalled() {
-        return backlog.stalled();
-    }
-
-    /** How many requests of one connection may be given in a row, although it stalls at the first. */
-    public int excessOfEach() {
-        return backlog.excessOfEach();
-    }
-
-    /** For what the transport counts. */
-    public ShardMeter meter() {
-        return meter;
-    }
-
-    /** Requests that wait at the throttle, also those of connections that are gone. */
-    public int throttled() {
-        return throttle.queued();
-    }
-
-    /** A limit on connections has closed one before it came here. */
-    public void onConnectionRefused() {
-        limitListener.connectionRefused();
     }
 }

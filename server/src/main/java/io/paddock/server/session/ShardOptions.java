@@ -1,37 +1,28 @@
 package io.paddock.server.session;
 
+import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
+import io.paddock.server.session.pipeline.ResponseLimits;
+import io.paddock.server.session.pipeline.ServingMode;
+
 /**
- * @param sessionTimeoutMsMin lower bound for negotiated timeouts
- * @param sessionTimeoutMsMax upper bound
- * @param outstandingMax unanswered requests with a positive xid of this shard above which a connection that has one is
- *     read no further
- * @param replicaSyncs the replica is asked for each sync: others may know of more. Alone, this server knows all
- * @param gathersWrites writes wait a moment for those of clients that will ask at once: where a batch is dear
- * @param readOnly there is no quorum: only clients that are content with that are taken, and nothing is changed
+ * The settings of a shard. An operator can change the session timeouts and the throttle of a running server.
+ *
+ * @param localSessions sessions opened here may be known only to this server
+ * @param batchesWrites writes may wait briefly for those of other clients
+ * @param eagerAclCheck the shard refuses a write that the tree's ACLs forbid, without a transaction
  */
 public record ShardOptions(
         int sessionTimeoutMsMin,
         int sessionTimeoutMsMax,
-        int outstandingMax,
-        ShardLimits limits,
-        boolean replicaSyncs,
-        boolean gathersWrites,
-        boolean readOnly) {
-
-    /** Without the limits that an operator turns on. */
-    public ShardOptions(int sessionTimeoutMsMin, int sessionTimeoutMsMax, int outstandingMax) {
-        this(sessionTimeoutMsMin, sessionTimeoutMsMax, outstandingMax, ShardLimits.NONE);
-    }
-
-    /** Of a server that is alone. */
-    public ShardOptions(int sessionTimeoutMsMin, int sessionTimeoutMsMax, int outstandingMax, ShardLimits limits) {
-        this(sessionTimeoutMsMin, sessionTimeoutMsMax, outstandingMax, limits, false, false, false);
-    }
-
-    /** The same, of a server without a quorum. */
-    public ShardOptions asReadOnly() {
-        return new ShardOptions(sessionTimeoutMsMin, sessionTimeoutMsMax, outstandingMax, limits, false, false, true);
-    }
+        ServingMode mode,
+        boolean localSessions,
+        boolean batchesWrites,
+        boolean eagerAclCheck,
+        Admission admission,
+        RequestThrottleOptions throttle,
+        FlowLimits flow,
+        ResponseLimits responses) {
 
     int negotiate(int wantedMs) {
         return Math.min(Math.max(wantedMs, sessionTimeoutMsMin), sessionTimeoutMsMax);

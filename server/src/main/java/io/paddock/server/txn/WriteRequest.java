@@ -18,8 +18,5 @@ public record WriteRequest(
         Origin origin, long sessionId, int cxid, OpCode type, ClientRequest body, List<AuthId> identities) {
 
     /** Marks the objects that may stand behind a request: the replica hands them back and knows nothing of them. */
-    public interface Origin {
-        /** The transaction of its request is the next that the tree will show. Called by the replica, behind the gate. */
-        default void beforeApplied() {}
-    }
+    public interface Origin {}
 }

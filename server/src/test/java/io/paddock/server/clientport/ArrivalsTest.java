@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
 import io.paddock.server.auth.ClientLogins;
-import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.session.SilentMeter;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +29,6 @@ class ArrivalsTest {
     private final CompletableFuture<Integer> acceptedInATurn = new CompletableFuture<>();
     private final ClientPort port = new ClientPort(
             new ClientPortOptions(1_000, 60_000, 0, 0, CLIENTS + 1, 1, false),
-            JvmMemory.budget(1),
             SilentMeter::new,
             new ClientPortBench.Words(),
             ClientLogins.NONE,

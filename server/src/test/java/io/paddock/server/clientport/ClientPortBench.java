@@ -17,17 +17,19 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.session.EverybodyMay;
-import io.paddock.server.session.ReadGate;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.ShardClock;
-import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.ShardSettings;
 import io.paddock.server.session.SilentMeter;
+import io.paddock.server.session.Term;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import java.net.InetAddress;
@@ -142,23 +144,20 @@ final class ClientPortBench implements AfterEachCallback {
             ReplicaListener.NONE,
             Beginning.at(0, 0));
     final List<Submission> submitted = new ArrayList<>();
-    final SessionShard shard = new SessionShard(
-            tree,
-            new Open(),
-            submitted::addAll,
-            rules,
-            new EverybodyMay(),
-            new ShardOptions(2000, 20_000, 1000),
-            new Still(),
-            replica.tail(),
-            1,
-            new SilentMeter());
+    final OutboundLimit outbound = new OutboundLimit(UNTAKEN_BYTES_MAX, 2 * UNTAKEN_BYTES_MAX);
+    final SessionShard shard = new ShardSettings()
+            .outbound(outbound)
+            .shard(
+                    new Term(tree, new Open(), submitted::addAll, replica.tail(), batch -> {}),
+                    rules,
+                    new EverybodyMay(),
+                    new Still(),
+                    new SilentMeter());
     final Words words = new Words();
     private final List<Throwable> failures = new ArrayList<>();
     final ConnectionLimits limits = new ConnectionLimits(2, 3);
-    final UntakenOutput untaken = new UntakenOutput(UNTAKEN_BYTES_MAX, 2 * UNTAKEN_BYTES_MAX);
     final LoopServices loop =
-            new LoopServices(new SilentMeter(), ImmediateEventExecutor.INSTANCE, limits, untaken, words, failures::add);
+            new LoopServices(new SilentMeter(), ImmediateEventExecutor.INSTANCE, limits, words, failures::add);
     private final List<EmbeddedChannel> channels = new ArrayList<>();
 
     ClientPortBench() {
@@ -178,7 +177,7 @@ final class ClientPortBench implements AfterEachCallback {
             byte[] ip = InetAddress.getByName(address).getAddress();
             ClientChannel channel = new ClientChannel(new InetSocketAddress(InetAddress.getByAddress(ip), 4711));
             channel.pipeline()
-                    .addLast(new FrameHandler(
+                    .addLast(new AdmissionHandler(
                             loop,
                             limits,
                             new ClientPortOptions(FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true),
@@ -226,7 +225,7 @@ final class ClientPortBench implements AfterEachCallback {
             }
             replica.onLogSynced(appended);
             replica.applyCommitted();
-            shard.onApplied();
+            shard.endOfBurst();
         }
     }
 
@@ -291,7 +290,8 @@ final class ClientPortBench implements AfterEachCallback {
         channels.forEach(EmbeddedChannel::finishAndReleaseAll);
         assertThat(failures).isEmpty();
         assertThat(limits.total()).isZero();
-        assertThat(untaken.bytes()).isZero();
+        assertThat(outbound.backlogBytes()).isZero();
+        assertThat(outbound.queuedBytes()).isZero();
         assertThat(shard.connections()).isEmpty();
     }
 }

@@ -127,7 +127,7 @@ class WordsOnTheClientPortTest {
         ClientPortBench.ClientChannel channel =
                 askedWithoutRoom(List.of("one", "two").iterator());
 
-        channel.pipeline().get(FrameHandler.class).close();
+        port.shard.closeAll();
         channel.take(Long.MAX_VALUE);
         pass(channel, 1);
 

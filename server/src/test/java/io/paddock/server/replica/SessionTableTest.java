@@ -125,22 +125,4 @@ class SessionTableTest {
         assertThat(table.expired(49_999, 100)).containsExactly(1L);
         assertThat(table.expired(51_000, 100)).containsExactly(1L, 2L);
     }
-
-    @Test
-    void anOwnerIsKnownByItsTokenAndNotKept() {
-        Object token = new Object();
-        table.add(1, 2000, withToken(token), 0);
-
-        assertThat(table.takeOrIsOwnedBy(1, withToken(token))).isTrue();
-        assertThat(table.takeOrIsOwnedBy(1, withToken(new Object()))).isFalse();
-    }
-
-    private static ClientConnection withToken(Object token) {
-        return new ClientConnection() {
-            @Override
-            public Object token() {
-                return token;
-            }
-        };
-    }
 }

@@ -20,6 +20,8 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +31,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /** One client of a {@link ShardBench}: sends frames, and reads what its shard has sent. */
-final class Client implements ClientLink {
+final class Client extends MemoryLink {
 
     /** What the last reply to setWatches2 had behind it; -1 if there was nothing. */
     int nothingMissed = -1;
@@ -83,9 +85,9 @@ final class Client implements ClientLink {
     public void flush() {
         WireInput in = new WireInput(buffered.toByteArray());
         buffered.clear();
+        bench.onFlushed.run();
         while (in.remaining() > 0) {
             byte[] frame = in.buffer();
-            bench.sentBytes += frame.length;
             if (greeted) {
                 frames.add(frame(new WireInput(frame)));
             } else {
@@ -122,22 +124,6 @@ final class Client implements ClientLink {
     @Override
     public LoginStep login(byte[] token, List<AuthId> identities) {
         return logins.apply(token, identities);
-    }
-
-    @Override
-    public boolean hasRoomForLongReply() {
-        bench.looksForRoom++;
-        return bench.hasRoomForLongReplies && bench.sentBytes <= bench.roomUpToSentBytes;
-    }
-
-    @Override
-    public boolean hasRoomForBurst() {
-        return bench.hasRoomForBursts;
-    }
-
-    @Override
-    public boolean tookOutput() {
-        return false;
     }
 
     @Override
@@ -225,7 +211,7 @@ final class Client implements ClientLink {
     }
 
     void disconnect() {
-        shard.disconnected(connection);
+        shard.onClosed(connection);
         closed = true;
     }
 

@@ -279,7 +279,7 @@ class ConnectTest {
         for (int i = 0; i < 60; i++) {
             bench.publish();
             bench.nowMs += 250;
-            bench.shard.reportTouched();
+            bench.shard.reportHeartbeats();
             bench.deliver();
             bench.replica.onTick();
         }

@@ -19,15 +19,7 @@ class EagerAclCheckTest {
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, AuthId.ANYONE));
     private static final List<Acl> NOT_WRITABLE = List.of(new Acl(Acl.ALL & ~Acl.WRITE, AuthId.ANYONE));
 
-    private final HandDrivenShard server = new HandDrivenShard(
-            1000,
-            new ShardLimits(
-                    Admission.OPEN,
-                    LargeRequests.UNLIMITED,
-                    RequestThrottleOptions.OFF,
-                    true,
-                    Integer.MAX_VALUE,
-                    LimitListener.NOBODY));
+    private final HandDrivenShard server = new HandDrivenShard(new ShardSettings().eagerAclCheck(true));
     private final HandDrivenClient client = server.client();
 
     @Test
@@ -45,7 +37,7 @@ class EagerAclCheckTest {
                         new ReplyHeader(3, 0, ErrorCode.NO_AUTH),
                         new ReplyHeader(4, 0, ErrorCode.INVALID_ACL));
         assertThat(server.lastAppended()).isEqualTo(zxid);
-        assertThat(server.shard.outstanding()).isZero();
+        assertThat(server.shard.flow().outstanding()).isZero();
     }
 
     @Test

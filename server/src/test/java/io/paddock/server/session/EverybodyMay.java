@@ -1,6 +1,7 @@
 package io.paddock.server.session;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.session.pipeline.Authenticator;
 import java.util.List;
 
 /** Knows no scheme, and lets everybody send requests, as a server without any configuration does. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.SetWatches;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.session.notify.Departures;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Many clients with many watches each, which come and go at once. */
 class FleetTest {
     private static final int PATHS = 3_000;
-    private static final int CLIENTS = 2 * ReadBudget.BURST_PASSAGES * ReadBudget.PASSAGE_STEPS / PATHS + 20;
+    private static final int CLIENTS = 2 * WorkBudget.BURST_HOLDS * WorkBudget.HOLD_STEPS / PATHS + 20;
     private static final List<Path> MISSING =
             IntStream.range(0, PATHS).mapToObj(i -> Path.of("/missing" + i)).toList();
     private static final SetWatches ALL =
@@ -56,14 +58,14 @@ class FleetTest {
     @Test
     void onlyWhoHasMissedMuchWaitsForRoom() {
         MISSING.forEach(path -> other.ok(Client.create(path.toString())));
-        bench.hasRoomForLongReplies = false;
+        bench.outbound.exhaust();
         fleet.get(0).send(missedBelow(Path.ROOT));
         fleet.get(1).send(missedBelow(MISSING.get(7)));
         bench.shard.endOfBurst();
         assertThat(fleet.get(0).takenFrames()).isEmpty();
         assertThat(fleet.get(1).takenFrames()).as("the event and the reply").hasSize(2);
 
-        bench.hasRoomForLongReplies = true;
+        bench.outbound.free();
         finish();
         assertThat(fleet.get(0).takenFrames()).hasSize(PATHS + 1);
     }
@@ -74,7 +76,7 @@ class FleetTest {
         other.ok(ALL);
 
         fleet.forEach(Client::disconnect);
-        bench.shard.onDue();
+        bench.shard.onDeadline();
         assertThat(bench.shard.watchCount()).isGreaterThan(CLIENTS * PATHS - 2 * Departures.PORTION_PATHS);
         other.send(Client.create("/missing7"));
         bench.settle();
@@ -92,7 +94,7 @@ class FleetTest {
             List<Client> some = fleet.subList(first, first + atOnce);
             some.forEach(each -> each.ok(ALL));
             some.forEach(Client::disconnect);
-            bench.shard.onDue();
+            bench.shard.onDeadline();
             assertThat(bench.shard.watchCount()).isLessThan(atOnce * PATHS);
         }
     }
@@ -102,12 +104,12 @@ class FleetTest {
         fleet.forEach(each -> each.ok(ALL));
         fleet.forEach(Client::disconnect);
         assertThat(bench.shard.watches().watchCount()).isZero();
-        assertThat(bench.shard.callAtNanos()).isZero();
+        assertThat(bench.shard.deadlineNanos()).isZero();
     }
 
     private void finish() {
-        while (bench.shard.callAtNanos() != 0) {
-            bench.shard.onDue();
+        while (bench.shard.deadlineNanos() != 0) {
+            bench.shard.onDeadline();
         }
     }
 

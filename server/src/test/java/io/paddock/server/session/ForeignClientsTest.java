@@ -25,17 +25,17 @@ class ForeignClientsTest {
         client.send(new CloseSession());
         client.endBurst();
 
-        bench.shard.onLeaving(client.connection);
+        bench.shard.onEndOfInput(client.connection);
         client.disconnect();
 
-        assertThat(bench.shard.callAtNanos())
+        assertThat(bench.shard.deadlineNanos())
                 .as("nothing else may wake the loop")
                 .isNotZero();
-        bench.shard.onDue();
+        bench.shard.onDeadline();
         bench.settle();
         assertThat(bench.tree.sessions()).doesNotContainKey(client.session);
-        assertThat(bench.shard.outstanding()).isZero();
-        assertThat(bench.shard.callAtNanos()).isZero();
+        assertThat(bench.shard.flow().outstanding()).isZero();
+        assertThat(bench.shard.deadlineNanos()).isZero();
     }
 
     /** As Finagle's does. */
@@ -75,15 +75,17 @@ class ForeignClientsTest {
     /** A program closes its client behind asynchronous writes. The end of a local session needs no quorum, and would be there first. */
     @Test
     void whereSessionsMayBeLocalTheirEndWaitsForTheAnswersBeforeIt() {
-        bench.shard.expectLocalSessions();
-        client.send(1, Client.create("/a"));
-        client.send(2, new CloseSession());
-        client.endBurst();
-        assertThat(bench.submitted).hasSize(1);
+        ShardBench local = new ShardBench(new ShardSettings().localSessions(true));
+        Client closing = local.connected();
 
-        bench.settle();
-        assertThat(client.taken()).containsExactly("1:OK", "2:OK");
-        assertThat(bench.tree.sessions()).doesNotContainKey(client.session);
+        closing.send(1, Client.create("/a"));
+        closing.send(2, new CloseSession());
+        closing.endBurst();
+        assertThat(local.submitted).hasSize(1);
+
+        local.settle();
+        assertThat(closing.taken()).containsExactly("1:OK", "2:OK");
+        assertThat(local.tree.sessions()).doesNotContainKey(closing.session);
     }
 
     @Test

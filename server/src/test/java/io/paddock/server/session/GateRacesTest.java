@@ -48,11 +48,11 @@ class GateRacesTest {
         bench.sync();
 
         AtomicInteger links = new AtomicInteger();
-        bench.shard.reportCursorTo(reached -> {
+        bench.onPassed = () -> {
             if (!bench.gate.isEntered() && links.incrementAndGet() < 1_000) {
                 bench.sync();
             }
-        });
+        };
         int before = bench.gate.passages;
         bench.publish();
 

@@ -6,12 +6,14 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /** The far end of a connection to a {@link HandDrivenShard}: what it was sent, and whether it is still read. */
-final class HandDrivenClient implements ClientLink {
+final class HandDrivenClient extends MemoryLink {
 
     final List<byte[]> frames = new ArrayList<>();
     private final HandDrivenShard server;
@@ -42,7 +44,7 @@ final class HandDrivenClient implements ClientLink {
     /** The client ends the connection. */
     void disconnect() {
         closed = true;
-        server.shard.disconnected(connection);
+        server.shard.onClosed(connection);
     }
 
     /** The headers of the replies since the last question. */
@@ -85,11 +87,6 @@ final class HandDrivenClient implements ClientLink {
     @Override
     public LoginStep login(byte[] token, List<AuthId> identities) {
         return new LoginStep(ErrorCode.OK, null, identities);
-    }
-
-    @Override
-    public boolean tookOutput() {
-        return false;
     }
 
     @Override

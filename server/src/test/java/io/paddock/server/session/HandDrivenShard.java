@@ -15,6 +15,9 @@ import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.pipeline.Authenticator;
+import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import java.util.List;
@@ -33,7 +36,7 @@ final class HandDrivenShard implements Submission.Port, ReadGate, ShardClock {
     private long nowMs = 1_000;
     private long lastAppended;
 
-    HandDrivenShard(int outstandingMax, ShardLimits limits) {
+    HandDrivenShard(ShardSettings settings) {
         AccessRules rules = new AccessRules(AuthOptions.DEFAULT);
         replica = Replica.alone(
                 tree,
@@ -43,17 +46,14 @@ final class HandDrivenShard implements Submission.Port, ReadGate, ShardClock {
                 proposal -> lastAppended = proposal.zxid(),
                 ReplicaListener.NONE,
                 Beginning.at(nowMs, nowMs));
-        shard = new SessionShard(
-                tree,
-                this,
-                this,
-                rules,
-                new Packets(new AuthPackets(AuthOptions.DEFAULT)),
-                new ShardOptions(TIMEOUT_MS, TIMEOUT_MS, outstandingMax, limits),
-                this,
-                replica.tail(),
-                1,
-                new SilentMeter());
+        shard = settings.timeoutMsMin(TIMEOUT_MS)
+                .timeoutMsMax(TIMEOUT_MS)
+                .shard(
+                        new Term(tree, this, this, replica.tail(), batch -> {}),
+                        rules,
+                        new Packets(new AuthPackets(AuthOptions.DEFAULT)),
+                        this,
+                        new SilentMeter());
     }
 
     private record Packets(AuthPackets packets) implements Authenticator {
@@ -122,7 +122,7 @@ final class HandDrivenShard implements Submission.Port, ReadGate, ShardClock {
         if (replica.hasNews()) {
             replica.applyCommitted();
         }
-        shard.onApplied();
+        shard.endOfBurst();
     }
 
     void pass(long ms) {

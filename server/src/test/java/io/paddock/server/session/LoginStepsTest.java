@@ -9,6 +9,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.Sasl;
 import io.paddock.common.protocol.ServerReply.SaslReply;
 import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.session.connection.LoginStep;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,10 +61,10 @@ class LoginStepsTest {
         assertThat(client.taken()).isEmpty();
         assertThat(client.read).isFalse();
 
-        bench.shard.onLogin(client.connection, success(client.connection.identities));
+        bench.shard.onSaslResult(client.connection, success(client.connection.identities()));
         bench.settle();
         assertThat(client.taken()).containsExactly("1:OK", "2:OK");
-        bench.shard.onLogin(client.connection, new LoginStep(ErrorCode.OK, null, client.connection.identities));
+        bench.shard.onSaslResult(client.connection, new LoginStep(ErrorCode.OK, null, client.connection.identities()));
         bench.settle();
         assertThat(client.taken()).containsExactly("3:OK", "4:OK");
         assertThat(client.read).isTrue();
@@ -89,7 +90,7 @@ class LoginStepsTest {
         loginsTakeLong();
         client.send(1, token("bob"));
         client.disconnect();
-        bench.shard.onLogin(client.connection, success(List.of()));
+        bench.shard.onSaslResult(client.connection, success(List.of()));
         bench.settle();
         assertThat(client.taken()).isEmpty();
     }

@@ -15,7 +15,11 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
+import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.session.notify.Departures;
+import io.paddock.server.session.notify.WatchDelivery;
+import io.paddock.server.session.pipeline.StreamCursor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,20 +34,10 @@ class LongBurstsTest {
     private static final String LONG = "/busy/" + "x".repeat(20_000);
 
     private static final int WATCHERS = 4;
-    private static final int CHANGES_PER_FLUSH = Events.FLUSH_BYTES / WATCHERS / LONG.length() + 1;
+    private static final int CHANGES_PER_FLUSH = WatchDelivery.FLUSH_BYTES / WATCHERS / LONG.length() + 1;
 
     private final RecordedLimits heard = new RecordedLimits();
-    private final ShardBench bench = new ShardBench(new ShardOptions(
-            2000,
-            20_000,
-            1000,
-            new ShardLimits(
-                    Admission.OPEN,
-                    LargeRequests.UNLIMITED,
-                    RequestThrottleOptions.OFF,
-                    false,
-                    Integer.MAX_VALUE,
-                    heard)));
+    private final ShardBench bench = new ShardBench(new ShardSettings().listener(heard));
     private final Client writer = bench.client(bench.addShard()).connect();
     private final Client reader = bench.connected();
     private final List<Client> watchers = new ArrayList<>();
@@ -62,13 +56,13 @@ class LongBurstsTest {
         int changes = 90;
         carryOut(new Multi(Collections.nCopies(changes, setData(LONG, "new"))));
 
-        bench.shard.onApplied();
+        bench.shard.endOfBurst();
         assertThat(watchers).allSatisfy(each -> assertThat(each.takenFrames()).hasSize(CHANGES_PER_FLUSH));
-        assertThat(bench.shard.callAtNanos()).isNotZero();
+        assertThat(bench.shard.deadlineNanos()).isNotZero();
 
         bench.shard.endOfBurst();
         assertThat(watchers).allSatisfy(each -> assertThat(each.takenFrames()).hasSize(changes - CHANGES_PER_FLUSH));
-        assertThat(bench.shard.callAtNanos()).isZero();
+        assertThat(bench.shard.deadlineNanos()).isZero();
     }
 
     @Test
@@ -117,7 +111,7 @@ class LongBurstsTest {
         watcher.endBurst();
         apply();
 
-        bench.shard.onApplied();
+        bench.shard.endOfBurst();
         assertThat(watcher.closed).isFalse();
         finish();
 
@@ -153,13 +147,13 @@ class LongBurstsTest {
         reader.send(new CloseSession());
         reader.endBurst();
 
-        bench.shard.onLeaving(reader.connection);
+        bench.shard.onEndOfInput(reader.connection);
         reader.disconnect();
         finish();
         bench.settle();
 
         assertThat(bench.tree.sessions()).doesNotContainKey(reader.session);
-        assertThat(bench.shard.outstanding()).isZero();
+        assertThat(bench.shard.flow().outstanding()).isZero();
     }
 
     @Test
@@ -193,7 +187,7 @@ class LongBurstsTest {
         writer.ok(Client.create("/quiet"));
         Client modest = watching("/quiet");
         change(CHANGES_PER_FLUSH + 1);
-        bench.shard.onApplied();
+        bench.shard.endOfBurst();
         carryOut(setData("/quiet", "new"));
         // Each weighs its path twice: as a change, and as a request.
         change((int) (StreamCursor.AHEAD_BYTES_MAX / LONG.length() / 2) + 1);
@@ -219,7 +213,7 @@ class LongBurstsTest {
         Client modest = watching("/quiet");
         watchers.forEach(Client::disconnect);
         change(CHANGES_PER_FLUSH + 1);
-        bench.shard.onApplied();
+        bench.shard.endOfBurst();
         carryOut(setData("/quiet", "new"));
         change((int) (StreamCursor.AHEAD_BYTES_MAX / LONG.length() / 2) + 1);
 
@@ -232,7 +226,7 @@ class LongBurstsTest {
     @Test
     void theyAreCutOffWhenReadsHaveWaitedTooLong() {
         change(5 * CHANGES_PER_FLUSH);
-        bench.shard.onApplied();
+        bench.shard.endOfBurst();
         bench.nowMs += StreamCursor.BEHIND_MS_MAX;
         bench.shard.endOfBurst();
         assertThat(watchers).noneMatch(each -> each.closed);
@@ -247,7 +241,7 @@ class LongBurstsTest {
     void floodsThatPassCutNobodyOffHoweverManyThereAre() {
         for (int flood = 0; flood < 10; flood++) {
             change(CHANGES_PER_FLUSH + 1);
-            bench.shard.onApplied();
+            bench.shard.endOfBurst();
             change(2 * CHANGES_PER_FLUSH);
             finish();
             watchers.forEach(Client::takenFrames);
@@ -260,24 +254,24 @@ class LongBurstsTest {
     @Test
     void costlyReadsWithShortRepliesLetOthersIn() {
         Client owner = bench.connected();
-        owner.ok(new Multi(IntStream.range(0, ReadBudget.PASSAGE_STEPS)
+        owner.ok(new Multi(IntStream.range(0, WorkBudget.HOLD_STEPS)
                 .<ClientRequest>mapToObj(i -> Client.create("/" + i, CreateMode.EPHEMERAL.flags()))
                 .toList()));
-        for (int i = 0; i < 3 * ReadBudget.BURST_PASSAGES; i++) {
+        for (int i = 0; i < 3 * WorkBudget.BURST_HOLDS; i++) {
             owner.send(new GetEphemerals(Path.of("/none")));
         }
 
         int before = bench.gate.passages;
         bench.shard.endOfBurst();
-        assertThat(bench.gate.passages - before).isEqualTo(ReadBudget.BURST_PASSAGES);
-        assertThat(owner.takenFrames()).hasSize(ReadBudget.BURST_PASSAGES);
+        assertThat(bench.gate.passages - before).isEqualTo(WorkBudget.BURST_HOLDS);
+        assertThat(owner.takenFrames()).hasSize(WorkBudget.BURST_HOLDS);
 
         reader.send(getData("/busy"));
         bench.shard.endOfBurst();
         assertThat(reader.takenFrames()).hasSize(1);
 
         finish();
-        assertThat(owner.takenFrames()).hasSize(2 * ReadBudget.BURST_PASSAGES);
+        assertThat(owner.takenFrames()).hasSize(2 * WorkBudget.BURST_HOLDS);
     }
 
     @Test
@@ -287,10 +281,10 @@ class LongBurstsTest {
         }
         reader.endBurst();
         assertThat(reader.read).isFalse();
-        bench.shard.reportTouched();
+        bench.shard.reportHeartbeats();
         bench.submitted.clear();
 
-        bench.shard.reportTouched();
+        bench.shard.reportHeartbeats();
 
         assertThat(bench.submitted)
                 .singleElement()
@@ -332,7 +326,7 @@ class LongBurstsTest {
     /** As the loop does. */
     private void finish() {
         do {
-            bench.shard.onDue();
-        } while (bench.shard.callAtNanos() != 0);
+            bench.shard.onDeadline();
+        } while (bench.shard.deadlineNanos() != 0);
     }
 }

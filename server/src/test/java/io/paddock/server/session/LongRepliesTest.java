@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.ServerReply;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.Outbox;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Replies of hundreds of kilobytes: the arrays that they take, and how long they keep the gate. */
 class LongRepliesTest {
 
-    private final ShardBench bench = new ShardBench();
+    private final RecordedLimits heard = new RecordedLimits();
+    private final ShardBench bench = new ShardBench(new ShardSettings().listener(heard));
 
     @Test
     void clientsThatTakeTurnsShareOneArray() {
@@ -53,10 +57,10 @@ class LongRepliesTest {
     void anArrayBeyondTheLimitIsNotKept() {
         Outbox outbox = new Outbox();
         Connection connection = bench.connected().connection;
-        outbox.of(connection).raw(new byte[Outbox.SPARE_BYTES_MAX + 1]).clear();
+        outbox.of(connection).buffer().raw(new byte[Outbox.SPARE_BYTES_MAX + 1]).clear();
         outbox.flush(ended -> {});
 
-        assertThat(outbox.of(connection).array().length).isLessThan(1000);
+        assertThat(outbox.of(connection).buffer().array().length).isLessThan(1000);
     }
 
     @Test
@@ -66,11 +70,12 @@ class LongRepliesTest {
         for (int i = 0; i < 30; i++) {
             connections.add(bench.connected().connection);
         }
-        connections.forEach(each -> outbox.of(each).raw(new byte[200_000]).clear());
+        connections.forEach(
+                each -> outbox.of(each).buffer().raw(new byte[200_000]).clear());
         outbox.flush(ended -> {});
 
         int bytes = connections.stream()
-                .mapToInt(each -> outbox.of(each).array().length)
+                .mapToInt(each -> outbox.of(each).buffer().array().length)
                 .sum();
         assertThat(bytes).isBetween(Outbox.SPARE_BYTES_MAX / 2, Outbox.SPARE_BYTES_MAX + 30 * 1000);
     }
@@ -103,38 +108,41 @@ class LongRepliesTest {
     void whileTooManyOfThemAreUntakenFurtherOnesWaitAndShortOnesDoNot() {
         Client waits = reader("/long", 100_000);
         Client passes = reader("/short", 100);
-        bench.hasRoomForLongReplies = false;
+        bench.outbound.exhaust();
 
         waits.send(Client.getData("/long"));
         waits.send(Client.getData("/short"));
         passes.ok(Client.getData("/short"));
         assertThat(waits.takenFrames()).isEmpty();
-        assertThat(bench.shard.callAtNanos()).isNotZero();
+        assertThat(bench.shard.deadlineNanos()).isNotZero();
 
-        bench.hasRoomForLongReplies = true;
+        bench.outbound.free();
         bench.shard.endOfBurst();
         assertThat(waits.takenFrames()).hasSize(2);
-        assertThat(bench.shard.callAtNanos()).isZero();
+        assertThat(bench.shard.deadlineNanos()).isZero();
     }
 
     @Test
     void roomForOneGoesToTheOldestAndWakesNoOther() {
         Client newcomer = reader("/long", 300_000);
         List<Client> herd = Stream.generate(bench::connected).limit(100).toList();
-        bench.roomUpToSentBytes = 0;
+        bench.outbound.exhaust();
+        bench.onFlushed = bench.outbound::exhaust;
         herd.forEach(each -> each.send(Client.getData("/long")));
         bench.shard.endOfBurst();
         newcomer.send(Client.getData("/long"));
 
         for (Client oldest : herd) {
             assertThat(oldest.takenFrames()).isEmpty();
-            bench.roomUpToSentBytes = bench.sentBytes;
-            bench.looksForRoom = 0;
-            bench.shard.onDue();
+            bench.outbound.free();
+            bench.shard.onDeadline();
             assertThat(oldest.takenFrames()).hasSize(1);
-            assertThat(bench.looksForRoom).isLessThan(20);
         }
         assertThat(newcomer.takenFrames()).isEmpty();
+        assertThat(heard.holds)
+                .as("a reader that was woken in vain would wait again")
+                .containsOnly(Hold.OUTPUT_MEMORY)
+                .hasSizeLessThanOrEqualTo(herd.size() + 1);
     }
 
     @Test
@@ -145,11 +153,11 @@ class LongRepliesTest {
             each.send(Client.getData("/long"));
             bench.shard.amidBurst();
         }
-        assertThat(bench.shard.isPaused()).isTrue();
+        assertThat(bench.shard.isOverloaded()).isTrue();
 
         bench.shard.endOfBurst();
-        bench.shard.onDue();
-        assertThat(bench.shard.isPaused()).isFalse();
+        bench.shard.onDeadline();
+        assertThat(bench.shard.isOverloaded()).isFalse();
     }
 
     @Test
@@ -168,7 +176,7 @@ class LongRepliesTest {
 
         assertThat(idle.takenFrames()).hasSize(1);
         assertThat(herd.get(herd.size() - 1).takenFrames()).isEmpty();
-        while (bench.shard.isPaused()) {
+        while (bench.shard.isOverloaded()) {
             bench.shard.endOfBurst();
         }
         assertThat(herd).allMatch(each -> each.takenFrames().size() == 1);
@@ -186,7 +194,7 @@ class LongRepliesTest {
         patient.send(Client.getData("/long"));
         bench.shard.endOfBurst();
 
-        assertThat(bench.shard.isPaused()).isTrue();
+        assertThat(bench.shard.isOverloaded()).isTrue();
         assertThat(patient.takenFrames()).hasSize(1);
     }
 

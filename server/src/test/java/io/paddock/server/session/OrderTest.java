@@ -351,7 +351,7 @@ class OrderTest {
 
     @Test
     void aboveTheLimitOfOutstandingRequestsAConnectionThatHasOneIsReadNoFurther() {
-        ShardBench narrow = new ShardBench(new ShardOptions(2000, 20_000, 3));
+        ShardBench narrow = new ShardBench(new ShardSettings().outstandingMax(3));
         Client one = narrow.connected();
         Client two = narrow.connected();
         Client three = narrow.connected();
@@ -370,7 +370,7 @@ class OrderTest {
         narrow.settle();
         assertThat(two.read).isTrue();
         assertThat(three.read).isTrue();
-        assertThat(narrow.shard.outstanding()).isZero();
+        assertThat(narrow.shard.flow().outstanding()).isZero();
     }
 
     @Test
@@ -379,9 +379,9 @@ class OrderTest {
         client.send(2, getData("/a"));
         client.endBurst();
         client.disconnect();
-        assertThat(bench.shard.outstanding()).isZero();
+        assertThat(bench.shard.flow().outstanding()).isZero();
         bench.settle();
-        assertThat(bench.shard.outstanding()).isZero();
+        assertThat(bench.shard.flow().outstanding()).isZero();
         assertThat(client.taken()).isEmpty();
         assertThat(bench.tree.find(Path.of("/a"))).isNotNegative();
     }
@@ -420,6 +420,6 @@ class OrderTest {
             }
             assertThat(next).isEqualTo(1001 + sent[c]);
         }
-        assertThat(bench.shard.outstanding()).isZero();
+        assertThat(bench.shard.flow().outstanding()).isZero();
     }
 }

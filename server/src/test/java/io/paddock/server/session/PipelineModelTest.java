@@ -16,6 +16,8 @@ import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchEventType;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
+import io.paddock.server.session.pipeline.ServingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,8 +52,10 @@ class PipelineModelTest {
     @MethodSource("seeds")
     void repliesAndEventsAreThoseOfOneHistory(int seed) {
         Random random = new Random(seed);
-        ShardBench bench = new ShardBench(new ShardOptions(
-                2000, 20_000, 1000, limits(seed % 3 == 0, seed % 5 < 2 ? 1 + seed : 0), seed % 2 == 0, false, false));
+        ShardBench bench = new ShardBench(new ShardSettings()
+                .eagerAclCheck(seed % 3 == 0)
+                .throttle(new RequestThrottleOptions(seed % 5 < 2 ? 1 + seed : 0, true, false, true, 0))
+                .mode(seed % 2 == 0 ? ServingMode.ENSEMBLE : ServingMode.STANDALONE));
         List<SessionShard> shards = List.of(bench.shard, bench.addShard());
         List<Client> clients = IntStream.range(0, 3)
                 .mapToObj(i -> bench.client(shards.get(i % 2)).connect())
@@ -84,7 +88,8 @@ class PipelineModelTest {
         for (int who = 0; who < clients.size(); who++) {
             check(exchanges(asked.get(who), sent.get(who)), sent.get(who));
         }
-        assertThat(shards).allSatisfy(shard -> assertThat(shard.outstanding()).isZero());
+        assertThat(shards)
+                .allSatisfy(shard -> assertThat(shard.flow().outstanding()).isZero());
 
         for (int who = 0; who < clients.size(); who++) {
             for (int i = 0; i < 30; i++) {
@@ -102,18 +107,7 @@ class PipelineModelTest {
         bench.settle();
         assertThat(shards)
                 .as("places that are still taken")
-                .allSatisfy(shard -> assertThat(shard.throttle.inside()).isZero());
-    }
-
-    private static ShardLimits limits(boolean eagerAclCheck, int throttleMax) {
-        ShardLimits none = ShardLimits.NONE;
-        return new ShardLimits(
-                none.admission(),
-                none.largeRequests(),
-                new RequestThrottleOptions(throttleMax, true, false, true, 0),
-                eagerAclCheck,
-                none.frameBytesMax(),
-                none.listener());
+                .allSatisfy(shard -> assertThat(shard.flow().admitted()).isZero());
     }
 
     private static void letTake(Client client, SessionShard shard, boolean takes) {

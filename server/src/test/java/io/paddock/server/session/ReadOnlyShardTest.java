@@ -9,12 +9,13 @@ import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
+import io.paddock.server.session.pipeline.ServingMode;
 import org.junit.jupiter.api.Test;
 
 /** Connections of a server that has no quorum: server semantics, section 10. */
 class ReadOnlyShardTest {
 
-    private final ShardBench bench = new ShardBench(ShardBench.OPTIONS.asReadOnly());
+    private final ShardBench bench = new ShardBench(new ShardSettings().mode(ServingMode.READ_ONLY));
 
     @Test
     void whoWantsToWriteIsSentToAnotherServer() {

@@ -2,6 +2,9 @@ package io.paddock.server.session;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +13,12 @@ import java.util.List;
 final class RecordedLimits implements LimitListener {
 
     final List<String> events = new ArrayList<>();
+    final List<Hold> holds = new ArrayList<>();
+
+    @Override
+    public void held(Hold reason) {
+        holds.add(reason);
+    }
 
     /** How often this was said. */
     long count(String event) {

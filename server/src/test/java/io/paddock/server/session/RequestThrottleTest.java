@@ -11,6 +11,7 @@ import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.tree.Tree;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +37,7 @@ class RequestThrottleTest {
         server.sync();
         assertThat(client.takeXids()).containsExactly(3, 4, 5);
         assertThat(heard.count("waits")).isEqualTo(2);
-        assertThat(server.shard.outstanding()).isZero();
+        assertThat(server.shard.flow().outstanding()).isZero();
     }
 
     @Test
@@ -125,11 +126,7 @@ class RequestThrottleTest {
 
     private ShardOptions withLimit(int requestsMax) {
         RequestThrottleOptions throttle = new RequestThrottleOptions(requestsMax, true, false, true, 0);
-        return new ShardOptions(
-                1,
-                60_000,
-                1_000,
-                new ShardLimits(Admission.OPEN, LargeRequests.UNLIMITED, throttle, false, 1 << 20, heard));
+        return new ShardSettings().throttle(throttle).options();
     }
 
     @Test
@@ -140,8 +137,8 @@ class RequestThrottleTest {
         client.send(2, exists());
         client.send(3, new CloseSession());
         server.shard.endOfBurst();
-        server.shard.onLeaving(client.connection);
-        server.shard.disconnected(client.connection);
+        server.shard.onEndOfInput(client.connection);
+        server.shard.onClosed(client.connection);
         server.sync();
         server.sync();
         assertThat(server.tree.sessions()).isEmpty();
@@ -240,7 +237,7 @@ class RequestThrottleTest {
         server.sync();
         assertThat(client.takeXids()).containsExactly(1);
         assertThat(client.closed).isTrue();
-        assertThat(server.shard.outstanding()).isZero();
+        assertThat(server.shard.flow().outstanding()).isZero();
         assertThat(heard.count("stale dropped")).isEqualTo(1);
         assertThat(server.tree.find(Path.of("/n2"))).isEqualTo(Tree.NONE);
     }
@@ -306,9 +303,7 @@ class RequestThrottleTest {
             int requestsMax, boolean dropStale, boolean whenLate, boolean whenGone, long throttledAfterMs) {
         RequestThrottleOptions options =
                 new RequestThrottleOptions(requestsMax, dropStale, whenLate, whenGone, throttledAfterMs);
-        return new HandDrivenShard(
-                1000,
-                new ShardLimits(Admission.OPEN, LargeRequests.UNLIMITED, options, false, Integer.MAX_VALUE, heard));
+        return new HandDrivenShard(new ShardSettings().throttle(options).listener(heard));
     }
 
     private static Create create(String path) {

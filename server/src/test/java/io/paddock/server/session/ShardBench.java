@@ -8,12 +8,17 @@ import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.AuthPackets;
 import io.paddock.server.auth.Decision;
+import io.paddock.server.flow.OutboundPressure;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.pipeline.Authenticator;
+import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import java.util.ArrayList;
@@ -25,7 +30,6 @@ import java.util.List;
  */
 final class ShardBench {
 
-    static final ShardOptions OPTIONS = new ShardOptions(2000, 20_000, 1000);
     private static final ReplicaOptions REPLICA = new ReplicaOptions(1, 1000, 60_000, 10_000, 0, true);
 
     /** Held by nobody, or by the shard that is being stepped. */
@@ -126,29 +130,27 @@ final class ShardBench {
 
     private final List<SessionShard> shards = new ArrayList<>();
     private final AuthOptions auth;
-    private final ShardOptions options;
-    boolean hasRoomForLongReplies = true;
-    boolean hasRoomForBursts = true;
-    long sentBytes;
-    long roomUpToSentBytes = Long.MAX_VALUE;
-    int looksForRoom;
+    private final ShardSettings options;
+    final OutboundPressure outbound = new OutboundPressure();
+    Runnable onPassed = () -> {};
+    Runnable onFlushed = () -> {};
     long nowMs = 10_000;
     long wallMs = 1_700_000_000_000L;
     private long lastZxid;
 
     ShardBench() {
-        this(OPTIONS, AuthOptions.DEFAULT);
+        this(new ShardSettings(), AuthOptions.DEFAULT);
     }
 
-    ShardBench(ShardOptions options) {
+    ShardBench(ShardSettings options) {
         this(options, AuthOptions.DEFAULT);
     }
 
     ShardBench(AuthOptions auth) {
-        this(OPTIONS, auth);
+        this(new ShardSettings(), auth);
     }
 
-    private ShardBench(ShardOptions options, AuthOptions auth) {
+    private ShardBench(ShardSettings options, AuthOptions auth) {
         this.options = options;
         this.auth = auth;
         tree = new Tree(6);
@@ -172,18 +174,15 @@ final class ShardBench {
         return addShard(options);
     }
 
-    SessionShard addShard(ShardOptions ownOptions) {
-        SessionShard added = new SessionShard(
-                tree,
-                gate,
-                this::submit,
-                new AccessRules(auth),
-                new Packets(new AuthPackets(auth)),
-                ownOptions,
-                new Clock(),
-                replica.tail(),
-                9,
-                new Meter());
+    SessionShard addShard(ShardSettings ownOptions) {
+        SessionShard added = ownOptions
+                .outbound(outbound.limit())
+                .shard(
+                        new Term(tree, gate, this::submit, replica.tail(), batch -> onPassed.run()),
+                        new AccessRules(auth),
+                        new Packets(new AuthPackets(auth)),
+                        new Clock(),
+                        new Meter());
         shards.add(added);
         return added;
     }
@@ -236,7 +235,7 @@ final class ShardBench {
 
     /** The shards look at the stream. */
     void publish() {
-        shards.forEach(SessionShard::onApplied);
+        shards.forEach(SessionShard::endOfBurst);
     }
 
     /** Lets everything run until nothing is on its way. */
@@ -253,7 +252,7 @@ final class ShardBench {
     void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
             nowMs += Math.min(250, end - nowMs);
-            shards.forEach(SessionShard::reportTouched);
+            shards.forEach(SessionShard::reportHeartbeats);
             deliver();
             replica.at(nowMs, wallMs);
             replica.onTick();

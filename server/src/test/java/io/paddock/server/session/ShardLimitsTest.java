@@ -13,7 +13,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.SetData;
-import io.paddock.server.clientport.LargeRequestSum;
+import io.paddock.server.flow.Credit;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class ShardLimitsTest {
 
     @Test
     void aboveTheLimitAConnectionWithAnUnansweredRequestIsReadNoFurther() {
-        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
         HandDrivenClient busy = server.client();
         HandDrivenClient quiet = server.client();
         for (int xid = 1; xid <= 3; xid++) {
@@ -50,21 +50,21 @@ class ShardLimitsTest {
 
     @Test
     void aLongRequestCountsAsSeveral() {
-        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
         HandDrivenClient client = server.client();
-        client.call(1, create("/a", 2 * Backlog.REQUEST_BYTES));
+        client.call(1, create("/a", 2 * Credit.BYTES_PER_WEIGHT));
         assertThat(client.isRead).isTrue();
         client.call(2, create("/b", 0));
         assertThat(client.isRead).isFalse();
-        assertThat(server.shard.outstanding()).isEqualTo(2);
+        assertThat(server.shard.flow().outstanding()).isEqualTo(2);
         server.sync();
-        client.call(3, create("/c", 2 * Backlog.REQUEST_BYTES));
+        client.call(3, create("/c", 2 * Credit.BYTES_PER_WEIGHT));
         assertThat(client.isRead).isTrue();
     }
 
     @Test
     void onlyRequestsWithAPositiveXidCountAgainstTheLimit() {
-        HandDrivenShard server = new HandDrivenShard(1, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1));
         HandDrivenClient client = server.client();
         client.call(1, create("/a", 0));
         for (int i = 0; i < 9; i++) {
@@ -72,14 +72,14 @@ class ShardLimitsTest {
             client.call(0, create("/zero" + i, 0));
         }
         assertThat(client.isRead).isTrue();
-        assertThat(server.shard.outstanding()).isEqualTo(19);
+        assertThat(server.shard.flow().outstanding()).isEqualTo(19);
         client.call(2, create("/b", 0));
         assertThat(client.isRead).isFalse();
     }
 
     @Test
     void requestsThatWaitForTheirClientCountAgainstNoOtherUntilItTakesAgain() {
-        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
         HandDrivenClient slow = server.client();
         HandDrivenClient other = server.client();
         slow.takes = false;
@@ -105,7 +105,7 @@ class ShardLimitsTest {
 
     @Test
     void clientsThatTakeNothingShareOneLimit() {
-        HandDrivenShard server = new HandDrivenShard(3, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
         HandDrivenClient first = server.client();
         HandDrivenClient second = server.client();
         first.takes = false;
@@ -123,7 +123,7 @@ class ShardLimitsTest {
 
     @Test
     void readsWaitForAClientThatDoesNotTakeTheirReplies() {
-        HandDrivenShard server = new HandDrivenShard(1000, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1000));
         HandDrivenClient slow = server.client();
         HandDrivenClient other = server.client();
         slow.takes = false;
@@ -145,16 +145,7 @@ class ShardLimitsTest {
 
     @Test
     void aMultiReadThatAsksForTooMuchEndsItsConnection() {
-        HandDrivenShard server = new HandDrivenShard(
-                1000,
-                new ShardLimits(
-                        Admission.OPEN,
-                        LargeRequests.UNLIMITED,
-                        RequestThrottleOptions.OFF,
-                        false,
-                        Integer.MAX_VALUE,
-                        1_000,
-                        heard));
+        HandDrivenShard server = new HandDrivenShard(limits().multiReadBytesMax(1_000));
         HandDrivenClient client = server.client();
         ClientRequest part = new GetData(Path.ROOT, false);
         client.call(1, new MultiRead(Collections.nCopies(10, part)));
@@ -167,7 +158,7 @@ class ShardLimitsTest {
 
     @Test
     void aClientThatLeavesMakesRoomForTheOthers() {
-        HandDrivenShard server = new HandDrivenShard(1, ShardLimits.NONE);
+        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1));
         HandDrivenClient leaver = server.client();
         HandDrivenClient other = server.client();
         leaver.call(1, create("/a", 0));
@@ -182,7 +173,7 @@ class ShardLimitsTest {
 
     @Test
     void largeRequestsInWorkAreSummedOverConnectionsUntilTheyAreAnswered() {
-        HandDrivenShard server = new HandDrivenShard(1000, limits(new LargeRequestSum(500, 2_500)));
+        HandDrivenShard server = new HandDrivenShard(limits().largeRequests(500, 2_500));
         HandDrivenClient one = server.client();
         HandDrivenClient two = server.client();
         HandDrivenClient three = server.client();
@@ -202,7 +193,7 @@ class ShardLimitsTest {
 
     @Test
     void aClientThatLeavesTakesItsLargeRequestsOutOfTheSum() {
-        HandDrivenShard server = new HandDrivenShard(1000, limits(new LargeRequestSum(500, 1_500)));
+        HandDrivenShard server = new HandDrivenShard(limits().largeRequests(500, 1_500));
         HandDrivenClient leaver = server.client();
         HandDrivenClient other = server.client();
         leaver.call(1, create("/a", 1_000));
@@ -222,7 +213,7 @@ class ShardLimitsTest {
 
     @Test
     void aReplyThatIsLongerThanAFrameMayBeIsSentWholeAndReported() {
-        HandDrivenShard server = new HandDrivenShard(1000, limits(LargeRequests.UNLIMITED));
+        HandDrivenShard server = new HandDrivenShard(limits());
         HandDrivenClient client = server.client();
         client.call(1, create("/parent", 0));
         for (int i = 0; i < 200; i++) {
@@ -238,7 +229,7 @@ class ShardLimitsTest {
 
     @Test
     void dataThatItsReadersMayBeUnableToReadBackIsReported() {
-        HandDrivenShard server = new HandDrivenShard(1000, limits(LargeRequests.UNLIMITED));
+        HandDrivenShard server = new HandDrivenShard(limits());
         HandDrivenClient client = server.client();
         int near = FRAME_BYTES_MAX - 128;
         client.call(1, create("/a", near - 1));
@@ -261,9 +252,7 @@ class ShardLimitsTest {
     @Test
     void aConnectRequestThatIsNotAdmittedIsClosedWithoutAReply() {
         Admission onlyResumed = resumes -> resumes ? 7 : Admission.REFUSED;
-        HandDrivenShard server = new HandDrivenShard(
-                1000,
-                new ShardLimits(onlyResumed, LargeRequests.UNLIMITED, RequestThrottleOptions.OFF, false, 100, heard));
+        HandDrivenShard server = new HandDrivenShard(limits().admission(onlyResumed));
         HandDrivenClient refused = server.knockless();
         server.knock(refused, 0);
         assertThat(refused.closed).isTrue();
@@ -276,8 +265,8 @@ class ShardLimitsTest {
         assertThat(heard.events).containsExactly("connect refused", "connect admitted, deficit 7");
     }
 
-    private ShardLimits limits(LargeRequests large) {
-        return new ShardLimits(Admission.OPEN, large, RequestThrottleOptions.OFF, false, FRAME_BYTES_MAX, heard);
+    private ShardSettings limits() {
+        return new ShardSettings().frameBytesMax(FRAME_BYTES_MAX).listener(heard);
     }
 
     private static Create create(String path, int dataBytes) {

@@ -1,6 +1,7 @@
 package io.paddock.server.session;
 
 import io.paddock.common.OpCode;
+import io.paddock.server.session.connection.ShardMeter;
 
 /** Counts nothing. */
 public final class SilentMeter implements ShardMeter {

@@ -31,13 +31,13 @@ class WakingTest {
     void aWriteConcernsOnlyTheShardOfItsClient() {
         Applied link = carriedOut(setData("/a", "new"));
 
-        assertThat(bench.shard.isConcernedBy(link)).isTrue();
-        assertThat(other.isConcernedBy(link)).isFalse();
+        assertThat(bench.shard.wakeFilter().matches(link)).isTrue();
+        assertThat(other.wakeFilter().matches(link)).isFalse();
     }
 
     @Test
     void aLongWriteWaitsInMemoryForNoShard() {
-        assertThat(other.isConcernedBy(carriedOut(setData("/a", "x".repeat(100_000)))))
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/a", "x".repeat(100_000)))))
                 .isTrue();
     }
 
@@ -57,19 +57,21 @@ class WakingTest {
     @Test
     void aChangeConcernsAShardFromItsFirstWatchUntilAReadFindsThemGone() {
         bystander.ok(watchData("/a"));
-        assertThat(other.isConcernedBy(carriedOut(setData("/a", "new")))).isTrue();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/a", "new")))).isTrue();
         bench.publish();
         assertThat(bystander.next().event()).isNotNull();
 
         bystander.ok(getData("/a"));
-        assertThat(other.isConcernedBy(carriedOut(setData("/a", "newer")))).isFalse();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/a", "newer"))))
+                .isFalse();
     }
 
     @Test
     void aRefusedWriteIsNothingToWatchers() {
         bystander.ok(watchData("/a"));
 
-        assertThat(other.isConcernedBy(carriedOut(setData("/missing", "new")))).isFalse();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/missing", "new"))))
+                .isFalse();
     }
 
     @Test
@@ -77,14 +79,15 @@ class WakingTest {
         writer.ok(Client.create("/b"));
         bystander.ok(watchData("/a"));
 
-        assertThat(other.isConcernedBy(carriedOut(setData("/b", "new")))).isFalse();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/b", "new")))).isFalse();
     }
 
     @Test
     void aNewChildConcernsWhoWatchesItsParent() {
         bystander.ok(new GetChildren(Path.of("/a"), true));
 
-        assertThat(other.isConcernedBy(carriedOut(Client.create("/a/b")))).isTrue();
+        assertThat(other.wakeFilter().matches(carriedOut(Client.create("/a/b"))))
+                .isTrue();
     }
 
     @Test
@@ -94,8 +97,9 @@ class WakingTest {
         writer.ok(Client.create("/d"));
         bystander.ok(new AddWatch(Path.of("/a"), AddWatchMode.PERSISTENT_RECURSIVE));
 
-        assertThat(other.isConcernedBy(carriedOut(setData("/a/b/c", "new")))).isTrue();
-        assertThat(other.isConcernedBy(carriedOut(setData("/d", "new")))).isFalse();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/a/b/c", "new"))))
+                .isTrue();
+        assertThat(other.wakeFilter().matches(carriedOut(setData("/d", "new")))).isFalse();
     }
 
     @Test
@@ -105,8 +109,8 @@ class WakingTest {
         Applied link = bench.sync();
 
         assertThat(link.opened()).hasSize(1);
-        assertThat(bench.shard.isConcernedBy(link)).isTrue();
-        assertThat(other.isConcernedBy(link)).isFalse();
+        assertThat(bench.shard.wakeFilter().matches(link)).isTrue();
+        assertThat(other.wakeFilter().matches(link)).isFalse();
     }
 
     @Test
@@ -116,8 +120,8 @@ class WakingTest {
         Applied link = bench.sync();
 
         assertThat(link.answers()).isEmpty();
-        assertThat(other.isConcernedBy(link)).isTrue();
-        assertThat(bench.shard.isConcernedBy(link)).isFalse();
+        assertThat(other.wakeFilter().matches(link)).isTrue();
+        assertThat(bench.shard.wakeFilter().matches(link)).isFalse();
     }
 
     @Test
@@ -125,7 +129,7 @@ class WakingTest {
         bench.client().knock(0, 10_000, bystander.session, bystander.password).endBurst();
         bench.deliver();
 
-        assertThat(other.isConcernedBy(bench.sync())).isTrue();
+        assertThat(other.wakeFilter().matches(bench.sync())).isTrue();
     }
 
     private Applied carriedOut(ClientRequest request) {

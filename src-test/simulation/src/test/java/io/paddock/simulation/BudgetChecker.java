@@ -1,6 +1,8 @@
 package io.paddock.simulation;
 
-import java.nio.ByteBuffer;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.wire.WireInput;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -12,60 +14,115 @@ import java.util.List;
  */
 final class BudgetChecker {
 
+    /** The read quota: the frames that one connection may deliver in one iteration of its event loop. */
+    private static final int ITERATION_FRAMES_MAX = 256;
+
     /** The largest response to one read of a simulated client: a multiRead of two large values. */
     private static final int RESPONSE_BYTES_MAX = 2 * SimClient.VALUE_BYTES_MAX + 1_000;
 
-    /** A shard checks whether a socket is writable only between two flushes, and flushes after this many bytes. */
+    /** A shard flushes after it has served reads of this size. */
     private static final int FLUSH_BYTES = 256 << 10;
+
+    /** A server never disconnects a client for less unread output than this. */
+    private static final int SMALL_BACKLOG_BYTES = 64 << 10;
+
+    private record Request(OpCode op, int bytes, boolean counts) {
+        boolean mayGoToReplica() {
+            return op == OpCode.SYNC || op.kind() == OpCode.Kind.WRITE;
+        }
+    }
 
     /** What one connection uses. */
     final class Account {
         private final Object name;
         private final int loop;
-        /** The sizes of the unanswered requests, oldest first; 0 for a request that counts against no limit. */
-        private final ArrayDeque<Integer> requestBytes = new ArrayDeque<>();
+        private final ArrayDeque<Request> unanswered = new ArrayDeque<>();
+        private int counted;
+        private int framesOfIteration;
+        private boolean closed;
 
-        private int requests;
         /** Requests of a client that does not read its responses leave the limits that protect the other clients. */
         private boolean wasBlocked;
 
-        private long largeResponseBytes;
+        private boolean fullBeforeFlush;
+        private long largeBytesOfFlush;
+        /** Unread output that was sent while the socket was already full. */
+        private long backlogBytes;
 
         private Account(Object name, int loop) {
             this.name = name;
             this.loop = loop;
         }
 
-        /** The shard has accepted a request. */
-        void onRequest(byte[] frame) {
-            boolean counts = ByteBuffer.wrap(frame).getInt() > 0;
-            requestBytes.add(counts ? frame.length : 0);
-            requests += counts ? 1 : 0;
+        /** The event loop begins to deliver frames of this connection. */
+        void onIteration() {
+            framesOfIteration = 0;
+        }
+
+        /** @param decoded false if the shard holds the frame until the session is open */
+        void onRequest(byte[] frame, boolean decoded) {
+            RequestHeader header = RequestHeader.read(new WireInput(frame));
+            unanswered.add(new Request(header.op(), decoded ? frame.length : 0, header.xid() > 0));
+            counted += header.xid() > 0 ? 1 : 0;
+            if (closed) {
+                return;
+            }
+            if (++framesOfIteration > ITERATION_FRAMES_MAX) {
+                throw new Broken(
+                        "C8", name + " delivers more than " + ITERATION_FRAMES_MAX + " frames in one iteration");
+            }
             checkOutstanding(this);
             if (frame.length > ClientBudgets.LARGE_ABOVE_BYTES) {
                 checkLargeRequests();
             }
         }
 
-        void onResponse(int bytes) {
-            Integer request = requestBytes.poll();
-            requests -= request != null && request > 0 ? 1 : 0;
-            if (bytes > ClientBudgets.LARGE_ABOVE_BYTES) {
-                largeResponseBytes += bytes;
+        /** A connection is paused only after the iteration in which it exceeds the limit, and may always have one request. */
+        private int requestsWithinLimit() {
+            return Math.max(0, counted - framesOfIteration - 1);
+        }
+
+        /** Call before the responses of a flush. */
+        void onFlush(int bytes, long unreadBytes, boolean writable) {
+            long limit = Math.max(SMALL_BACKLOG_BYTES, budgets.outputBytes());
+            if (backlogBytes > limit && !closed) {
+                throw new Broken(
+                        "C8",
+                        name + " stays connected with a backlog of " + backlogBytes + " bytes; the limit is " + limit);
+            }
+            fullBeforeFlush = !writable;
+            largeBytesOfFlush = 0;
+            backlogBytes = writable ? 0 : Math.min(backlogBytes + bytes, unreadBytes);
+        }
+
+        /** Returns the operation of the request, or null if there is no request. */
+        OpCode onResponse(int bytes) {
+            Request request = unanswered.poll();
+            if (request == null) {
+                return null;
+            }
+            counted -= request.counts ? 1 : 0;
+            boolean large = bytes > ClientBudgets.LARGE_ABOVE_BYTES;
+            if (request.op == OpCode.GET_DATA && unanswered.stream().noneMatch(Request::mayGoToReplica)) {
+                checkReadWaited(this, large);
+            }
+            if (large) {
+                largeBytesOfFlush += bytes;
                 checkLargeResponses(this);
             }
+            return request.op;
         }
 
         void onBlocked() {
             wasBlocked = true;
         }
 
-        /** The socket is writable: the next flush may add responses of any kind. */
         void onWritable() {
-            largeResponseBytes = 0;
+            backlogBytes = 0;
         }
 
         void close() {
+            closed = true;
             accounts.remove(this);
         }
     }
@@ -74,6 +131,8 @@ final class BudgetChecker {
     private final List<Account> accounts = new ArrayList<>();
     /** The writes that the replica has received and not answered. */
     private final IdentityHashMap<Object, Account> writes = new IdentityHashMap<>();
+
+    private long blockedOutputBytes;
 
     BudgetChecker(ClientBudgets budgets) {
         this.budgets = budgets;
@@ -85,28 +144,34 @@ final class BudgetChecker {
         return account;
     }
 
-    /** Each connection may have one request in any case, and is paused only after a request that exceeds the limit. */
+    /** @param outputBytes the unread output of all full sockets of the server */
+    void onShardCalled(long outputBytes) {
+        blockedOutputBytes = outputBytes;
+    }
+
+    /** The shard does not say which connection waits. */
+    void onReaderWaitsForMemory(int loop) {
+        accounts.stream().filter(account -> account.loop == loop).forEach(Account::onBlocked);
+    }
+
     private void checkOutstanding(Account account) {
         int limit = budgets.outstanding() + budgets.spareRequests();
-        int sum = 0;
-        for (Account other : accounts) {
-            if (other.loop == account.loop && (other == account || !other.wasBlocked)) {
-                sum += Math.max(0, other.requests - 2);
-            }
-        }
-        if ((account.wasBlocked ? account.requests - 2 : sum) > limit) {
+        int requests = accounts.stream()
+                .filter(other -> other.loop == account.loop && !other.wasBlocked)
+                .mapToInt(Account::requestsWithinLimit)
+                .sum();
+        requests = Math.max(requests, account.requestsWithinLimit());
+        if (requests > limit) {
             throw new Broken(
-                    "C8",
-                    "the event loop of " + account.name + " reads on with " + sum
-                            + " outstanding requests; the limit is " + limit);
+                    "C8", account.name + " is read with " + requests + " outstanding requests; the limit is " + limit);
         }
     }
 
     private void checkLargeRequests() {
         long sum = accounts.stream()
-                .flatMap(account -> account.requestBytes.stream())
+                .flatMap(account -> account.unanswered.stream())
+                .mapToLong(Request::bytes)
                 .filter(bytes -> bytes > ClientBudgets.LARGE_ABOVE_BYTES)
-                .mapToLong(bytes -> bytes)
                 .sum();
         if (sum > budgets.largeRequestBytes()) {
             throw new Broken(
@@ -114,15 +179,28 @@ final class BudgetChecker {
         }
     }
 
-    /** Only deferred reads are answered while a socket is not writable. Their expected size and their growth have budgets. */
-    private void checkLargeResponses(Account account) {
-        long deferred = budgets.replyBytes() / 4L + budgets.replyBytes() + budgets.spareReplyBytes();
-        long limit = FLUSH_BYTES + deferred + 2L * RESPONSE_BYTES_MAX;
-        if (account.largeResponseBytes > limit) {
+    /** For a read with no write after it: such a read is never deferred, so it can wait for its client and for memory. */
+    private void checkReadWaited(Account account, boolean large) {
+        if (account.fullBeforeFlush) {
+            throw new Broken("C8", "a read of " + account.name + " is served while the socket is full");
+        }
+        if (large && blockedOutputBytes > 2L * budgets.outputBytes()) {
             throw new Broken(
                     "C8",
-                    account.largeResponseBytes + " bytes of large responses are queued for " + account.name
-                            + ", which does not read; the limit is " + limit);
+                    "a large read of " + account.name + " is served while " + blockedOutputBytes
+                            + " bytes wait for slow clients; the limit is " + 2L * budgets.outputBytes());
+        }
+    }
+
+    /** Deferred reads have one budget for their expected size and one for their growth. */
+    private void checkLargeResponses(Account account) {
+        long deferred = budgets.replyBytes() / 4L + budgets.spareReplyBytes() + budgets.replyBytes();
+        long limit = FLUSH_BYTES + deferred + 2L * RESPONSE_BYTES_MAX;
+        if (account.largeBytesOfFlush > limit) {
+            throw new Broken(
+                    "C8",
+                    account.name + " is sent " + account.largeBytesOfFlush
+                            + " bytes of large responses at once; the limit is " + limit);
         }
     }
 

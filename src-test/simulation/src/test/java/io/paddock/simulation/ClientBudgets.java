@@ -10,7 +10,7 @@ package io.paddock.simulation;
  * @param replyBytes for the responses to deferred reads of one event loop
  * @param spareReplyBytes the same, shared by all event loops of a server
  * @param socketBytes unread output above which a socket is not writable
- * @param outputBytes unread output of all clients of a server above which large responses wait
+ * @param outputBytes the outbound limit of a server: above it slow clients are disconnected, above twice as much large reads wait
  */
 record ClientBudgets(
         int loops,
@@ -39,7 +39,7 @@ record ClientBudgets(
                 tinyOr(AMPLE.replyBytes, luck, 160 << 10, 400 << 10),
                 tinyOr(0, luck, 20 << 10, 200 << 10),
                 tinyOr(AMPLE.socketBytes, luck, 100, 2_000),
-                tinyOr(AMPLE.outputBytes, luck, 20 << 10, 200 << 10));
+                tinyOr(AMPLE.outputBytes, luck, 10 << 10, 80 << 10));
     }
 
     private static int tinyOr(int otherwise, Luck luck, int from, int to) {

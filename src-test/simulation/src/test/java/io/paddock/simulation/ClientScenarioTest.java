@@ -163,11 +163,54 @@ class ClientScenarioTest {
         start(budgets(2, 4, 0));
         ClientSession client = connect(follower, 0);
         ClientSession neighbour = connect(follower, 0);
-        for (int i = 0; i < 40; i++) {
+        leader.pause(100);
+        for (int i = 0; i < 20; i++) {
             client.send(set(A, i));
             neighbour.send(set(B, i));
+            stage.pass(4);
         }
         finish(RarePath.CONNECTION_PAUSED);
+    }
+
+    @Test
+    void aLongPipelineIsReadInSeveralIterations() {
+        start(budgets(100, 0, 0));
+        ClientSession client = connect(follower, 0);
+        for (int i = 0; i < 700; i++) {
+            client.send(i % 50 == 0 ? set(A, i) : new Exists(A, false));
+        }
+        finish(RarePath.READ_QUOTA_USED, RarePath.CONNECTION_PAUSED);
+    }
+
+    @Test
+    void largeReadsWaitWhileSlowClientsHoldTheOutputMemory() {
+        start(budgets(1_000, 0, 0));
+        ClientSession slow = connect(follower, 0);
+        ClientSession client = connect(follower, 1);
+        writer.send(set(A, LARGE));
+        settle();
+        slow.socket().stopReading(200);
+        for (int i = 0; i < 4; i++) {
+            slow.send(new GetData(A, false));
+        }
+        stage.pass(20);
+        client.send(new GetData(A, false));
+        finish(RarePath.OUTPUT_MEMORY_FULL);
+    }
+
+    @Test
+    void aWatcherThatDoesNotReadIsDisconnected() {
+        start(budgets(1_000, 0, 0));
+        ClientSession client = connect(follower, 0);
+        client.send(new AddWatch(A, AddWatchMode.PERSISTENT_RECURSIVE));
+        settle();
+        client.socket().stopReading(60_000);
+        for (int i = 0; i < 20; i++) {
+            writer.send(create(A.child(i + "x".repeat(8_000))));
+            settle();
+        }
+        client.socket().stopReading(0);
+        finish(RarePath.SLOW_CLIENT_DISCONNECTED);
     }
 
     @Test
@@ -230,7 +273,7 @@ class ClientScenarioTest {
         ClientSession client = connect(follower, 0);
         writer.send(set(A, LARGE));
         settle();
-        for (int i = 0; i < 40; i++) {
+        for (int i = 0; i < 20; i++) {
             client.send(set(B, i));
             client.send(new GetData(A, false));
         }
@@ -240,7 +283,7 @@ class ClientScenarioTest {
 
     @Test
     void aClosedConnectionReturnsItsBudgets() {
-        start(budgets(4, 4, 0));
+        start(budgets(8, 4, 0));
         ClientSession client = connect(follower, 0);
         writer.send(set(A, LARGE));
         settle();
@@ -269,7 +312,7 @@ class ClientScenarioTest {
     /** Two event loops, small sockets, and memory for two large values. */
     private static ClientBudgets budgets(int outstanding, int spareRequests, int throttle) {
         return new ClientBudgets(
-                2, outstanding, spareRequests, throttle, 160 << 10, 160 << 10, 160 << 10, 1 << 10, 1 << 20);
+                2, outstanding, spareRequests, throttle, 160 << 10, 160 << 10, 160 << 10, 1 << 10, 80 << 10);
     }
 
     /** Starts three servers and creates /a and /b. */

@@ -4,21 +4,27 @@ import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.clientport.LargeRequestSum;
+import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.flow.LargeRequestLimit;
+import io.paddock.server.flow.OutboundLimit;
+import io.paddock.server.flow.SharedPool;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.runtime.clients.SimTerm;
 import io.paddock.server.session.Admission;
-import io.paddock.server.session.Authenticator;
-import io.paddock.server.session.LimitListener;
-import io.paddock.server.session.RequestThrottleOptions;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.ShardClock;
-import io.paddock.server.session.ShardLimits;
-import io.paddock.server.session.ShardMeter;
 import io.paddock.server.session.ShardOptions;
-import io.paddock.server.session.SpareRoom;
+import io.paddock.server.session.Term;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.pipeline.Authenticator;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
+import io.paddock.server.session.pipeline.ResponseLimits;
+import io.paddock.server.session.pipeline.ServingMode;
+import io.paddock.server.session.pipeline.ShardServices;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Looking;
@@ -42,7 +48,8 @@ final class SimClientPort {
     private final ClientBudgets budgets;
     private final Luck luck;
     private final List<SimEventLoop> loops = new ArrayList<>();
-    private final LargeRequestSum largeRequests;
+    private final LargeRequestLimit largeRequests = new LargeRequestLimit();
+    private final OutboundLimit outbound;
 
     private long terms;
     /** The term whose submissions the replica accepts. */
@@ -51,8 +58,8 @@ final class SimClientPort {
     private SimTerm term;
 
     private boolean handsOver;
-    private SpareRoom spareRequests;
-    private SpareRoom spareReplyBytes;
+    private SharedPool spareRequests;
+    private SharedPool spareReplyBytes;
     private BudgetChecker checker;
 
     SimClientPort(SimPeer peer, SimWorld world, Luck luck) {
@@ -60,7 +67,8 @@ final class SimClientPort {
         this.world = world;
         this.luck = luck;
         this.budgets = world.workload().budgets();
-        this.largeRequests = new LargeRequestSum(ClientBudgets.LARGE_ABOVE_BYTES, budgets.largeRequestBytes());
+        this.outbound = new OutboundLimit(budgets.outputBytes() / 2, budgets.outputBytes());
+        largeRequests.set(ClientBudgets.LARGE_ABOVE_BYTES, budgets.largeRequestBytes());
         for (int i = 0; i < budgets.loops(); i++) {
             loops.add(new SimEventLoop(i, this, peer, world, luck.fork()));
         }
@@ -87,46 +95,43 @@ final class SimClientPort {
         long number = ++terms;
         accepted = number;
         Applied tail = replica.tail();
-        var tree = replica.tree();
         SimTerm shared = new SimTerm(() -> accepted == number, tail, loops.size());
-        SpareRoom requests = SimTerm.sharedPool(budgets.spareRequests());
-        SpareRoom replyBytes = SimTerm.sharedPool(budgets.spareReplyBytes());
         term = shared;
-        spareRequests = requests;
-        spareReplyBytes = replyBytes;
+        spareRequests = new SharedPool(budgets.spareRequests());
+        spareReplyBytes = new SharedPool(budgets.spareReplyBytes());
         checker = new BudgetChecker(budgets);
         for (SimEventLoop loop : loops) {
-            loop.serve(checker, () -> {
-                SessionShard shard = new SessionShard(
-                        tree,
-                        shared.gate(),
-                        batch -> submit(loop, batch, number),
-                        new AccessRules(AuthOptions.DEFAULT),
-                        new NoAuthentication(),
-                        options(),
-                        new Clock(),
-                        tail,
-                        luck.next(),
-                        new Meter());
-                shard.reportCursorTo(shared.cursorOfNextLoop());
-                shard.borrowFrom(requests);
-                shard.allowLongReplies(replyBytes, LISTING_BYTES);
-                return shard;
-            });
+            Term access = new Term(
+                    replica.tree(),
+                    shared.gate(),
+                    batch -> submit(loop, batch, number),
+                    tail,
+                    shared.cursorOfNextLoop());
+            ShardServices services = new ShardServices(
+                    new AccessRules(AuthOptions.DEFAULT),
+                    new NoAuthentication(),
+                    new Clock(),
+                    new Meter(),
+                    new Limits(loop),
+                    luck.next());
+            ShardOptions options = options();
+            loop.serve(checker, () -> new SessionShard(access, services, options));
         }
     }
 
     private ShardOptions options() {
-        ShardLimits limits = new ShardLimits(
-                Admission.OPEN,
-                largeRequests,
-                new RequestThrottleOptions(budgets.throttle(), luck.chance(0.5), false, true, 0),
-                false,
-                Integer.MAX_VALUE,
-                budgets.replyBytes(),
-                new Limits());
         return new ShardOptions(
-                SESSION_TIMEOUT_MS_MIN, SESSION_TIMEOUT_MS_MAX, budgets.outstanding(), limits, true, false, false);
+                SESSION_TIMEOUT_MS_MIN,
+                SESSION_TIMEOUT_MS_MAX,
+                ServingMode.ENSEMBLE,
+                /* localSessions= */ false,
+                /* batchesWrites= */ luck.chance(0.5),
+                /* eagerAclCheck= */ false,
+                Admission.OPEN,
+                new RequestThrottleOptions(
+                        budgets.throttle(), world.workload().isDisturbed() && luck.chance(0.5), false, true, 0),
+                new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),
+                new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes));
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {
@@ -181,19 +186,16 @@ final class SimClientPort {
             return;
         }
         loops.forEach(SimEventLoop::requireEmpty);
-        requireComplete("spare requests", spareRequests, budgets.spareRequests());
-        requireComplete("spare response bytes", spareReplyBytes, budgets.spareReplyBytes());
-        if (!largeRequests.tryEnter(budgets.largeRequestBytes())) {
-            throw new Broken("C9", peer + " has no connections, but still counts large requests");
-        }
-        largeRequests.leave(budgets.largeRequestBytes());
+        requireReturned("spare requests", budgets.spareRequests() - spareRequests.available());
+        requireReturned("spare response bytes", budgets.spareReplyBytes() - spareReplyBytes.available());
+        requireReturned("bytes of large requests", largeRequests.bytesInFlight());
+        requireReturned("bytes of queued output", outbound.queuedBytes());
+        requireReturned("bytes of output backlog", outbound.backlogBytes());
     }
 
-    private void requireComplete(String what, SpareRoom pool, int size) {
-        int available = pool.borrow(Integer.MAX_VALUE);
-        pool.giveBack(available);
-        if (available != size) {
-            throw new Broken("C9", peer + " has no connections, but " + available + " " + what + " instead of " + size);
+    private void requireReturned(String what, long amount) {
+        if (amount != 0) {
+            throw new Broken("C9", peer + " has no connections, but still counts " + amount + " " + what);
         }
     }
 
@@ -215,6 +217,27 @@ final class SimClientPort {
     }
 
     private final class Limits implements LimitListener {
+        private final SimEventLoop loop;
+
+        Limits(SimEventLoop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public void held(Hold reason) {
+            switch (reason) {
+                case READ_QUOTA -> world.workload().reached(RarePath.READ_QUOTA_USED);
+                case OUTSTANDING_LIMIT -> world.workload().reached(RarePath.CONNECTION_PAUSED);
+                case HANDSHAKE -> world.workload().reached(RarePath.REQUEST_BEFORE_SESSION);
+                case SLOW_CLIENT -> world.workload().reached(RarePath.READER_BLOCKED);
+                case OUTPUT_MEMORY -> {
+                    loop.onReaderWaitsForMemory();
+                    world.workload().reached(RarePath.OUTPUT_MEMORY_FULL);
+                }
+                default -> {}
+            }
+        }
+
         @Override
         public void largeRequestRefused() {
             world.workload().reached(RarePath.LARGE_REQUEST_REFUSED);

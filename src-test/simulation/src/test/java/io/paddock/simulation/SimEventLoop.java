@@ -3,20 +3,22 @@ package io.paddock.simulation;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ReplyHeader;
-import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.clientport.ClientPort;
+import io.paddock.server.flow.Credit;
 import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.session.ClientLink;
-import io.paddock.server.session.Connection;
-import io.paddock.server.session.LoginStep;
 import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.ClientLink;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -41,7 +43,7 @@ final class SimEventLoop {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final List<Channel> channels = new ArrayList<>();
     /** Of this term, including closed connections: their writes may still be submitted. */
-    private final IdentityHashMap<Object, BudgetChecker.Account> accounts = new IdentityHashMap<>();
+    private final Map<ClientConnection, BudgetChecker.Account> accounts = new HashMap<>();
 
     /** Null between two terms. */
     private SessionShard shard;
@@ -105,22 +107,23 @@ final class SimEventLoop {
         if (shard == null) {
             return;
         }
+        checker.onShardCalled(port.blockedOutputBytes());
         action.accept(shard);
-        long atNanos = shard.callAtNanos();
+        long atNanos = shard.deadlineNanos();
         if (atNanos != 0 && !timerSet) {
             timerSet = true;
             peer.afterwards(
                     Math.max(1, atNanos / NANOS_PER_MS - peer.localMs()),
                     () -> execute(() -> {
                         timerSet = false;
-                        call(SessionShard::onDue);
+                        call(SessionShard::onDeadline);
                     }));
         }
     }
 
     private void reportTouched() {
         if (shard != null) {
-            execute(() -> call(SessionShard::reportTouched));
+            execute(() -> call(SessionShard::reportHeartbeats));
         }
         peer.afterwards(touchIntervalMs, this::reportTouched);
     }
@@ -144,7 +147,7 @@ final class SimEventLoop {
 
     private void use(SessionShard next) {
         if (shard != null) {
-            if (shard.outstanding() > 0) {
+            if (shard.flow().outstanding() > 0) {
                 workload.reached(RarePath.TERM_ENDED_WITH_REQUESTS);
             }
             shard.closeAll();
@@ -155,7 +158,9 @@ final class SimEventLoop {
 
     /** @param link null to wake the shard in any case */
     void onApplied(Applied link) {
-        boolean concerned = shard != null && !channels.isEmpty() && (link == null || shard.isConcernedBy(link));
+        boolean concerned = shard != null
+                && !channels.isEmpty()
+                && (link == null || shard.wakeFilter().matches(link));
         if (!concerned && ++skippedLinks < SKIPPED_LINKS_MAX) {
             return;
         }
@@ -164,7 +169,7 @@ final class SimEventLoop {
             woken = true;
             execute(() -> {
                 woken = false;
-                call(SessionShard::onApplied);
+                call(SessionShard::endOfBurst);
             });
         }
     }
@@ -177,6 +182,10 @@ final class SimEventLoop {
         }
     }
 
+    void onReaderWaitsForMemory() {
+        checker.onReaderWaitsForMemory(index);
+    }
+
     void accept(SimSocket socket, List<AuthId> identities) {
         Channel channel = new Channel(socket);
         channels.add(channel);
@@ -186,7 +195,7 @@ final class SimEventLoop {
 
     long blockedOutputBytes() {
         return channels.stream()
-                .filter(channel -> !channel.writable)
+                .filter(channel -> !channel.writable && !channel.closing)
                 .mapToLong(channel -> channel.socket.outputBytes())
                 .sum();
     }
@@ -202,25 +211,25 @@ final class SimEventLoop {
         call(SessionShard::endOfBurst);
         List<Integer> counts = List.of(
                 shard.connections().size(),
-                shard.outstanding(),
-                shard.stalled(),
+                shard.flow().outstanding(),
+                shard.flow().admitted(),
                 shard.throttled(),
                 shard.watchCount());
         if (counts.stream().anyMatch(count -> count != 0)) {
             throw new Broken(
                     "C9",
                     peer + " has no clients, but event loop " + index + " counts " + counts
-                            + " connections, outstanding requests, paused connections, throttled requests and watches");
+                            + " connections, outstanding requests, admitted requests, throttled requests and watches");
         }
     }
 
-    /** The server's end of a socket. */
+    /** The server's end of a socket, in place of {@code FrameHandler} and {@code SocketLink}. */
     private final class Channel implements ClientLink, SimSocket.Listener {
         private final SimSocket socket;
-        private final WireOutput unflushed = new WireOutput();
-        /** The operations of the unanswered requests. */
-        private final ArrayDeque<OpCode> operations = new ArrayDeque<>();
+        /** Frames that were read from the socket and wait for the read quota. */
+        private final ArrayDeque<byte[]> buffered = new ArrayDeque<>();
 
+        private final WireOutput unflushed = new WireOutput();
         private SessionShard owner;
         /** Null until the event loop has accepted the socket. */
         private Connection connection;
@@ -228,7 +237,7 @@ final class SimEventLoop {
         private BudgetChecker.Account account;
         private boolean connectRead;
         private boolean connectAnswered;
-        private boolean framesWanted = true;
+        private boolean readsLater;
         private boolean writable = true;
         private boolean outputRead;
         private boolean closing;
@@ -246,7 +255,7 @@ final class SimEventLoop {
             owner = shard;
             connection = shard.accept(this, identities);
             account = checker.open(socket, index);
-            accounts.put(connection, account);
+            accounts.put(connection.id(), account);
             schedule();
         }
 
@@ -268,45 +277,85 @@ final class SimEventLoop {
             if (connection == null || closing) {
                 return false;
             }
-            boolean work = false;
-            if (!writable && socket.outputBytes() <= workload.budgets().socketBytes() / 2) {
+            boolean drained =
+                    !writable && socket.outputBytes() <= workload.budgets().socketBytes() / 2;
+            if (drained) {
                 writable = true;
                 account.onWritable();
                 owner.onWritable(connection);
-                work = true;
             }
-            boolean ended = socket.hasInputEnded();
-            if (ended) {
-                account.close(); // The last frames are read regardless of any limit: one may close the session.
+            if (socket.hasInputEnded()) {
+                readToEnd();
+                return drained;
             }
-            while (!closing && (framesWanted || ended) && socket.peek() != null) {
-                take(socket.poll(), ended);
-                work = true;
-            }
-            if (ended && !closing) {
-                closing = true;
-                call(SessionShard::endOfBurst);
-                owner.onLeaving(connection);
-                onInactive();
-            }
-            return work;
+            return read() || drained;
         }
 
-        private void take(byte[] frame, boolean ended) {
-            if (connectRead) {
-                operations.add(RequestHeader.read(new WireInput(frame)).op());
+        private boolean read() {
+            Credit credit = connection.credit();
+            boolean resumed = false;
+            if (readsLater) {
+                readsLater = false;
+                resumed = credit.tryResumeReading();
             }
-            if (owner.onFrame(connection, frame, 0, frame.length) != null) {
-                close();
-            } else if (connectRead && !ended) {
-                account.onRequest(frame);
+            boolean arrived = socket.peek() != null && credit.wantsBytes(bufferedBytes());
+            if (arrived) {
+                int wanted = luck.chance(0.2) ? 1 : owner.flow().readBytes(); // TCP may split a pipeline anywhere.
+                int bytes = 0;
+                while (bytes < wanted && socket.peek() != null) {
+                    bytes += socket.peek().length;
+                    buffered.add(socket.poll());
+                }
+                credit.onBytesRead(bytes);
+                schedule();
             }
-            connectRead = true;
+            if (resumed || arrived) {
+                account.onIteration();
+                deliver();
+                credit.endOfRead();
+            }
+            return resumed || arrived;
+        }
+
+        private int bufferedBytes() {
+            return buffered.stream().mapToInt(frame -> frame.length).sum();
+        }
+
+        /** The last frames are delivered regardless of any limit, because one may close the session. */
+        private void readToEnd() {
+            account.close();
+            while (socket.peek() != null) {
+                buffered.add(socket.poll());
+            }
+            connection.credit().liftQuota();
+            deliver();
+            if (!closing) {
+                closing = true;
+                call(SessionShard::endOfBurst);
+                owner.onEndOfInput(connection);
+                onInactive();
+            }
+        }
+
+        private void deliver() {
+            while (!closing && !buffered.isEmpty() && connection.credit().tryTakeFrame(buffered.peek().length)) {
+                byte[] frame = buffered.remove();
+                if (owner.onFrame(connection, frame, 0, frame.length) != null) {
+                    close();
+                } else if (connectRead) {
+                    account.onRequest(frame, connectAnswered);
+                }
+                connectRead = true;
+            }
         }
 
         private void onInactive() {
             channels.remove(this);
-            owner.disconnected(connection);
+            if (readsLater) {
+                connection.credit().liftQuota();
+                connection.credit().tryResumeReading();
+            }
+            owner.onClosed(connection);
             call(current -> {});
         }
 
@@ -317,9 +366,7 @@ final class SimEventLoop {
 
         @Override
         public void flush() {
-            if (writable) {
-                account.onWritable();
-            }
+            account.onFlush(unflushed.size(), socket.outputBytes(), writable);
             WireInput in = new WireInput(unflushed.array(), 0, unflushed.size());
             while (in.remaining() > 0) {
                 byte[] frame = in.buffer();
@@ -340,9 +387,8 @@ final class SimEventLoop {
             if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
                 return;
             }
-            account.onResponse(bytes);
             // A shard itself reads only the newest state of the tree.
-            if (operations.poll() == OpCode.GET_DATA
+            if (account.onResponse(bytes) == OpCode.GET_DATA
                     && header.zxid() < peer.tree().lastZxid()) {
                 workload.reached(RarePath.READ_LOOKED_UP_BY_REPLICA);
             }
@@ -353,32 +399,30 @@ final class SimEventLoop {
 
         @Override
         public boolean isWritable() {
-            if (!writable) {
-                workload.reached(RarePath.READER_BLOCKED);
-            }
             return writable;
         }
 
         @Override
-        public boolean hasRoomForLongReply() {
-            boolean room = port.blockedOutputBytes() <= workload.budgets().outputBytes();
-            if (!room) {
-                account.onBlocked();
-                workload.reached(RarePath.OUTPUT_MEMORY_FULL);
-            }
-            return room;
+        public long queuedBytes() {
+            return socket.outputBytes();
         }
 
         @Override
-        public boolean hasRoomForBurst() {
-            return port.blockedOutputBytes() <= workload.budgets().outputBytes() / 8;
-        }
-
-        @Override
-        public boolean tookOutput() {
-            boolean took = outputRead;
+        public boolean madeProgress() {
+            boolean progress = outputRead;
             outputRead = false;
-            return took;
+            return progress;
+        }
+
+        @Override
+        public void wantFrames(boolean wanted) {
+            schedule();
+        }
+
+        @Override
+        public void readLater() {
+            readsLater = true;
+            schedule();
         }
 
         @Override
@@ -397,13 +441,11 @@ final class SimEventLoop {
         }
 
         @Override
-        public void wantFrames(boolean wanted) {
-            if (wanted && !framesWanted) {
-                schedule();
-            } else if (!wanted && connectAnswered && socket.peek() != null) {
-                workload.reached(RarePath.CONNECTION_PAUSED);
-            }
-            framesWanted = wanted;
+        public void abort(String reason) {
+            peer.trace(() -> "disconnects " + socket + ": " + reason);
+            workload.reached(RarePath.SLOW_CLIENT_DISCONNECTED);
+            socket.resetByServer();
+            close();
         }
     }
 }

@@ -1,20 +1,23 @@
 package io.paddock.server.runtime.clients;
 
 import io.paddock.server.clientport.ConnectionThrottle;
-import io.paddock.server.clientport.LargeRequestSum;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
+import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.MemoryBudget;
-import io.paddock.server.metrics.Counters;
+import io.paddock.server.flow.OutboundLimit;
+import io.paddock.server.flow.SharedPool;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.session.RequestThrottleOptions;
-import io.paddock.server.session.ShardLimits;
 import io.paddock.server.session.ShardOptions;
-import io.paddock.server.session.SpareRoom;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
+import io.paddock.server.session.pipeline.ResponseLimits;
+import io.paddock.server.session.pipeline.ServingMode;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * What the configuration lets clients take (server semantics, section 12). Numbers of requests are divided among the event
@@ -25,7 +28,8 @@ final class ClientLimits {
     private final ServerConfig config;
     private final MemoryBudget memory;
     private final ConnectionThrottle connectionThrottle;
-    private final LargeRequestSum largeRequests = new LargeRequestSum(Integer.MAX_VALUE, Long.MAX_VALUE);
+    private final LargeRequestLimit largeRequests = new LargeRequestLimit();
+    private final OutboundLimit outbound;
 
     /** Written by one operator at a time, read by any thread. */
     private volatile Tuning tuning;
@@ -33,6 +37,7 @@ final class ClientLimits {
     ClientLimits(ServerConfig config, MemoryBudget memory) {
         this.config = config;
         this.memory = memory;
+        this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
         this.connectionThrottle = new ConnectionThrottle(
                 config.connectionThrottle(),
                 hasLocalSessions(),
@@ -41,7 +46,7 @@ final class ClientLimits {
         use(new Tuning(config));
     }
 
-    boolean hasLocalSessions() {
+    private boolean hasLocalSessions() {
         return config.ensemble() != null && config.sessions().local();
     }
 
@@ -54,48 +59,41 @@ final class ClientLimits {
         tuning = next;
         connectionThrottle.use(next.connectionThrottle());
         int threshold = next.int32(Tunable.LARGE_REQUEST_THRESHOLD);
-        largeRequests.limit(threshold <= 0 ? Integer.MAX_VALUE : threshold, next.int64(Tunable.LARGE_REQUESTS_BYTES));
+        largeRequests.set(threshold <= 0 ? Integer.MAX_VALUE : threshold, next.int64(Tunable.LARGE_REQUESTS_BYTES));
     }
 
     void register(Metrics metrics) {
         metrics.gauge(Metric.CONNECTION_DROP_PROBABILITY, connectionThrottle::dropProbability);
     }
 
-    /** Of one event loop, which owns the counters. */
-    ShardOptions ofShard(Counters counters) {
-        Tuning now = tuning;
-        ShardLimits limits = new ShardLimits(
-                connectionThrottle,
-                largeRequests,
-                throttle(now),
-                config.access().eagerAclCheck(),
+    /** Returns the source of the options for all shards of one term, which share its pools. The options follow what an operator tunes. */
+    Supplier<ShardOptions> forTerm(boolean readOnly) {
+        int outstandingMax = config.limits().outstandingRequestsMax();
+        // One loop may have all of globalOutstandingLimit. All loops together have less than twice that.
+        SharedPool spareRequests = new SharedPool(outstandingMax > 0 ? outstandingMax - share(outstandingMax) : 0);
+        FlowLimits flow = new FlowLimits(share(outstandingMax), spareRequests, largeRequests, outbound);
+        ResponseLimits responses = new ResponseLimits(
                 config.limits().recordBytesMax(),
                 memory.multiReadBytes(),
-                new LimitReports(counters, config.limits().recordBytesMax()));
-        return new ShardOptions(
-                now.int32(Tunable.SESSION_TIMEOUT_MIN),
-                now.int32(Tunable.SESSION_TIMEOUT_MAX),
-                share(config.limits().outstandingRequestsMax()),
-                limits,
-                config.ensemble() != null,
-                config.ensemble() != null,
-                false);
-    }
-
-    /** So much that one loop may have all of {@code globalOutstandingLimit}; all together have less than twice that. */
-    SpareRoom spareRoom() {
-        int all = config.limits().outstandingRequestsMax();
-        return new SharedRoom(all > 0 ? all - share(all) : 0);
-    }
-
-    /** Less than may wait for one client that stands still. */
-    SpareRoom spareReplyBytes() {
-        return new SharedRoom(memory.deferredReadBytes());
-    }
-
-    /** For each loop. */
-    int listingBytes() {
-        return memory.listingCacheBytes();
+                memory.listingCacheBytes(),
+                new SharedPool(memory.deferredReadBytes()));
+        ServingMode mode = readOnly
+                ? ServingMode.READ_ONLY
+                : config.ensemble() == null ? ServingMode.STANDALONE : ServingMode.ENSEMBLE;
+        return () -> {
+            Tuning now = tuning;
+            return new ShardOptions(
+                    now.int32(Tunable.SESSION_TIMEOUT_MIN),
+                    now.int32(Tunable.SESSION_TIMEOUT_MAX),
+                    mode,
+                    hasLocalSessions(),
+                    mode == ServingMode.ENSEMBLE,
+                    config.access().eagerAclCheck(),
+                    connectionThrottle,
+                    throttle(now),
+                    flow,
+                    responses);
+        };
     }
 
     private RequestThrottleOptions throttle(Tuning now) {

@@ -23,14 +23,18 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.SpareRoom;
+import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.Term;
+import io.paddock.server.session.pipeline.ShardServices;
 import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Serves clients, in terms: one for a server that is alone, for a member one each time that it has joined a quorum.
@@ -45,7 +49,6 @@ public final class ClientService {
     private static final long NOBODY = 0;
 
     private final ServerConfig config;
-    private final MemoryBudget memory;
     private final ClientListeners listeners;
     private final ReplicaThread replicaThread;
     private final TreeGate gate;
@@ -54,7 +57,9 @@ public final class ClientService {
     private final FailureHandler onFailure;
     private final ClientPortOptions options;
     private final ClientLimits limits;
-    private final Shards shards;
+    private final Access access;
+    private final ThreadClock clock;
+    private final long hashSeed = new Random().nextLong();
     private final ClientLogins logins;
     private ClientPort port;
     private long term;
@@ -67,6 +72,9 @@ public final class ClientService {
 
     /** Whose stream the last term has followed. */
     private Replica served;
+
+    /** For the shards of the last term. */
+    private volatile Supplier<ShardOptions> shardOptions;
 
     private volatile boolean open;
 
@@ -82,7 +90,6 @@ public final class ClientService {
             Machine machine,
             FailureHandler onFailure) {
         this.config = config;
-        this.memory = memory;
         this.listeners = new ClientListeners(config.listen(), tls);
         this.replicaThread = replicaThread;
         this.gate = gate;
@@ -92,7 +99,8 @@ public final class ClientService {
         this.options = CoreSettings.clientPort(config);
         this.limits = new ClientLimits(config, memory);
         limits.register(metrics);
-        this.shards = new Shards(access, limits, machine.clock());
+        this.access = access;
+        this.clock = new ThreadClock(machine.clock());
         this.logins = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
     }
@@ -105,7 +113,6 @@ public final class ClientService {
     public void prepare(WordPort words) {
         port = new ClientPort(
                 options,
-                memory,
                 () -> new LoopMeter(metrics.newCounters(), config.admin().slowRequestMs()),
                 words,
                 logins,
@@ -129,20 +136,18 @@ public final class ClientService {
         long now = term;
         TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
         StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
-        SpareRoom spare = limits.spareRoom();
-        SpareRoom spareReplyBytes = limits.spareReplyBytes();
+        Supplier<ShardOptions> ofShards = limits.forTerm(readOnly);
+        shardOptions = ofShards;
         cursors = ofTerm;
         termGate = passage;
         served = replica;
         port.serve(meter -> {
-            SessionShard shard = shards.shard(tree, passage, submissions, tail, readOnly, (LoopMeter) meter);
-            shard.reportCursorTo(ofTerm.ofNextLoop());
-            shard.borrowFrom(spare);
-            shard.allowLongReplies(spareReplyBytes, limits.listingBytes());
-            if (limits.hasLocalSessions()) {
-                shard.expectLocalSessions();
-            }
-            return shard;
+            LimitReports reports = new LimitReports(
+                    ((LoopMeter) meter).counters(), config.limits().recordBytesMax());
+            return new SessionShard(
+                    new Term(tree, passage, submissions, tail, ofTerm.ofNextLoop()),
+                    new ShardServices(access.rules(), access.authenticator(), clock, meter, reports, hashSeed),
+                    ofShards.get());
         });
     }
 
@@ -178,7 +183,7 @@ public final class ClientService {
             port.onApplied();
         } else {
             Applied link = served.tail();
-            port.onApplied(shard -> shard.isConcernedBy(link));
+            port.onApplied(filter -> filter.matches(link));
             cursors.unlinkPassed();
         }
     }
@@ -225,12 +230,13 @@ public final class ClientService {
         port.tune(
                 next.int32(Tunable.CONNECTIONS_PER_ADDRESS),
                 ClientPort.touchIntervalMs(config.sessions().tickMs(), next.int32(Tunable.SESSION_TIMEOUT_MIN)),
-                shard -> shard.tune(limits.ofShard(((LoopMeter) shard.meter()).counters())));
+                shard -> shard.tune(shardOptions.get()));
     }
 
     /** Who asked for what during the last minute. Any thread; nothing while there is no term. */
     public CompletableFuture<ActivityView> activity() {
-        return port.ask(shard -> ((LoopMeter) shard.meter()).activity().view(System.nanoTime()))
+        return port.ask(shard ->
+                        ((LoopMeter) shard.services().meter()).activity().view(System.nanoTime()))
                 .thenApply(ClientService::joined);
     }
 

@@ -4,10 +4,11 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.OccasionalWarning;
+import io.paddock.server.flow.Hold;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.session.Connection;
-import io.paddock.server.session.LimitListener;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
 import java.util.Collection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,27 @@ final class LimitReports implements LimitListener {
     @Override
     public void largeRequestRefused() {
         counters.increment(Metric.LARGE_REQUESTS_REJECTED);
+    }
+
+    @Override
+    public void held(Hold reason) {
+        counters.increment(
+                switch (reason) {
+                    case READ_QUOTA -> Metric.HOLDS_FOR_READ_QUOTA;
+                    case OUTSTANDING_LIMIT -> Metric.HOLDS_FOR_OUTSTANDING_LIMIT;
+                    case HANDSHAKE -> Metric.HOLDS_FOR_HANDSHAKE;
+                    case SLOW_CLIENT -> Metric.HOLDS_FOR_SLOW_CLIENT;
+                    case OUTPUT_MEMORY -> Metric.HOLDS_FOR_OUTPUT_MEMORY;
+                    case EVENT_BACKLOG -> Metric.HOLDS_FOR_EVENT_BACKLOG;
+                    case WORK_BUDGET -> Metric.HOLDS_FOR_WORK_BUDGET;
+                    case EARLIER_REQUEST -> Metric.HOLDS_FOR_EARLIER_REQUEST;
+                    case WRITE_BATCH -> Metric.HOLDS_FOR_WRITE_BATCH;
+                });
+    }
+
+    @Override
+    public void readDeferred() {
+        counters.increment(Metric.DEFERRED_READS);
     }
 
     @Override

@@ -10,7 +10,8 @@ import io.paddock.server.admin.ActivityView.Slow;
 import io.paddock.server.admin.ActivityView.Totals;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.OccasionalWarning;
-import io.paddock.server.session.AnsweredRequest;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.RequestPath;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,12 +66,12 @@ final class LoopActivity {
         }
     }
 
-    void served(AnsweredRequest request, int replyBytes, long nowNanos) {
+    void served(Request request, int replyBytes, long nowNanos) {
         if (request.type() == OpCode.PING) {
             return;
         }
         long nanos = nowNanos - request.receivedNanos();
-        int allBytes = request.bytes() + replyBytes;
+        int allBytes = request.frameBytes() + replyBytes;
         long byRequests = requests.pass(1);
         long byBytes = bytes.pass(allBytes);
         long byTime = time.pass(nanos);
@@ -105,8 +106,8 @@ final class LoopActivity {
         }
     }
 
-    private static Asked asked(AnsweredRequest request) {
-        Path path = request.path();
+    private static Asked asked(Request request) {
+        Path path = RequestPath.subject(request.body());
         if (path != null && path.length() > PATH_BYTES_MAX) { // Its longest ancestor that is short enough.
             path = Path.ofUtf8(Arrays.copyOf(path.utf8(), PATH_BYTES_MAX + 1)).parent();
         }
@@ -114,7 +115,7 @@ final class LoopActivity {
                 ClientPort.remoteOf(request.connection()), request.connection().sessionId(), request.type(), path);
     }
 
-    private void keepSlow(AnsweredRequest request, int allBytes, long ms) {
+    private void keepSlow(Request request, int allBytes, long ms) {
         Slow one = new Slow(asked(request), allBytes, ms, System.currentTimeMillis());
         if (slow.size() == SLOW_MAX) {
             slow.remove();

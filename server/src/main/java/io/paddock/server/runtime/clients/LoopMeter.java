@@ -6,8 +6,8 @@ import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Namespaces;
-import io.paddock.server.session.AnsweredRequest;
-import io.paddock.server.session.ShardMeter;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.ShardMeter;
 
 /** Gives what a client loop does to the metrics. Owned by that loop. */
 final class LoopMeter implements ShardMeter {
@@ -85,7 +85,7 @@ final class LoopMeter implements ShardMeter {
     }
 
     @Override
-    public void served(AnsweredRequest request, int replyBytes, long nowNanos) {
+    public void served(Request request, int replyBytes, long nowNanos) {
         activity.served(request, replyBytes, nowNanos);
     }
 

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.clients;
 
 import io.paddock.server.runtime.machine.ServerClock;
-import io.paddock.server.session.ShardClock;
+import io.paddock.server.session.connection.ShardClock;
 
 /** The clocks of the client loops. The monotonic one is that of the replica thread, so that their times compare. */
 public final class ThreadClock implements ShardClock {

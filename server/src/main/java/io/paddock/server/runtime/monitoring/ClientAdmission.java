@@ -9,7 +9,7 @@ import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.member.ServerParts;
-import io.paddock.server.session.Authenticator;
+import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;

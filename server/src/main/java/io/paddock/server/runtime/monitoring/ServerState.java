@@ -17,9 +17,9 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
-import io.paddock.server.session.Connection;
-import io.paddock.server.session.ConnectionStats;
 import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.ConnectionStats;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
 import io.paddock.server.tree.EphemeralsCapture;
@@ -194,7 +194,7 @@ final class ServerState implements ServerView {
             views.add(new ConnectionView(
                     ClientPort.remoteOf(connection),
                     connection.isRead() ? INTEREST_READ : 0,
-                    connection.queued(),
+                    connection.requests().size(),
                     stats.receivedCount(),
                     stats.sentCount(),
                     session == null
@@ -425,7 +425,7 @@ final class ServerState implements ServerView {
     }
 
     long outstanding() {
-        return shards(SessionShard::outstanding).stream()
+        return shards(shard -> shard.flow().outstanding()).stream()
                 .mapToLong(Integer::longValue)
                 .sum();
     }

@@ -10,7 +10,7 @@ import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.config.TlsConfig;
-import io.paddock.server.session.Authenticator;
+import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.tree.AclRules;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

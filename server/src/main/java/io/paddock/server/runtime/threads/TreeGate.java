@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.threads;
 
 import io.paddock.server.replica.TreeLock;
-import io.paddock.server.session.ReadGate;
+import io.paddock.server.session.pipeline.ReadGate;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.StampedLock;
 

@@ -17,7 +17,6 @@ import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.ClientLogins;
-import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.WordPort;
@@ -124,7 +123,6 @@ class ClientSocketsTest {
     void start() throws IOException {
         port = new ClientPort(
                 new ClientPortOptions(1 << 20, 30_000, 0, 0, -1, LOOPS, false),
-                JvmMemory.budget(LOOPS),
                 Rig::meter,
                 new NoWords(),
                 ClientLogins.NONE,
@@ -132,7 +130,7 @@ class ClientSocketsTest {
                 wire -> {},
                 broken -> rig.fatal.compareAndSet(null, broken));
         port.serve(meter -> rig.shard());
-        rig.start(() -> port.onApplied(shard -> shard.isConcernedBy(rig.newestLink())));
+        rig.start(() -> port.onApplied(filter -> filter.matches(rig.newestLink())));
         address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 

@@ -17,9 +17,10 @@ import io.paddock.server.runtime.history.SnapshotSchedule;
 import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.session.EverybodyMay;
 import io.paddock.server.session.SessionShard;
-import io.paddock.server.session.ShardMeter;
-import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.ShardSettings;
 import io.paddock.server.session.SilentMeter;
+import io.paddock.server.session.Term;
+import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
@@ -97,17 +98,15 @@ final class Rig {
 
     /** It sees everything since the start. */
     SessionShard shard() {
-        return new SessionShard(
-                tree,
-                gate,
-                submissions(),
-                new AccessRules(AuthOptions.DEFAULT),
-                new EverybodyMay(),
-                new ShardOptions(4000, 40_000, 1000),
-                new ThreadClock(ServerClock.REAL),
-                tail,
-                4,
-                new SilentMeter());
+        return new ShardSettings()
+                .timeoutMsMin(4000)
+                .timeoutMsMax(40_000)
+                .shard(
+                        new Term(tree, gate, submissions(), tail, batch -> {}),
+                        new AccessRules(AuthOptions.DEFAULT),
+                        new EverybodyMay(),
+                        new ThreadClock(ServerClock.REAL),
+                        new SilentMeter());
     }
 
     /** For the replica thread. */

@@ -16,10 +16,10 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.session.ClientLink;
-import io.paddock.server.session.Connection;
-import io.paddock.server.session.LoginStep;
+import io.paddock.server.session.MemoryLink;
 import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
  * Reads and writes pairs of nodes that always change together, and complains of what no client may ever see. Owned by the
  * loop that it is at.
  */
-final class StressClient implements ClientLink {
+final class StressClient extends MemoryLink {
 
     static final int PAIRS = 3;
     private static final int WINDOW = 8;
@@ -89,7 +89,7 @@ final class StressClient implements ClientLink {
     }
 
     void depart(SessionShard shard) {
-        shard.disconnected(connection);
+        shard.onClosed(connection);
         connection = null;
     }
 
@@ -218,11 +218,6 @@ final class StressClient implements ClientLink {
     @Override
     public LoginStep login(byte[] token, List<AuthId> identities) {
         return new LoginStep(ErrorCode.OK, null, identities);
-    }
-
-    @Override
-    public boolean tookOutput() {
-        return false;
     }
 
     @Override

@@ -33,10 +33,10 @@ final class StressLoop {
     }
 
     void onApplied(Applied link) {
-        if (shard.isConcernedBy(link) && awake.compareAndSet(false, true)) {
+        if (shard.wakeFilter().matches(link) && awake.compareAndSet(false, true)) {
             tasks.post(() -> {
                 awake.set(false);
-                shard.onApplied();
+                shard.endOfBurst();
             });
         }
     }
@@ -45,7 +45,7 @@ final class StressLoop {
     CompletableFuture<Void> round(StressClient client, int requests) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         tasks.post(() -> {
-            shard.reportTouched();
+            shard.reportHeartbeats();
             clients.add(client);
             client.arrive(shard, requests, done);
         });

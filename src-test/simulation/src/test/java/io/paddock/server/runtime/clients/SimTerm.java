@@ -2,8 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import io.paddock.server.replica.Applied;
 import io.paddock.server.runtime.threads.TreeGate;
-import io.paddock.server.session.ReadGate;
-import io.paddock.server.session.SpareRoom;
+import io.paddock.server.session.pipeline.ReadGate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -16,10 +15,6 @@ public final class SimTerm {
     public SimTerm(BooleanSupplier lasts, Applied tail, int loops) {
         gate = new TermGate(new TreeGate(), lasts);
         cursors = new StreamCursors(tail, loops);
-    }
-
-    public static SpareRoom sharedPool(int size) {
-        return new SharedRoom(size);
     }
 
     public ReadGate gate() {

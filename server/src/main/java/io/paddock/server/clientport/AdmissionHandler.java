@@ -1,0 +1,144 @@
+package io.paddock.server.clientport;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Admits a new connection within the limits of its port, and installs the other handlers before itself. As the last handler, it also closes the
+ * connection on errors. Owned by the event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a close or a retry.
+final class AdmissionHandler extends ChannelInboundHandlerAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
+    private static final OccasionalWarning LIMIT_WARNINGS = new OccasionalWarning(LOG);
+    private static final HandshakeWarnings TLS_WARNINGS = new HandshakeWarnings(LOG);
+
+    /** A connection above a limit is tried in this many iterations of the loop, because others that were accepted with it may be closed already. */
+    private static final int ATTEMPTS = 4;
+
+    private final LoopServices loop;
+    private final ConnectionLimits limits;
+    private final ClientPortOptions options;
+    private final LoginDesk desk;
+    private final ClientTls tls;
+
+    /** Null until the connection is admitted. */
+    private SocketLink link;
+
+    /** @param tls null on a plaintext port */
+    AdmissionHandler(
+            LoopServices loop, ConnectionLimits limits, ClientPortOptions options, LoginDesk desk, ClientTls tls) {
+        this.loop = loop;
+        this.limits = limits;
+        this.options = options;
+        this.desk = desk;
+        this.tls = tls;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        InetSocketAddress remote = (InetSocketAddress) context.channel().remoteAddress();
+        if (remote == null) {
+            context.close(); // The client has already disconnected.
+        } else if (tls != null && tls.dropsEarly() && loop.shard() == null) {
+            loop.meter().droppedEarly();
+            context.close();
+        } else {
+            tryAdmit(context, remote, ATTEMPTS);
+        }
+    }
+
+    private void tryAdmit(ChannelHandlerContext context, InetSocketAddress remote, int attempts) {
+        String refusal = limits.enter(remote.getAddress());
+        if (refusal == null) {
+            install(context, remote);
+            return;
+        }
+        context.channel().config().setAutoRead(false);
+        Runnable retry = () -> {
+            if (attempts > 1 && context.channel().isActive()) {
+                tryAdmit(context, remote, attempts - 1);
+            } else {
+                LIMIT_WARNINGS.warn(refusal);
+                loop.onConnectionRefused();
+                context.close();
+            }
+        };
+        context.executor().schedule(() -> loop.run(retry), 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void install(ChannelHandlerContext context, InetSocketAddress remote) {
+        link = new SocketLink(loop, context, remote, desk, tls);
+        loop.entered();
+        ChannelPipeline pipeline = context.pipeline();
+        pipeline.addBefore(context.name(), null, new FourLetterHandler(loop, link));
+        pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options.frameBytesMax(), tls == null));
+        if (tls == null) {
+            link.tryJoinShard(); // With TLS this waits for the first frame, because the handshake may add an identity.
+        } else {
+            tls.install(pipeline, remote, this::onHandshakeFailed);
+            pipeline.addFirst(new SocketWrites());
+        }
+        closeIfSilentLater(context);
+        context.channel().config().setAutoRead(true);
+    }
+
+    private void onHandshakeFailed(String reason) {
+        loop.meter().handshakeFailed();
+        TLS_WARNINGS.warn(link.toString(), reason);
+        link.ignoreInput();
+    }
+
+    private void closeIfSilentLater(ChannelHandlerContext context) {
+        link.setTimer(options.sessionlessMs(), () -> {
+            if (tls != null && tls.isAwaited(context, options.sessionlessMs() / 2)) {
+                closeIfSilentLater(context);
+            } else if (link.isUnused() && context.channel().isActive()) {
+                loop.meter().sessionlessExpired();
+                context.close();
+            }
+        });
+    }
+
+    /** Only a connection that is not admitted gets here. */
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ReferenceCountUtil.release(message);
+    }
+
+    /** A client that closes its half of the connection has left. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            context.close();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (link != null) {
+            link.onClosed();
+            limits.leave(link.peer().getAddress());
+            loop.left();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof IOException) {
+            LOG.debug("Connection {} broke: {}", link, cause.getMessage());
+            context.close();
+        } else {
+            loop.fail(cause);
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package io.paddock.server.clientport;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.util.concurrent.ScheduledFuture;
+import io.paddock.common.AuthId;
+import io.paddock.server.auth.ClientLogin;
+import io.paddock.server.flow.Credit;
+import io.paddock.server.session.SessionShard;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LoginStep;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Joins one client's socket to its connection in a shard: delivers its frames, sends its output and closes it. Owned by the event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
+final class SocketLink implements Located {
+
+    /** The handler that reads this socket. */
+    interface Reader {
+        /** Switches reading on or off, as the connection's credit says. */
+        void updateReading();
+
+        void readLater();
+    }
+
+    /** How long a client may take to receive the last bytes, or one piece of a command's response. */
+    static final long LINGER_MS = 5_000;
+
+    /** Netty does not pool buffers above 1 MB. Each would be new memory, which the JVM clears first. */
+    private static final int PIECE_BYTES_MAX = 512 << 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SocketLink.class);
+    private static final OccasionalWarning PROTOCOL_WARNINGS = new OccasionalWarning(LOG);
+    private static final OccasionalWarning SLOW_CLIENT_WARNINGS = new OccasionalWarning(LOG);
+
+    private final LoopServices loop;
+    private final ChannelHandlerContext context;
+    private final InetSocketAddress peer;
+    private final LoginDesk desk;
+    private final ClientTls tls;
+    private Reader reader;
+
+    /** Both are null until the connection has joined a shard. */
+    private SessionShard shard;
+
+    private Connection connection;
+
+    /** Null until the first SASL step. */
+    private ClientLogin login;
+
+    /** Cancelled at the end, or it would keep the closed connection in memory. */
+    private ScheduledFuture<?> timer;
+
+    private boolean command;
+    private boolean commandCloses;
+    private boolean ignoresInput;
+    private boolean aborted;
+
+    private long writes;
+
+    // What madeProgress saw last.
+    private boolean hadQueuedOutput;
+    private long writesDone;
+    private long bytesDoneOfNext;
+
+    /** @param tls null on a plaintext port */
+    SocketLink(
+            LoopServices loop, ChannelHandlerContext context, InetSocketAddress peer, LoginDesk desk, ClientTls tls) {
+        this.loop = loop;
+        this.context = context;
+        this.peer = peer;
+        this.desk = desk;
+        this.tls = tls;
+    }
+
+    // From the handlers.
+
+    void readBy(Reader handler) {
+        reader = handler;
+    }
+
+    /** Returns false if the connection has no shard, because the server is not serving. */
+    boolean tryJoinShard() {
+        if (connection == null && loop.shard() != null) {
+            shard = loop.shard();
+            List<AuthId> identities = List.of(new AuthId("ip", Located.ipOf(peer)));
+            connection = shard.accept(this, tls == null ? identities : tls.identities(context, identities));
+        }
+        return connection != null;
+    }
+
+    /** Returns null until the connection has joined a shard. */
+    Credit credit() {
+        return connection == null ? null : connection.credit();
+    }
+
+    /** Returns true if neither a frame nor a command has arrived. */
+    boolean isUnused() {
+        return !command && (connection == null || connection.phase() == Connection.Phase.NEW);
+    }
+
+    void deliver(byte[] frame, int length) {
+        String problem = shard.onFrame(connection, frame, 0, length);
+        if (problem != null) {
+            reject(problem);
+        }
+    }
+
+    void onCommand() {
+        command = true;
+        if (connection != null && !connection.isDisconnected()) {
+            connection.moveTo(Connection.Phase.COMMAND);
+            connection.stats().received();
+        }
+    }
+
+    /** From now on {@link #close} does nothing: a response that is cut short would look complete. */
+    void leaveClosingToCommand() {
+        commandCloses = true;
+    }
+
+    void ignoreInput() {
+        ignoresInput = true;
+    }
+
+    boolean ignoresInput() {
+        return ignoresInput;
+    }
+
+    void reject(String problem) {
+        PROTOCOL_WARNINGS.warn(closingFor(problem));
+        ignoreInput();
+        context.close();
+    }
+
+    void refuseNotServing() {
+        LOG.debug("Closing the connection of {}: this server does not serve", this);
+        ignoreInput();
+        context.close();
+    }
+
+    /** Replaces the previous timer. */
+    void setTimer(long ms, Runnable action) {
+        cancelTimer();
+        timer = context.executor().schedule(action, ms, TimeUnit.MILLISECONDS);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+            timer = null;
+        }
+    }
+
+    void onWritable() {
+        if (connection != null) {
+            shard.onWritable(connection);
+            context.executor().execute(loop::continueBurst); // Not now: the shard may be flushing.
+        }
+    }
+
+    void onClosed() {
+        cancelTimer();
+        if (connection != null) {
+            if (!ignoresInput) {
+                loop.endBurst();
+                shard.onEndOfInput(connection);
+            }
+            shard.onClosed(connection);
+            loop.onDisconnected();
+        }
+    }
+
+    // From the shard.
+
+    @Override
+    public InetSocketAddress peer() {
+        return peer;
+    }
+
+    @Override
+    public void send(byte[] bytes, int from, int length) {
+        for (int done = 0; done < length && !aborted; writes++) {
+            int piece = Math.min(length - done, PIECE_BYTES_MAX);
+            context.write(
+                    context.alloc().directBuffer(piece).writeBytes(bytes, from + done, piece), context.voidPromise());
+            done += piece;
+        }
+    }
+
+    @Override
+    public void flush() {
+        context.flush();
+    }
+
+    @Override
+    public boolean isWritable() {
+        return context.channel().isWritable();
+    }
+
+    @Override
+    public long queuedBytes() {
+        ChannelOutboundBuffer queued = context.channel().unsafe().outboundBuffer();
+        return queued == null ? 0 : queued.totalPendingWriteBytes() + (long) WRITE_OVERHEAD_BYTES * queued.size();
+    }
+
+    /** Output is queued only when the socket is full, so its progress proves that the client reads. Output that leaves at once proves nothing. */
+    @Override
+    public boolean madeProgress() {
+        ChannelOutboundBuffer queued = context.channel().unsafe().outboundBuffer();
+        if (queued == null) {
+            return false;
+        }
+        // TLS joins and splits writes, so they are counted after it.
+        long done = (tls == null
+                        ? writes
+                        : context.pipeline().get(SocketWrites.class).count())
+                - queued.size();
+        boolean progress = hadQueuedOutput && (done != writesDone || queued.currentProgress() != bytesDoneOfNext);
+        hadQueuedOutput = !queued.isEmpty();
+        writesDone = done;
+        bytesDoneOfNext = queued.currentProgress();
+        return progress;
+    }
+
+    @Override
+    public void wantFrames(boolean wanted) {
+        reader.updateReading();
+    }
+
+    @Override
+    public void readLater() {
+        reader.readLater();
+    }
+
+    @Override
+    public LoginStep login(byte[] token, List<AuthId> identities) {
+        if (login == null) {
+            login = desk.begin();
+        }
+        return desk.step(
+                login, token, identities, toString(), step -> context.executor().execute(() -> onSaslResult(step)));
+    }
+
+    private void onSaslResult(LoginStep step) {
+        loop.guarded(serving -> {
+            shard.onSaslResult(connection, step); // Does nothing if the connection belongs to an earlier term.
+            serving.endOfBurst();
+        });
+    }
+
+    @Override
+    public void close() {
+        if (!commandCloses) {
+            ignoreInput();
+            context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            if (context.channel().isActive()) {
+                setTimer(LINGER_MS, () -> context.close());
+            }
+        }
+    }
+
+    @Override
+    public void abort(String reason) {
+        SLOW_CLIENT_WARNINGS.warn(closingFor(reason));
+        aborted = true;
+        ignoreInput();
+        context.executor().execute(() -> context.close());
+    }
+
+    private String closingFor(String problem) {
+        long sessionId = connection == null ? 0 : connection.sessionId();
+        return "Closing the connection of " + this + " with session 0x" + Long.toHexString(sessionId) + ": " + problem;
+    }
+
+    /** The client's address, as ZooKeeper logs it. */
+    @Override
+    public String toString() {
+        String host = Located.ipOf(peer);
+        return "/" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + peer.getPort();
+    }
+}

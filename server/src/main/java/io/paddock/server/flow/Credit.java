@@ -1,0 +1,213 @@
+package io.paddock.server.flow;
+
+/**
+ * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class switches the
+ * reading of the connection on and off.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class Credit {
+
+    /** A request weighs one more for each this many bytes, so the default limit of 1,000 admits 16 MB instead of 1 GB. */
+    public static final int BYTES_PER_WEIGHT = 16 << 10;
+
+    /** Bounds the requests that have no weight, such as pings. */
+    private static final int WEIGHTLESS_MAX = 4096;
+
+    /** This much is read while the socket is full, so that the server still receives the client's pings. */
+    private static final int READ_WHILE_FULL_BYTES = 64 << 10;
+
+    private final FlowControl flow;
+    private final Transport transport;
+    private final ReadQuota quota;
+    private final OutboundAccount outbound;
+
+    private int outstanding;
+    private int weight;
+
+    /** Requests that have passed the throttle and are neither in flight nor answered. */
+    private int waiting;
+
+    private long largeBytes;
+    private int bytesReadWhileFull;
+    private boolean blocked;
+    private boolean paused;
+
+    /** The state of the session allows no further request. */
+    private boolean suspended;
+
+    /** What the transport was last told. */
+    private boolean framesWanted = true;
+
+    Credit(FlowControl flow, Transport transport, OutboundAccount outbound) {
+        this.flow = flow;
+        this.transport = transport;
+        this.outbound = outbound;
+        this.quota = new ReadQuota(flow, transport);
+    }
+
+    // Reading. The transport calls these methods.
+
+    /** Returns whether the transport should read from the socket, given the bytes that it has read and not delivered. */
+    public boolean wantsBytes(int bufferedBytes) {
+        boolean farAhead = quota.hasWaitingFrames() && bufferedBytes >= flow.readBytes();
+        return framesWanted && !farAhead && (bytesReadWhileFull < READ_WHILE_FULL_BYTES || transport.isWritable());
+    }
+
+    public void onBytesRead(int bytes) {
+        if (!transport.isWritable()) {
+            bytesReadWhileFull += bytes;
+        }
+    }
+
+    /** Returns false if this frame and all later ones must wait for {@link #tryResumeReading}. */
+    public boolean tryTakeFrame(int frameBytes) {
+        return quota.tryTake(frameBytes);
+    }
+
+    /** The transport has offered all frames that have arrived. */
+    public void endOfRead() {
+        quota.endOfRead();
+    }
+
+    /** Call once for each {@link Transport#readLater}. Returns true if the transport should offer its waiting frames now. */
+    public boolean tryResumeReading() {
+        return quota.tryResume(framesWanted);
+    }
+
+    /** The client has disconnected. Returns true if frames were waiting for the quota; the transport should offer them now. */
+    public boolean liftQuota() {
+        boolean hadWaitingFrames = quota.hasWaitingFrames();
+        quota.lift();
+        return hadWaitingFrames;
+    }
+
+    // Requests. The session layer calls these methods.
+
+    public void setSuspended(boolean value) {
+        suspended = value;
+        updateReading();
+    }
+
+    public boolean isLarge(int frameBytes) {
+        return flow.largeRequests().isLarge(frameBytes);
+    }
+
+    /** Returns false if the large requests in flight would exceed their limit. */
+    public boolean tryReserveLarge(int frameBytes) {
+        boolean reserved = flow.largeRequests().tryAcquire(frameBytes);
+        largeBytes += reserved ? frameBytes : 0;
+        return reserved;
+    }
+
+    public void releaseLarge(long bytes) {
+        largeBytes -= bytes;
+        flow.largeRequests().release(bytes);
+    }
+
+    public void onReceived(int xid, int frameBytes) {
+        add(1, weigh(xid, frameBytes), 0);
+        if (!paused && isOverLimit()) {
+            paused = true;
+            flow.paused(blocked).add(this);
+            flow.onHold(Hold.OUTSTANDING_LIMIT);
+            updateReading();
+        }
+    }
+
+    public void onAnswered(int xid, int frameBytes) {
+        add(-1, -weigh(xid, frameBytes), 0);
+    }
+
+    public void addWaiting(int requests) {
+        add(0, 0, requests);
+    }
+
+    public void resumeIfWithinLimit() {
+        if (paused && !isOverLimit()) {
+            paused = false;
+            flow.paused(blocked).remove(this);
+            updateReading();
+        }
+    }
+
+    /** Moves this connection's requests between the active and the blocked totals. */
+    public void setBlocked(boolean value) {
+        if (blocked != value) {
+            flow.add(0, -weight, -waiting, blocked);
+            flow.add(0, weight, waiting, value);
+            if (flow.paused(blocked).remove(this)) {
+                flow.paused(value).add(this);
+            }
+            blocked = value;
+        }
+    }
+
+    /** No outstanding request will be answered. Queued output stays on the account until {@link #onOutputGone}. */
+    public void releaseRequests() {
+        paused = false;
+        flow.paused(blocked).remove(this);
+        add(-outstanding, -weight, -waiting);
+        if (largeBytes > 0) {
+            releaseLarge(largeBytes);
+        }
+    }
+
+    public int outstanding() {
+        return outstanding;
+    }
+
+    public boolean isPaused() {
+        return paused;
+    }
+
+    public boolean isBlocked() {
+        return blocked;
+    }
+
+    // Output.
+
+    /** May abort the connection. */
+    public void onFlushed(long bytes, boolean socketWasFull) {
+        outbound.onFlushed(bytes, socketWasFull);
+    }
+
+    /** The socket has become writable, or is closed. */
+    public void onOutputGone() {
+        bytesReadWhileFull = 0;
+        outbound.release();
+    }
+
+    /** Call periodically. Returns true if the client has received queued output since the previous call. May abort the connection. */
+    public boolean checkProgress() {
+        return outbound.checkProgress();
+    }
+
+    /** As in ZooKeeper, requests with a reserved xid do not count against the limit. */
+    private static int weigh(int xid, int frameBytes) {
+        return xid > 0 ? 1 + frameBytes / BYTES_PER_WEIGHT : 0;
+    }
+
+    private void add(int requests, int requestWeight, int waitingRequests) {
+        outstanding += requests;
+        weight += requestWeight;
+        waiting += waitingRequests;
+        flow.add(requests, requestWeight, waitingRequests, blocked);
+    }
+
+    /** A connection without weighted requests may always send one. */
+    private boolean isOverLimit() {
+        return outstanding - weight >= WEIGHTLESS_MAX || (weight > 0 && flow.isOverLimit(blocked));
+    }
+
+    private void updateReading() {
+        boolean wanted = !paused && !suspended && !flow.isStopped();
+        if (wanted != framesWanted) {
+            framesWanted = wanted;
+            if (wanted) {
+                quota.onFramesWanted();
+            }
+            transport.wantFrames(wanted);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.paddock.server.flow;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides for the connections of one event loop whether they are read or paused (server semantics, section 12; decision 0032). It keeps the loop's
+ * totals; each connection's part is in its {@link Credit}.
+ *
+ * <p>A connection is <em>blocked</em> while its reads wait for its client, and <em>paused</em> while it is not read because of the limit on outstanding
+ * requests. Requests of blocked connections count only against blocked connections. Otherwise one stuck client would leave every other client a
+ * single request at a time.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class FlowControl {
+
+    /** The requests that busy connections share in one iteration: some tens of milliseconds of work. */
+    static final int ITERATION_REQUESTS = 16_384;
+
+    /** With fewer requests per read, system calls would be most of the work. */
+    static final int READER_REQUESTS_MIN = 16;
+
+    private static final int ITERATION_BYTES = 16 << 20;
+    static final int READ_BYTES_MIN = 2 << 10;
+    static final int READ_BYTES_MAX = 64 << 10;
+
+    /** Paused connections together may exceed the limit by this multiple of it, which saves system calls. */
+    private static final long EXCESS_FACTOR = 16;
+
+    /** The loop borrows at least this many requests at a time, so that loops seldom contend for the pool. */
+    private static final int LOAN_REQUESTS = 64;
+
+    private final FlowLimits limits;
+    private final LongSupplier nanos;
+    private final Consumer<Hold> holds;
+    private final Set<Credit> paused = new LinkedHashSet<>();
+    private final Set<Credit> pausedAndBlocked = new LinkedHashSet<>();
+
+    private int outstanding;
+
+    /** The weight of the outstanding requests of connections that are not blocked. */
+    private int activeWeight;
+
+    private int blockedWeight;
+    private int borrowed;
+    private int admitted;
+
+    /** Connections with frames left over for the next iteration. */
+    private int scheduledReaders;
+
+    /** Connections that have delivered new frames in this iteration. */
+    private int arrivedReaders;
+
+    private boolean stopped;
+
+    /** @param nanos a monotonic clock */
+    public FlowControl(FlowLimits limits, LongSupplier nanos, Consumer<Hold> holds) {
+        this.limits = limits;
+        this.nanos = nanos;
+        this.holds = holds;
+    }
+
+    public Credit open(Transport transport) {
+        return new Credit(this, transport, new OutboundAccount(limits.outbound(), transport, nanos));
+    }
+
+    /** Counts a delay in the metrics. */
+    public void onHold(Hold reason) {
+        holds.accept(reason);
+    }
+
+    /** Requests that have no response yet. */
+    public int outstanding() {
+        return outstanding;
+    }
+
+    /** What the request throttle limits: the writes at the replica, and the waiting requests of connections that are not blocked. */
+    public int admitted() {
+        return admitted;
+    }
+
+    /** A write counts until the replica responds, even if its connection closes first. */
+    public void onWriteSubmitted() {
+        admitted++;
+    }
+
+    public void onWriteReturned() {
+        admitted--;
+    }
+
+    public boolean allowsLargeResponse() {
+        return limits.outbound().allowsLargeResponse();
+    }
+
+    /** Returns true if one client may be sent megabytes that its socket cannot accept. */
+    public boolean hasSpareOutboundMemory() {
+        return limits.outbound().hasSpareMemory();
+    }
+
+    /** The size of one socket read, and the most that is read ahead of the quota. The rest stays in the socket, where TCP slows the client. */
+    public int readBytes() {
+        int each = ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + paused.size());
+        return Math.max(READ_BYTES_MIN, Math.min(READ_BYTES_MAX, each));
+    }
+
+    public void endOfIteration() {
+        arrivedReaders = 0;
+    }
+
+    /** Resumes the paused connections that are within the limit again, and returns unused loans. */
+    public void afterFlush() {
+        if (!paused.isEmpty() && isWithinLimit()) {
+            List.copyOf(paused).forEach(Credit::resumeIfWithinLimit);
+        }
+        if (!pausedAndBlocked.isEmpty() && !isOverLimit(true)) {
+            List.copyOf(pausedAndBlocked).forEach(Credit::resumeIfWithinLimit);
+        }
+        int unused = Math.min(borrowed, limits.outstandingMax() + borrowed - activeWeight);
+        if (unused > 0 && (unused == borrowed || unused > LOAN_REQUESTS)) {
+            borrowed -= unused;
+            limits.spareRequests().giveBack(unused);
+        }
+    }
+
+    /** The server is stopping: no connection resumes from now on. */
+    public void stop() {
+        stopped = true;
+    }
+
+    public boolean isStopped() {
+        return stopped;
+    }
+
+    /** The loop borrows nothing for blocked connections. */
+    boolean isOverLimit(boolean forBlocked) {
+        return forBlocked ? activeWeight + blockedWeight > limits.outstandingMax() : !isWithinLimit();
+    }
+
+    private boolean isWithinLimit() {
+        int lacking = activeWeight - limits.outstandingMax() - borrowed;
+        if (lacking <= 0) {
+            return true;
+        }
+        int loan = limits.spareRequests().borrow(Math.max(lacking, LOAN_REQUESTS));
+        borrowed += loan;
+        return loan >= lacking;
+    }
+
+    /** The read quota of one connection. It falls to 1 when many connections are paused. */
+    int requestsPerReader() {
+        int share = Math.max(READER_REQUESTS_MIN, ITERATION_REQUESTS / (1 + scheduledReaders + arrivedReaders));
+        long excess = paused.isEmpty() ? share : EXCESS_FACTOR * limits.outstandingMax() / paused.size();
+        return (int) Math.max(1, Math.min(share, excess));
+    }
+
+    void onReaderArrived() {
+        arrivedReaders++;
+    }
+
+    void addScheduledReaders(int count) {
+        scheduledReaders += count;
+    }
+
+    void add(int requests, int weight, int waiting, boolean blocked) {
+        outstanding += requests;
+        if (blocked) {
+            blockedWeight += weight;
+        } else {
+            activeWeight += weight;
+            admitted += waiting;
+        }
+    }
+
+    Set<Credit> paused(boolean blocked) {
+        return blocked ? pausedAndBlocked : paused;
+    }
+
+    LargeRequestLimit largeRequests() {
+        return limits.largeRequests();
+    }
+}

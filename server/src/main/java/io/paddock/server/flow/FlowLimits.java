@@ -1,0 +1,10 @@
+package io.paddock.server.flow;
+
+/**
+ * The limits of one event loop.
+ *
+ * @param outstandingMax this loop's share of {@code globalOutstandingLimit}
+ * @param spareRequests lets a busy loop exceed its share; without it, more cores would mean shorter pipelines for a single client
+ */
+public record FlowLimits(
+        int outstandingMax, SharedPool spareRequests, LargeRequestLimit largeRequests, OutboundLimit outbound) {}

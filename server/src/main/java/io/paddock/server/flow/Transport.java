@@ -1,0 +1,26 @@
+package io.paddock.server.flow;
+
+/** What flow control observes and switches on one client's socket. Called by the event loop that owns the socket. */
+public interface Transport {
+
+    /** The approximate memory of a queued write, in addition to its bytes. */
+    int WRITE_OVERHEAD_BYTES = 256;
+
+    /** Returns false while the socket is full. The transport reports to its shard when the socket becomes writable again. */
+    boolean isWritable();
+
+    /** The memory of the output that the socket has not accepted yet. */
+    long queuedBytes();
+
+    /** Returns true if the client has received some of the output that was queued at the previous call. */
+    boolean madeProgress();
+
+    /** Starts or stops reading. The transport may still deliver frames that have already arrived. */
+    void wantFrames(boolean wanted);
+
+    /** Asks for a call of {@link Credit#tryResumeReading} after the event loop has polled its sockets. */
+    void readLater();
+
+    /** Discards the queued output and closes the socket. The transport must not call the shard before this method returns. */
+    void abort(String reason);
+}

@@ -1,0 +1,57 @@
+package io.paddock.server.flow;
+
+/**
+ * Bounds the reads that an event loop serves at once. The replica waits while the loop holds the tree lock, and the loop's sockets wait during a
+ * burst. Both therefore end after a number of requests, response bytes or steps. A step is one visited znode, watch or change.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class WorkBudget {
+
+    /** About 100 microseconds of work. */
+    private static final int HOLD_REQUESTS = 256;
+
+    /** Responses of this size are sent while they are still in the processor's cache. */
+    private static final int HOLD_BYTES = 256 << 10;
+
+    public static final int HOLD_STEPS = 4096;
+
+    /** A burst ends after the bytes or steps of this many lock holds. The outstanding limit already bounds its requests. */
+    public static final int BURST_HOLDS = 64;
+
+    private int requests;
+    private long bytes;
+    private long steps;
+    private long burstBytes;
+    private long burstSteps;
+
+    public void beginBurst() {
+        burstBytes = 0;
+        burstSteps = 0;
+    }
+
+    public void beginLockHold() {
+        requests = 0;
+        bytes = 0;
+        steps = 0;
+    }
+
+    public void addRequest(long responseBytes) {
+        requests++;
+        bytes += responseBytes;
+        burstBytes += responseBytes;
+    }
+
+    public void addSteps(long count) {
+        steps += count;
+        burstSteps += count;
+    }
+
+    public boolean isLockHoldFull() {
+        return requests >= HOLD_REQUESTS || bytes >= HOLD_BYTES || steps >= HOLD_STEPS;
+    }
+
+    public boolean isBurstFull() {
+        return burstBytes >= (long) BURST_HOLDS * HOLD_BYTES || burstSteps >= (long) BURST_HOLDS * HOLD_STEPS;
+    }
+}

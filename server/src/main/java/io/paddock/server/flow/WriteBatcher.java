@@ -1,0 +1,96 @@
+package io.paddock.server.flow;
+
+/**
+ * Decides whether writes go to the replica at once or wait for the writes of other clients (decision 0017).
+ *
+ * <p>Clients that wait for each response send their next writes one after another. In an ensemble a batch costs 3 fsyncs and about 30 thread
+ * hand-offs, whatever its size, so the first write waits for the others. It waits only for clients that have just received a response and that reacted
+ * quickly to the previous one. A single client therefore never waits.
+ *
+ * <p>Owned by the event loop. Times are monotonic nanoseconds.
+ */
+public final class WriteBatcher {
+
+    /** What the batcher remembers about one connection. */
+    public static final class Client {
+        /** All requests are answered, the last one was a write, and no request has arrived since. */
+        private boolean idle;
+
+        private long idleSinceNanos;
+        private boolean reactsQuickly;
+        private long expectedInRound;
+    }
+
+    /** A batch of this size does not wait. */
+    public static final int WRITES_MAX = 64;
+
+    /** A client that sends a request within this time after a response is expected to do so again. */
+    static final long QUICK_NANOS = 1_000_000;
+
+    /** The wait ends when no request has arrived for this long. */
+    static final long GAP_NANOS = 100_000;
+
+    static final long WAIT_NANOS_MAX = 1_000_000;
+
+    /** A new round begins when the batcher stops expecting the missing clients. */
+    private long round = 1;
+
+    private int expectedClients;
+    private long lastResponseNanos;
+    private long lastRequestNanos;
+    private boolean waiting;
+    private long waitingSinceNanos;
+
+    /** The client's last outstanding request was a write and is answered now. */
+    public void onIdle(Client client, long nowNanos) {
+        lastResponseNanos = nowNanos;
+        client.idle = true;
+        client.idleSinceNanos = nowNanos;
+        if (client.reactsQuickly && client.expectedInRound != round) {
+            client.expectedInRound = round;
+            expectedClients++;
+        }
+    }
+
+    public void onRequest(Client client, long nowNanos) {
+        lastRequestNanos = nowNanos;
+        if (client.idle) {
+            client.idle = false;
+            client.reactsQuickly = nowNanos - client.idleSinceNanos <= QUICK_NANOS;
+            stopExpecting(client);
+        }
+    }
+
+    public void stopExpecting(Client client) {
+        if (client.expectedInRound == round) {
+            client.expectedInRound = 0;
+            expectedClients--;
+        }
+    }
+
+    /** Returns false if the caller must submit its writes now. */
+    public boolean shouldWait(int writes, long nowNanos) {
+        if (!waiting) {
+            waitingSinceNanos = nowNanos;
+        }
+        waiting = expectedClients > 0
+                && writes < WRITES_MAX
+                && nowNanos - lastResponseNanos < QUICK_NANOS
+                && nowNanos - lastRequestNanos < GAP_NANOS
+                && nowNanos - waitingSinceNanos < WAIT_NANOS_MAX;
+        if (!waiting && writes < WRITES_MAX) {
+            expectedClients = 0;
+            round++;
+        }
+        return waiting;
+    }
+
+    public boolean isWaiting() {
+        return waiting;
+    }
+
+    /** When to call {@link #shouldWait} again; 0 if no write waits. */
+    public long deadlineNanos() {
+        return waiting ? (lastRequestNanos + GAP_NANOS) | 1 : 0;
+    }
+}

@@ -1,0 +1,52 @@
+package io.paddock.server.read;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.protocol.ClientRequest;
+import java.util.List;
+
+/**
+ * A request that a later write of its connection has overtaken. The request must not see that write. Either the event loop claims it and serves it
+ * before the write is applied, or the replica looks it up just before.
+ *
+ * <p>Immutable except for the claim, which the tree lock guards.
+ */
+public final class DeferredRead {
+
+    /**
+     * What the replica found when the tree had this zxid.
+     *
+     * @param body null if the request needs no tree; several results may share the array
+     * @param growthBytes the part of the body that was not expected, to be returned by {@link DeferredReadLookup#release}
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    public record Result(DeferredRead read, long zxid, ErrorCode err, byte[] body, long growthBytes) {}
+
+    final ClientRequest request;
+    final long sessionId;
+    final List<AuthId> identities;
+    private final int expectedBytes;
+    private boolean claimed;
+
+    /** @param request null for a request that needs only its place in the history, such as a ping */
+    public DeferredRead(ClientRequest request, long sessionId, List<AuthId> identities, int expectedBytes) {
+        this.request = request;
+        this.sessionId = sessionId;
+        this.identities = identities;
+        this.expectedBytes = expectedBytes;
+    }
+
+    /** The memory that the event loop has reserved for the response. */
+    public int expectedBytes() {
+        return expectedBytes;
+    }
+
+    /** The event loop responds now, so the replica need not look the request up. */
+    public void claim() {
+        claimed = true;
+    }
+
+    public boolean isClaimed() {
+        return claimed;
+    }
+}

@@ -1,0 +1,246 @@
+package io.paddock.server.read;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetAllChildrenNumber;
+import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.MultiHeader;
+import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.Sync;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Slice;
+import io.paddock.server.tree.Tree;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Serves the reads of znodes, without setting watches. Used under the tree lock, by one event loop and by the replica, which never hold it together. */
+public final class NodeReads {
+
+    /** A generous size for a response without its data or child names, and for one ACL entry. */
+    public static final int PART_BYTES = 128;
+
+    /** Data of this size is sent from its znode without a copy. The next write of that znode then needs a new array. */
+    private static final int BY_REFERENCE_BYTES_MIN = 64 << 10;
+
+    /** Stands for any bytes that are not UTF-8. */
+    private static final char REPLACEMENT = '\ufffd';
+
+    /** A response above this size is large: it may not fit into a socket's buffer. */
+    public static final int LARGE_BYTES = 16 << 10;
+
+    private static final int LARGE_CHILD_COUNT = 512;
+
+    private final Tree tree;
+    private final AclRules acls;
+    private final int multiReadBytesMax;
+    private final Listings listings;
+
+    public NodeReads(Tree tree, AclRules acls, int multiReadBytesMax, long listingCacheBytes) {
+        this.tree = tree;
+        this.acls = acls;
+        this.multiReadBytesMax = multiReadBytesMax;
+        this.listings = new Listings(tree, listingCacheBytes);
+    }
+
+    /** Includes sync, which is a read on a standalone server. */
+    public static boolean serves(ClientRequest request) {
+        return request instanceof GetData
+                || request instanceof Exists
+                || request instanceof GetChildren
+                || request instanceof GetChildren2
+                || request instanceof GetAcl
+                || request instanceof MultiRead
+                || request instanceof GetAllChildrenNumber
+                || request instanceof GetEphemerals
+                || request instanceof Sync;
+    }
+
+    /** The number of znodes that the read visits. */
+    public int steps(ClientRequest request, long sessionId) {
+        if (request instanceof GetEphemerals) {
+            return Math.max(1, tree.ephemeralCountOf(sessionId));
+        }
+        return request instanceof MultiRead multi ? multi.ops().size() : 1;
+    }
+
+    public boolean mayBeLarge(ClientRequest request) {
+        if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
+            return request instanceof MultiRead;
+        }
+        int node = tree.find(request.path());
+        return node != Tree.NONE
+                && (request instanceof GetData
+                        ? tree.dataLength(node) > LARGE_BYTES
+                        : tree.childCount(node) > LARGE_CHILD_COUNT);
+    }
+
+    /** Estimates the size of the response if it were served now. Only the sizes of data and child names are exact. */
+    public long expectedBytes(ClientRequest request) {
+        if (request instanceof MultiRead multi) {
+            return PART_BYTES
+                    + multi.ops().stream().mapToLong(this::expectedBytes).sum();
+        }
+        boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
+        boolean varies = lists || request instanceof GetData || request instanceof GetAcl;
+        int node = varies ? tree.find(request.path()) : Tree.NONE;
+        if (node == Tree.NONE) {
+            return PART_BYTES;
+        } else if (request instanceof GetData) {
+            return (long) PART_BYTES + tree.dataLength(node);
+        }
+        return PART_BYTES
+                + (lists
+                        ? tree.childrenBytes(node)
+                        : (long) PART_BYTES * tree.acl(node).size());
+    }
+
+    /**
+     * Writes the body of the response, unless the result is an error. Returns null if a multiRead response would exceed its limit.
+     *
+     * @param largeData takes the large data of a getData in place of a copy at the current end of {@code out}; null to always copy
+     */
+    public ErrorCode serve(
+            ClientRequest request, long sessionId, List<AuthId> caller, WireOutput out, Consumer<Slice> largeData) {
+        if (request instanceof GetData get) {
+            return getData(caller, get.path(), largeData, out);
+        } else if (request instanceof Exists exists) {
+            return exists(caller, exists.path(), out);
+        } else if (request instanceof GetChildren get) {
+            return getChildren(caller, get.path(), false, out);
+        } else if (request instanceof GetChildren2 get) {
+            return getChildren(caller, get.path(), true, out);
+        } else if (request instanceof GetAcl get) {
+            return getAcl(caller, get.path(), out);
+        } else if (request instanceof MultiRead multi) {
+            return multiRead(caller, multi, out);
+        } else if (request instanceof GetAllChildrenNumber get) {
+            return countDescendants(caller, get.path(), out);
+        } else if (request instanceof GetEphemerals get) {
+            out.vector(ephemerals(sessionId, get.prefix()), (path, to) -> to.path(path));
+            return ErrorCode.OK;
+        }
+        out.path(((Sync) request).path());
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode getData(List<AuthId> caller, Path path, Consumer<Slice> largeData, WireOutput out) {
+        int node = tree.find(path);
+        ErrorCode err = access(caller, node);
+        if (err == ErrorCode.OK) {
+            if (largeData != null && tree.dataLength(node) >= BY_REFERENCE_BYTES_MIN) {
+                out.int32(tree.dataLength(node));
+                largeData.accept(tree.lendData(node));
+            } else {
+                tree.writeData(node, out);
+            }
+            tree.writeStat(node, out);
+        }
+        return err;
+    }
+
+    private ErrorCode exists(List<AuthId> caller, Path path, WireOutput out) {
+        if (path.hasNul()) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        int node = tree.find(path);
+        ErrorCode err = access(caller, node);
+        if (err == ErrorCode.OK) {
+            tree.writeStat(node, out);
+        }
+        return err;
+    }
+
+    private ErrorCode getChildren(List<AuthId> caller, Path path, boolean stat, WireOutput out) {
+        int node = tree.find(path);
+        ErrorCode err = access(caller, node);
+        if (err == ErrorCode.OK) {
+            listings.write(node, out);
+            if (stat) {
+                tree.writeStat(node, out);
+            }
+        }
+        return err;
+    }
+
+    private ErrorCode getAcl(List<AuthId> caller, Path path, WireOutput out) {
+        int node = tree.find(path);
+        if (node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        }
+        List<Acl> acl = tree.acl(node);
+        if (!acls.allows(acl, Acl.READ | Acl.ADMIN, caller)) {
+            return ErrorCode.NO_AUTH;
+        }
+        Acl.writeList(out, acls.masked(acl, caller));
+        tree.writeStat(node, out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode countDescendants(List<AuthId> caller, Path path, WireOutput out) {
+        int node = tree.find(path);
+        ErrorCode err = access(caller, node);
+        if (err == ErrorCode.OK) {
+            out.int32(tree.descendants(node));
+        }
+        return err;
+    }
+
+    /** The size of the response if it were served now. Visits all ephemerals of the session. */
+    public long bytesOfEphemerals(long sessionId, GetEphemerals get) {
+        long bytes = PART_BYTES;
+        for (Path path : ephemerals(sessionId, get.prefix())) {
+            bytes += Integer.BYTES + path.length();
+        }
+        return bytes;
+    }
+
+    private List<Path> ephemerals(long sessionId, Path prefix) {
+        String start = prefix == null ? "" : prefix.toString();
+        String wanted = start.trim();
+        if (wanted.isEmpty() || wanted.equals("/")) {
+            return List.copyOf(tree.ephemeralsOf(sessionId));
+        } else if (start.indexOf(REPLACEMENT) < 0) {
+            return List.copyOf(tree.ephemeralsBeginning(sessionId, prefix.utf8()));
+        }
+        return tree.ephemeralsOf(sessionId).stream()
+                .filter(path -> path.toString().startsWith(start))
+                .toList();
+    }
+
+    private ErrorCode multiRead(List<AuthId> caller, MultiRead multi, WireOutput out) {
+        int from = out.size();
+        for (ClientRequest op : multi.ops()) {
+            int start = out.size();
+            if (start - from > multiReadBytesMax) {
+                return null;
+            }
+            out.int32(op.op().code()).bool(false).int32(0);
+            ErrorCode err = op instanceof GetData get
+                    ? getData(caller, get.path(), null, out)
+                    : getChildren(caller, ((GetChildren) op).path(), false, out);
+            if (err != ErrorCode.OK) {
+                out.truncate(start);
+                out.int32(OpCode.ERROR.code()).bool(false).int32(err.code()).int32(err.code());
+            }
+        }
+        MultiHeader.CLOSING.write(out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode access(List<AuthId> caller, int node) {
+        if (node == Tree.NONE) {
+            return ErrorCode.NO_NODE;
+        }
+        return acls.allows(tree.acl(node), Acl.READ, caller) ? ErrorCode.OK : ErrorCode.NO_AUTH;
+    }
+}

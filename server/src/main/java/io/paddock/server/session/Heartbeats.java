@@ -1,0 +1,68 @@
+package io.paddock.server.session;
+
+import io.paddock.server.flow.Credit;
+import io.paddock.server.flow.FlowControl;
+import io.paddock.server.replica.Submission;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.pipeline.ReadyQueue;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Collects the sessions that the replica must keep alive: those whose clients were active, and those whose clients this server kept from sending a
+ * ping. Owned by the event loop.
+ */
+final class Heartbeats {
+
+    private final ShardClock clock;
+    private final FlowControl flow;
+    private final ReadyQueue ready;
+    private List<Long> sessionIds = new ArrayList<>();
+    private List<Long> activeMs = new ArrayList<>();
+
+    Heartbeats(ShardClock clock, FlowControl flow, ReadyQueue ready) {
+        this.clock = clock;
+        this.flow = flow;
+        this.ready = ready;
+    }
+
+    /** Keeps the connection's activity for the next report. */
+    void collect(Connection connection) {
+        if (connection.sessionId() != 0 && connection.takeActivity()) {
+            sessionIds.add(connection.sessionId());
+            activeMs.add(connection.lastActiveMs());
+        }
+    }
+
+    /** Returns null if there is nothing to report. */
+    Submission.Touched report(Collection<Connection> connections, List<Long> resumingSessions) {
+        long nowMs = clock.nowMs();
+        for (Connection connection : connections) {
+            // The client's pings may be behind requests that the server does not read yet.
+            if (connection.credit().checkProgress() || flow.isStopped() || waitsForThisServer(connection)) {
+                connection.onActive(nowMs);
+            }
+            collect(connection);
+        }
+        sessionIds.addAll(resumingSessions);
+        activeMs.addAll(Collections.nCopies(resumingSessions.size(), nowMs));
+        if (sessionIds.isEmpty()) {
+            return null;
+        }
+        Submission.Touched report = new Submission.Touched(sessionIds, activeMs);
+        sessionIds = new ArrayList<>();
+        activeMs = new ArrayList<>();
+        return report;
+    }
+
+    private boolean waitsForThisServer(Connection connection) {
+        Credit credit = connection.credit();
+        return credit.isPaused()
+                && (!credit.isBlocked()
+                        || (ready.waitsForMemory(connection)
+                                && connection.link().isWritable()));
+    }
+}

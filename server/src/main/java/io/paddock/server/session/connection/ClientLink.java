@@ -1,0 +1,20 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.flow.Transport;
+import java.util.List;
+
+/** The transport of one client, as its shard uses it. Called by the event loop that owns both. */
+public interface ClientLink extends Transport {
+
+    /** Queues a copy of these bytes. */
+    void send(byte[] bytes, int from, int length);
+
+    void flush();
+
+    /** Performs a SASL step. Returns null if the step takes longer; the transport then gives the result to the shard later. */
+    LoginStep login(byte[] token, List<AuthId> identities);
+
+    /** Closes the connection after all flushed output has been sent. */
+    void close();
+}

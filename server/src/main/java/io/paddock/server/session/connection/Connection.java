@@ -1,0 +1,163 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.flow.Credit;
+import io.paddock.server.flow.WriteBatcher;
+import io.paddock.server.replica.ClientConnection;
+import java.util.List;
+
+/** One client connection: its identity, its phase and its parts. Owned by its event loop. */
+public final class Connection {
+
+    public enum Phase {
+        /** No frame has arrived. */
+        NEW,
+        /** The connection carries a four-letter command instead of a session. */
+        COMMAND,
+        /** The connect request waits for the tree lock. */
+        CONNECTING,
+        /** The replica is opening or resuming the session. */
+        OPENING,
+        OPEN,
+        /** A SASL step runs on another thread. Later requests wait, because they use the new identities. */
+        AUTHENTICATING,
+        /** The last request has arrived. The connection closes after its response. */
+        CLOSING,
+        /** Nothing more is answered. This phase is final. */
+        DISCONNECTED
+    }
+
+    private final ClientConnection id = ClientConnection.newId();
+    private final ClientLink link;
+    private final Credit credit;
+    private final RequestQueue requests;
+    private final Output output = new Output();
+    private final ConnectionStats stats = new ConnectionStats();
+    private final WriteBatcher.Client batching = new WriteBatcher.Client();
+
+    private Phase phase = Phase.NEW;
+    private List<AuthId> identities;
+    private long sessionId;
+    private int timeoutMs;
+    private long lastActiveMs;
+
+    /** The replica has not been told about {@link #lastActiveMs}. */
+    private boolean activityUnreported;
+
+    private boolean sessionEnded;
+
+    /** The connection is in its shard's ready queue. */
+    private boolean ready;
+
+    public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
+        this.link = link;
+        this.credit = credit;
+        this.requests = new RequestQueue(credit);
+        this.identities = identities;
+    }
+
+    /** What the replica knows this connection by. */
+    public ClientConnection id() {
+        return id;
+    }
+
+    public ClientLink link() {
+        return link;
+    }
+
+    public Credit credit() {
+        return credit;
+    }
+
+    public RequestQueue requests() {
+        return requests;
+    }
+
+    Output output() {
+        return output;
+    }
+
+    public ConnectionStats stats() {
+        return stats;
+    }
+
+    public WriteBatcher.Client batching() {
+        return batching;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public void moveTo(Phase next) {
+        assert phase != Phase.DISCONNECTED : "a disconnected connection cannot become " + next;
+        phase = next;
+    }
+
+    public boolean isDisconnected() {
+        return phase == Phase.DISCONNECTED;
+    }
+
+    /** What {@code cons} shows as read interest. */
+    public boolean isRead() {
+        return !credit.isPaused() && phase != Phase.COMMAND;
+    }
+
+    public List<AuthId> identities() {
+        return identities;
+    }
+
+    /** Applies to requests that arrive from now on. */
+    public void authenticateAs(List<AuthId> newIdentities) {
+        identities = newIdentities;
+    }
+
+    public void onSessionOpened(long newSessionId, int newTimeoutMs, long nowMs) {
+        moveTo(Phase.OPEN);
+        sessionId = newSessionId;
+        timeoutMs = newTimeoutMs;
+        lastActiveMs = nowMs;
+    }
+
+    /** Returns 0 until the session is open. */
+    public long sessionId() {
+        return sessionId;
+    }
+
+    public int timeoutMs() {
+        return timeoutMs;
+    }
+
+    /** The session was closed or has expired. The connection closes after the responses that are due. */
+    public void onSessionEnded() {
+        sessionEnded = true;
+    }
+
+    public boolean hasSessionEnded() {
+        return sessionEnded;
+    }
+
+    public void onActive(long nowMs) {
+        activityUnreported = true;
+        lastActiveMs = nowMs;
+    }
+
+    public long lastActiveMs() {
+        return lastActiveMs;
+    }
+
+    /** Returns whether the client was active since the previous call. */
+    public boolean takeActivity() {
+        boolean active = activityUnreported;
+        activityUnreported = false;
+        return active;
+    }
+
+    public boolean isReady() {
+        return ready;
+    }
+
+    public void setReady(boolean value) {
+        ready = value;
+    }
+}

@@ -1,0 +1,103 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.CreateMode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.SetData;
+import io.paddock.server.read.DeferredReadLookup;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * How much data the writes that a connection has in flight may leave in a znode. Long data is known by its path, or as being under some sequential name. Of
+ * shorter data only the longest is known, which costs the many writes of a kilobyte no look-up.
+ *
+ * <p>Owned by the event loop of the connection.
+ */
+final class DataInFlight {
+
+    /** Shorter data is not counted at all. */
+    static final int COUNTED_BYTES_MIN = DeferredReadLookup.SLACK_BYTES;
+
+    static final int BY_PATH_BYTES_MIN = 4 << 10;
+
+    /** Of ten characters: the first may be a sign. */
+    private static final int SEQUENCE_DIGITS = 9;
+
+    /** The longest of some values, or of those that were with them. */
+    private static final class Longest {
+        int count;
+        int bytes;
+
+        void change(int by, int valueBytes) {
+            count += by;
+            bytes = count == 0 ? 0 : Math.max(bytes, valueBytes);
+        }
+    }
+
+    private final Longest anywhere = new Longest();
+    private final Longest sequential = new Longest();
+    private final Map<Path, Longest> byPath = new HashMap<>();
+
+    /** Whether a request of that length can have data that counts. */
+    static boolean mayCount(int frameBytes) {
+        return frameBytes > COUNTED_BYTES_MIN;
+    }
+
+    void add(ClientRequest write) {
+        change(write, 1);
+    }
+
+    /** One that was added. */
+    void remove(ClientRequest write) {
+        change(write, -1);
+    }
+
+    /** At most, but for data that is not counted. */
+    int bytesAt(Path path) {
+        Longest there = byPath.isEmpty() ? null : byPath.get(path);
+        int unnamed = sequential.count > 0 && endsWithSequence(path)
+                ? Math.max(sequential.bytes, anywhere.bytes)
+                : anywhere.bytes;
+        return Math.max(unnamed, there == null ? 0 : there.bytes);
+    }
+
+    private static boolean endsWithSequence(Path path) {
+        int digits = 0;
+        for (int at = path.length() - 1;
+                at >= 0 && digits < SEQUENCE_DIGITS && Character.isDigit(path.utf8()[at]);
+                at--) {
+            digits++;
+        }
+        return digits == SEQUENCE_DIGITS;
+    }
+
+    private void change(ClientRequest write, int by) {
+        if (write instanceof SetData set) {
+            change(set.path(), set.data(), by);
+        } else if (write instanceof Create create) {
+            CreateMode mode = CreateMode.of(create.flags());
+            change(mode != null && mode.isSequential() ? null : create.path(), create.data(), by);
+        } else if (write instanceof Multi multi) {
+            multi.ops().forEach(op -> change(op, by));
+        }
+    }
+
+    /** @param path null if it is not known */
+    private void change(Path path, byte[] data, int by) {
+        int bytes = data == null ? 0 : data.length;
+        if (bytes >= BY_PATH_BYTES_MIN && path == null) {
+            sequential.change(by, bytes);
+        } else if (bytes >= BY_PATH_BYTES_MIN) {
+            Longest there = byPath.computeIfAbsent(path, first -> new Longest());
+            there.change(by, bytes);
+            if (there.count == 0) {
+                byPath.remove(path);
+            }
+        } else if (bytes >= COUNTED_BYTES_MIN) {
+            anywhere.change(by, bytes);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.wire.WireOutput;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Collects a shard's output until the tree lock is released, then sends it and closes connections. Owned by the event loop. */
+public final class Outbox {
+
+    /** Twice the largest data that is allowed by default. Allocating such a buffer costs more than sending it. */
+    public static final int SPARE_BYTES_MAX = 2 << 20;
+
+    /** A connection keeps a buffer up to this size. Lending small buffers would cost each response two GC write barriers. */
+    public static final int OWN_BYTES_MAX = 4 << 10;
+
+    private static final int FIRST_BYTES = 256;
+
+    /** Larger buffers, lent until the flush. The most recently used is first, because it may still be in the processor's cache. */
+    private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
+
+    private long spareBytes;
+    private final List<Connection> withOutput = new ArrayList<>();
+    private final List<Connection> closing = new ArrayList<>();
+
+    /** Returns the place for this connection's next bytes. Valid until {@link #flush}. */
+    public Output of(Connection connection) {
+        Output output = connection.output();
+        if (!output.listed) {
+            output.listed = true;
+            withOutput.add(connection);
+            if (output.buffer == null) {
+                output.buffer = takeSpare();
+            }
+        }
+        return output;
+    }
+
+    /** The number of connections that the next flush sends to. */
+    public int receivers() {
+        return withOutput.size();
+    }
+
+    public void closeAfterFlush(Connection connection) {
+        closing.add(connection);
+    }
+
+    /** Sends all output. Then it closes connections, and calls {@code onClose} just before each. */
+    public void flush(Consumer<Connection> onClose) {
+        for (int i = 0; i < withOutput.size(); i++) {
+            send(withOutput.get(i));
+        }
+        withOutput.clear();
+        for (int i = 0; i < closing.size(); i++) {
+            Connection connection = closing.get(i);
+            onClose.accept(connection);
+            connection.link().close();
+        }
+        closing.clear();
+    }
+
+    private void send(Connection connection) {
+        Output output = connection.output();
+        if (!output.listed) {
+            return; // An earlier flush sent this and then failed. The server is stopping and must still close its
+            // connections.
+        }
+        output.listed = false;
+        ClientLink link = connection.link();
+        boolean socketWasFull = !link.isWritable();
+        long bytes = output.length();
+        output.moveTo(link);
+        link.flush();
+        connection.credit().onFlushed(bytes, socketWasFull);
+        if (output.buffer.array().length > OWN_BYTES_MAX) {
+            keep(output.buffer);
+            output.buffer = null;
+        }
+    }
+
+    private WireOutput takeSpare() {
+        WireOutput buffer = spare.pollFirst();
+        if (buffer == null) {
+            return new WireOutput(FIRST_BYTES);
+        }
+        spareBytes -= buffer.array().length;
+        return buffer;
+    }
+
+    private void keep(WireOutput buffer) {
+        if (buffer.array().length > SPARE_BYTES_MAX) {
+            return;
+        }
+        spare.addFirst(buffer);
+        spareBytes += buffer.array().length;
+        while (spareBytes > SPARE_BYTES_MAX) {
+            spareBytes -= spare.removeLast().array().length;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.MultiHeader;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.protocol.WatcherEvent;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.txn.Outcome;
+
+/** Frames from the server: their length is known only behind them, so it is patched in. */
+public final class Replies {
+
+    private Replies() {}
+
+    /** Begins a frame: answers its start, which {@link #end} wants back. */
+    public static int begin(WireOutput out, int xid, long zxid, int err) {
+        int start = out.size();
+        out.int32(0).int32(xid).int64(zxid).int32(err);
+        return start;
+    }
+
+    /** Makes the frame that starts there an error without body. */
+    public static void fail(WireOutput out, int start, int err) {
+        out.truncate(start + Integer.BYTES + ReplyHeader.BYTES);
+        out.setInt32(start + Integer.BYTES + 12, err);
+    }
+
+    public static void end(WireOutput out, int start) {
+        out.setInt32(start, out.size() - start - Integer.BYTES);
+    }
+
+    public static void event(WireOutput out, WatchEventType type, Path path, long zxid) {
+        int start = begin(out, ReplyHeader.NOTIFICATION_XID, zxid, 0);
+        new WatcherEvent(type, WatcherEvent.SYNC_CONNECTED, path).write(out);
+        end(out, start);
+    }
+
+    /** The body of the reply to a write that succeeded: all that its outcome has, but create answers no stat. */
+    public static void written(WireOutput out, OpCode request, Outcome outcome) {
+        if (outcome.path() != null) {
+            out.path(outcome.path());
+        }
+        if (outcome.data() != null) {
+            out.buffer(outcome.data());
+        }
+        if (outcome.stat() != null && request != OpCode.CREATE) {
+            outcome.stat().write(out);
+        }
+        if (outcome.parts() != null) {
+            multi(out, outcome);
+        }
+    }
+
+    private static void multi(WireOutput out, Outcome multi) {
+        for (Outcome part : multi.parts()) {
+            part(out, part);
+        }
+        MultiHeader.CLOSING.write(out);
+    }
+
+    private static void part(WireOutput out, Outcome part) {
+        OpCode type = part.type();
+        if (type == OpCode.ERROR) {
+            // The code stands twice, and err 0 is what parts before the failing one have.
+            multiHeader(out, OpCode.ERROR, part.err());
+            out.int32(part.err());
+            return;
+        }
+        boolean asCreate2 = type == OpCode.CREATE_CONTAINER || type == OpCode.CREATE_TTL;
+        multiHeader(out, asCreate2 ? OpCode.CREATE2 : type, 0);
+        written(out, type, part);
+    }
+
+    private static void multiHeader(WireOutput out, OpCode type, int err) {
+        out.int32(type.code()).bool(false).int32(err);
+    }
+}

@@ -1,0 +1,138 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.replica.Answer;
+import java.util.List;
+
+/**
+ * A request that has been decoded and has no response yet. It is one of three kinds: a <em>write</em> goes to the replica, a <em>decided</em> request
+ * already has its result, and every other request is a <em>read</em>. A sync is a write in an ensemble and a read on a standalone server.
+ *
+ * <p>Owned by the event loop of its connection.
+ */
+public final class Request {
+
+    /** The response of a decided request carries the zxid that the tree has when the response is written. */
+    public static final long ZXID_OF_TREE = Long.MIN_VALUE;
+
+    /** A result that needs neither the tree nor the replica. */
+    public record Decision(ErrorCode err, long zxid) {}
+
+    private final Connection connection;
+    private final int xid;
+    private final OpCode type;
+    private final ClientRequest body;
+    private final List<AuthId> identities;
+    private final int frameBytes;
+    private final long receivedNanos;
+
+    /** Counted in the limit on large requests. An operator may change the threshold before the response. */
+    private final boolean large;
+
+    private boolean write;
+    private boolean last;
+    private Decision decision;
+    private Answer answer;
+    private DeferredRead deferred;
+
+    public Request(
+            Connection connection,
+            int xid,
+            OpCode type,
+            ClientRequest body,
+            int frameBytes,
+            boolean large,
+            long receivedNanos) {
+        this.connection = connection;
+        this.xid = xid;
+        this.type = type;
+        this.body = body;
+        this.identities = connection.identities();
+        this.frameBytes = frameBytes;
+        this.large = large;
+        this.receivedNanos = receivedNanos;
+    }
+
+    public Connection connection() {
+        return connection;
+    }
+
+    public int xid() {
+        return xid;
+    }
+
+    /** Returns null for an unknown type. */
+    public OpCode type() {
+        return type;
+    }
+
+    /** Returns null if the body is malformed. For a SASL step, this is the server's token. */
+    public ClientRequest body() {
+        return body;
+    }
+
+    /** The identities that the connection had when the request arrived. */
+    public List<AuthId> identities() {
+        return identities;
+    }
+
+    public int frameBytes() {
+        return frameBytes;
+    }
+
+    public boolean isLarge() {
+        return large;
+    }
+
+    public long receivedNanos() {
+        return receivedNanos;
+    }
+
+    public void markAsWrite() {
+        write = true;
+        last = type == OpCode.CLOSE_SESSION;
+    }
+
+    public boolean isWrite() {
+        return write;
+    }
+
+    /** Turns a read, or a write that is not in flight, into a decided request. */
+    public void decide(ErrorCode err, long zxid, boolean closesConnection) {
+        decision = new Decision(err, zxid);
+        last = closesConnection;
+        write = false;
+    }
+
+    /** Returns null unless the request is decided. */
+    public Decision decision() {
+        return decision;
+    }
+
+    /** Returns true if the connection closes after the response. */
+    public boolean isLast() {
+        return last;
+    }
+
+    /** The result of a write; null until the replica has responded. */
+    public Answer answer() {
+        return answer;
+    }
+
+    public void setAnswer(Answer newAnswer) {
+        answer = newAnswer;
+    }
+
+    /** Returns null unless a later write may overtake this request. */
+    public DeferredRead deferred() {
+        return deferred;
+    }
+
+    void setDeferred(DeferredRead read) {
+        deferred = read;
+    }
+}

@@ -1,0 +1,253 @@
+package io.paddock.server.session.connection;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.server.flow.Credit;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.replica.Answer;
+import io.paddock.server.txn.Outcome;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The unanswered requests of one connection, in the order of their arrival. A request passes these stages, and no request passes another one:
+ *
+ * <ol>
+ *   <li><em>Held:</em> a frame that arrived before the session was open or during a SASL step, and is not decoded yet.
+ *   <li><em>Received:</em> decoded and charged to the connection's {@link Credit}. The loop's request throttle may keep the request here.
+ *   <li><em>Waiting:</em> a read waits for the writes before it; a write waits for the reads before it.
+ *   <li><em>In flight:</em> a write that the replica has, or a deferred read between two such writes. Other reads skip this stage.
+ * </ol>
+ *
+ * <p>Only the oldest request can leave the queue, so responses are in request order. Owned by the event loop.
+ */
+public final class RequestQueue {
+
+    private static final Outcome SYNCED = new Outcome(OpCode.SYNC, 0, null, null, null);
+
+    private final Credit credit;
+    private final ArrayDeque<byte[]> held = new ArrayDeque<>(1);
+    private final ArrayDeque<Request> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Request> inFlight = new ArrayDeque<>();
+    private int waitingWrites;
+
+    /** The deferred reads after the newest write in flight. The next write carries them to the replica. */
+    private final ArrayDeque<DeferredRead> uncarried = new ArrayDeque<>(0);
+
+    /** The memory reserved for the responses of deferred reads; 0 only if there is none. */
+    private int deferredBytes;
+
+    /** Null until the connection has sent a write with enough data to count. */
+    private DataInFlight dataInFlight;
+
+    private long creatingBytes;
+
+    /** A request was dropped, so no later write may take effect. */
+    private boolean broken;
+
+    RequestQueue(Credit credit) {
+        this.credit = credit;
+    }
+
+    // Arriving.
+
+    public void hold(byte[] frame) {
+        held.add(frame);
+    }
+
+    /** Returns null if no frame is held. */
+    public byte[] takeHeld() {
+        return held.poll();
+    }
+
+    public void receive(Request request) {
+        credit.onReceived(request.xid(), request.frameBytes());
+    }
+
+    /** Adds a received request to the waiting ones. */
+    public void admit(Request request) {
+        waiting.add(request);
+        waitingWrites += request.isWrite() ? 1 : 0;
+        credit.addWaiting(1);
+    }
+
+    // Inspecting.
+
+    /** The number of requests that are received and not answered. */
+    public int size() {
+        return credit.outstanding();
+    }
+
+    /** Returns the request that has nothing before it; null if there is none, or if it is a write in flight. */
+    public Request due() {
+        Request oldest = inFlight.peek();
+        if (oldest == null) {
+            return waiting.peek();
+        }
+        return oldest.isWrite() ? null : oldest;
+    }
+
+    /** May return null. */
+    public Request firstWaiting() {
+        return waiting.peek();
+    }
+
+    /** May return null. */
+    public Request firstInFlight() {
+        return inFlight.peek();
+    }
+
+    public boolean hasWaitingWrite() {
+        return waitingWrites > 0;
+    }
+
+    public int deferredBytes() {
+        return deferredBytes;
+    }
+
+    /** An upper bound for the data that the writes in flight may leave at this path. Short data counts as 0. */
+    public int dataBytesInFlight(Path path) {
+        return dataInFlight == null ? 0 : dataInFlight.bytesAt(path);
+    }
+
+    /** An upper bound for what the writes in flight may add to the list of the session's ephemerals. */
+    public long creatingBytes() {
+        return creatingBytes;
+    }
+
+    // Moving.
+
+    /** Gives the first waiting request, a write, its result without the replica. */
+    public void refuseFirstWaiting(ErrorCode err) {
+        waiting.element().decide(err, 0, false);
+        waitingWrites--;
+    }
+
+    /** Puts the first waiting request, a write, in flight. Returns the deferred reads that must be served before the write is applied. */
+    public List<DeferredRead> submitFirstWaiting() {
+        Request write = takeFirstWaiting();
+        inFlight.add(write);
+        creatingBytes += creatingBytes(write);
+        if (DataInFlight.mayCount(write.frameBytes())) {
+            dataInFlight = dataInFlight == null ? new DataInFlight() : dataInFlight;
+            dataInFlight.add(write.body());
+        }
+        if (uncarried.isEmpty() || write.type() == OpCode.SYNC) { // A sync changes nothing that a read could see.
+            return List.of();
+        }
+        List<DeferredRead> overtaken = List.copyOf(uncarried);
+        uncarried.clear();
+        return overtaken;
+    }
+
+    /** Puts the first waiting request, which is no write, in flight, so that later writes need not wait for it. */
+    public void deferFirstWaiting(DeferredRead deferred) {
+        Request read = takeFirstWaiting();
+        read.setDeferred(deferred);
+        inFlight.add(read);
+        uncarried.add(deferred);
+        deferredBytes += deferred.expectedBytes();
+    }
+
+    /** Drops the first waiting request, which is no write. The client has left and gets no response. */
+    public void dropFirstWaiting() {
+        release(takeFirstWaiting());
+    }
+
+    /** Removes the oldest request. The caller writes its response. */
+    @SuppressWarnings("ReferenceEquality") // A deferred read is compared by identity.
+    public Request removeOldest() {
+        Request oldest = inFlight.isEmpty() ? takeFirstWaiting() : inFlight.remove();
+        DeferredRead deferred = oldest.deferred();
+        if (deferred != null) {
+            deferred.claim();
+            deferredBytes -= deferred.expectedBytes();
+            if (uncarried.peek() == deferred) {
+                uncarried.remove();
+            }
+        } else if (oldest.isWrite()) {
+            creatingBytes -= creatingBytes(oldest);
+            if (DataInFlight.mayCount(oldest.frameBytes())) {
+                dataInFlight.remove(oldest.body());
+            }
+        }
+        release(oldest);
+        return oldest;
+    }
+
+    // Results of writes.
+
+    /**
+     * Completes the syncs at the head of the queue, because a later write of this connection is committed. The leader received those syncs before that
+     * write, and a quorum has accepted the write. A sync waits for nothing else.
+     */
+    public void completeSyncs(long zxid) {
+        for (Request next : inFlight) {
+            if (next.isWrite() && next.type() == OpCode.SYNC) {
+                next.setAnswer(new Answer(null, zxid, SYNCED));
+            } else if (next.answer() == null) {
+                break;
+            }
+        }
+    }
+
+    /** Gives the answered syncs at the head of the queue this zxid. They waited for an earlier read, whose response may have a later zxid. */
+    public void raiseSyncs(long zxid) {
+        for (Request next : inFlight) {
+            if (next.answer() == null) {
+                break;
+            } else if (next.type() == OpCode.SYNC) {
+                next.setAnswer(new Answer(null, zxid, next.answer().outcome()));
+            }
+        }
+    }
+
+    // Ending.
+
+    public void markBroken() {
+        broken = true;
+    }
+
+    /** Returns true if an earlier request was dropped. The writes that take effect must be a prefix of those sent. */
+    public boolean isBroken() {
+        return broken;
+    }
+
+    /** Drops all requests, and passes each deferred read to the consumer. Writes in flight still take effect. */
+    public void clear(Consumer<DeferredRead> deferredReads) {
+        for (Request request : inFlight) {
+            if (request.deferred() != null) {
+                deferredReads.accept(request.deferred());
+            }
+        }
+        broken |= hasWaitingWrite();
+        held.clear();
+        waiting.clear();
+        inFlight.clear();
+        uncarried.clear();
+        waitingWrites = 0;
+        deferredBytes = 0;
+        credit.releaseRequests();
+    }
+
+    private Request takeFirstWaiting() {
+        Request first = waiting.remove();
+        waitingWrites -= first.isWrite() ? 1 : 0;
+        credit.addWaiting(-1);
+        return first;
+    }
+
+    private void release(Request request) {
+        credit.onAnswered(request.xid(), request.frameBytes());
+        if (request.isLarge()) {
+            credit.releaseLarge(request.frameBytes());
+        }
+    }
+
+    private static int creatingBytes(Request write) {
+        OpCode type = write.type();
+        return type == OpCode.CREATE || type == OpCode.CREATE2 || type == OpCode.MULTI ? write.frameBytes() : 0;
+    }
+}

@@ -1,0 +1,62 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.watch.WatchTable;
+import java.util.ArrayDeque;
+
+/**
+ * Connections that are gone, and whose many watches are still in the table. A fleet of clients leaves at once, and those that stay would wait for all of it:
+ * so each turn of the loop removes a portion. Until then these watches count, and tell nobody.
+ *
+ * <p>Owned by the event loop of its shard.
+ */
+public final class Departures {
+
+    /** So many go at once, in about the time that it takes to close a socket. */
+    public static final int FEW_PATHS = 256;
+
+    /** Some milliseconds. One connection is never divided. */
+    public static final int PORTION_PATHS = 1 << 15;
+
+    private final WatchTable<Connection> watches;
+    private final ArrayDeque<Connection> gone = new ArrayDeque<>();
+
+    /** In the table behind the last portion. */
+    private int watchesBefore;
+
+    Departures(WatchTable<Connection> watches) {
+        this.watches = watches;
+    }
+
+    public void onGone(Connection connection) {
+        if (watches.pathCountOf(connection) <= FEW_PATHS) {
+            watches.removeAll(connection);
+            return;
+        }
+        if (gone.isEmpty()) {
+            watchesBefore = watches.watchCount();
+        }
+        gone.add(connection);
+    }
+
+    public boolean isEmpty() {
+        return gone.isEmpty();
+    }
+
+    /** And as many as have come since the last one, so that clients who come and go cannot fill the table. */
+    public void removePortion() {
+        long pathsMax = (long) PORTION_PATHS + Math.max(0, watches.watchCount() - watchesBefore);
+        for (long paths = 0; paths < pathsMax && !gone.isEmpty(); ) {
+            Connection connection = gone.remove();
+            paths += 1 + watches.pathCountOf(connection);
+            watches.removeAll(connection);
+        }
+        watchesBefore = watches.watchCount();
+    }
+
+    public void removeAll() {
+        while (!gone.isEmpty()) {
+            watches.removeAll(gone.remove());
+        }
+    }
+}

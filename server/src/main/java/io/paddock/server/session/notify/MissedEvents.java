@@ -1,0 +1,91 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.replica.RecentChanges;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.txn.Change;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the lasting watches of a client have missed while it was away, told as it would have been. Of a path with a one-shot watch too
+ * that has to be known: the client has told both by then.
+ *
+ * <p>For one request, behind the gate.
+ */
+final class MissedEvents {
+
+    private final List<AuthId> identities;
+    private final AclRules acls;
+    private final WireOutput out;
+    private final Set<Path> persistent;
+    private final Set<Path> recursive;
+    private final int recursiveBytesMax;
+    private final Set<Path> told = new HashSet<>();
+    private final Set<Path> toldOfChildren = new HashSet<>();
+
+    MissedEvents(List<AuthId> identities, SetWatches set, AclRules acls, WireOutput out) {
+        this.identities = identities;
+        this.acls = acls;
+        this.out = out;
+        this.persistent = new HashSet<>(set.persistent());
+        this.recursive = new HashSet<>(set.recursive());
+        this.recursiveBytesMax = recursive.stream().mapToInt(Path::length).max().orElse(0);
+    }
+
+    /** Answers how many changes it has looked at. */
+    int tell(RecentChanges changes, long since) {
+        return changes.forEachWatched(persistent, recursive, since, this::tell);
+    }
+
+    private void tell(Change change) {
+        if ((persistent.contains(change.path()) || isBelow(change.path())) && mayKnow(change.acl())) {
+            Replies.event(out, change.type(), change.path(), change.zxid());
+            told.add(change.path());
+        }
+        if (change.parent() != null && persistent.contains(change.parent()) && mayKnow(change.parentAcl())) {
+            Replies.event(out, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.zxid());
+            toldOfChildren.add(change.parent());
+        }
+    }
+
+    private boolean isBelow(Path path) {
+        if (recursive.isEmpty()) {
+            return false;
+        }
+        // Each ancestor is a copy, so those that are longer than any watched path are left out.
+        Path longest = path.length() <= recursiveBytesMax
+                ? path
+                : Path.ofUtf8(Arrays.copyOf(path.utf8(), recursiveBytesMax + 1)).parent();
+        for (Path at = longest; at != null; at = at.parent()) {
+            if (recursive.contains(at)) {
+                return true;
+            } else if (at.isRoot()) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayKnow(List<Acl> acl) {
+        return acls.allows(acl, Acl.READ, identities);
+    }
+
+    /** Whether the client knows that the znode has changed, or is gone. */
+    boolean tellOf(Path path) {
+        return told.contains(path);
+    }
+
+    /** Whether it knows that the children have changed. */
+    boolean tellOfChildren(Path path) {
+        return toldOfChildren.contains(path);
+    }
+}

@@ -1,0 +1,123 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.common.Acl;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.Outbox;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.txn.Change;
+import io.paddock.server.watch.WatchTable;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Sends the watch events of applied changes, and says when there are enough for one flush. It needs no tree. Owned by the event loop. */
+public final class WatchDelivery {
+
+    /** The events of one flush: some milliseconds of work. With many watchers the limit is higher, so that each system call carries enough. */
+    public static final int FLUSH_BYTES = 4 << 20;
+
+    private final WatchTable<Connection> watches;
+    private final Departures departures;
+    private final AclRules acls;
+    private final Outbox outbox;
+    private final ShardMeter meter;
+    private final LimitListener listener;
+
+    /** The event being sent, encoded once for all watchers; empty until the first watcher is found. */
+    private final WireOutput frame = new WireOutput();
+
+    /** Since the last flush. Events that a watcher may not read count too, because they take time. */
+    private long bytes;
+
+    /** Null unless the busiest watchers are about to be disconnected. */
+    private Map<Connection, Long> bytesByWatcher;
+
+    public WatchDelivery(
+            WatchTable<Connection> watches, AclRules acls, Outbox outbox, ShardMeter meter, LimitListener listener) {
+        this.watches = watches;
+        this.departures = new Departures(watches);
+        this.acls = acls;
+        this.outbox = outbox;
+        this.meter = meter;
+        this.listener = listener;
+    }
+
+    public boolean hasWatchers() {
+        return watches.watchCount() > 0;
+    }
+
+    /** Returns true if a flush must come before the next change. */
+    public boolean needsFlush() {
+        return bytes >= FLUSH_BYTES && bytes >= (long) Outbox.OWN_BYTES_MAX * outbox.receivers();
+    }
+
+    public void fire(Change change) {
+        fire(change.type(), change.path(), change.acl(), change.zxid());
+        if (change.parent() != null) {
+            fire(WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.parentAcl(), change.zxid());
+        }
+    }
+
+    private void fire(WatchEventType type, Path path, List<Acl> acl, long zxid) {
+        int watchers = watches.fire(type, path, watcher -> {
+            if (frame.size() == 0) {
+                Replies.event(frame, type, path, zxid);
+            }
+            send(watcher, acl);
+        });
+        if (watchers > 0) {
+            bytes += (long) watchers * frame.size();
+            frame.clear();
+            meter.fired(type, watchers);
+        }
+    }
+
+    private void send(Connection watcher, List<Acl> acl) {
+        if (watcher.isDisconnected()) {
+            return;
+        }
+        if (acls.allows(acl, Acl.READ, watcher.identities())) {
+            outbox.of(watcher).buffer().raw(frame.array(), 0, frame.size());
+            watcher.stats().sent();
+            meter.notified(frame.size());
+        }
+        if (bytesByWatcher != null) {
+            bytesByWatcher.merge(watcher, (long) frame.size(), Long::sum);
+        }
+    }
+
+    /**
+     * Changes arrive faster than their events can be sent, and one server cannot slow the writers of a whole ensemble. If the next flush is full too,
+     * the connections that get most of it are closed after it.
+     */
+    public void disconnectBusiest() {
+        departures.removeAll(); // Otherwise the events of closed connections would fill the flush, and others would be
+        // blamed.
+        if (bytesByWatcher == null) {
+            bytesByWatcher = new LinkedHashMap<>();
+        }
+    }
+
+    public void beforeFlush() {
+        if (bytesByWatcher != null && !bytesByWatcher.isEmpty() && needsFlush()) {
+            long most = Collections.max(bytesByWatcher.values());
+            bytesByWatcher.values().removeIf(ofOne -> 2 * ofOne < most);
+            bytesByWatcher.keySet().forEach(outbox::closeAfterFlush);
+            listener.watchersCutOff(bytesByWatcher.keySet());
+        }
+        bytesByWatcher = null;
+        bytes = 0;
+    }
+
+    /** Removes the watches of closed connections in portions. */
+    public Departures departures() {
+        return departures;
+    }
+}

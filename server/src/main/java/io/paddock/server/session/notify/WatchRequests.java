@@ -1,0 +1,199 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.common.Acl;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.CheckWatches;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.RemoveWatches;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.replica.RecentChanges;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.watch.WatchKind;
+import io.paddock.server.watch.WatchTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Serves the requests that set, check and remove watches (client protocol, section 5.7). Owned by the event loop. */
+public final class WatchRequests {
+
+    /** The zxid of an event that stands for no single change. */
+    private static final long NO_ZXID = -1;
+
+    private final Tree tree;
+    private final AclRules acls;
+    private final WatchTable<Connection> watches;
+    private final RecentChanges recent;
+    private final WorkBudget work;
+    private final Map<Connection, WithheldEvents> withheld = new HashMap<>();
+
+    /** The setWatches requests that are known to have missed many events. The check is expensive, and repeats while a request waits. */
+    private final Map<Connection, SetWatches> missedMany = new HashMap<>();
+
+    public WatchRequests(
+            Tree tree, AclRules acls, WatchTable<Connection> watches, RecentChanges recent, WorkBudget work) {
+        this.tree = tree;
+        this.acls = acls;
+        this.watches = watches;
+        this.recent = recent;
+        this.work = work;
+    }
+
+    /** Sets the watch that a read of a znode asks for, if its result allows one. Needs no tree. */
+    public void watchAfter(Request read, ErrorCode err) {
+        ClientRequest body = read.body();
+        if (body instanceof Exists exists) {
+            if (exists.watch() && (err == ErrorCode.OK || err == ErrorCode.NO_NODE)) {
+                watches.add(body.path(), read.connection(), WatchKind.DATA);
+            }
+        } else if (err == ErrorCode.OK) {
+            if (body instanceof GetData get && get.watch()) {
+                watches.add(body.path(), read.connection(), WatchKind.DATA);
+            } else if ((body instanceof GetChildren get && get.watch())
+                    || (body instanceof GetChildren2 withStat && withStat.watch())) {
+                watches.add(body.path(), read.connection(), WatchKind.CHILD);
+            }
+        }
+    }
+
+    /** Serves addWatch, checkWatches and removeWatches, and writes the body of the response. Needs no tree. */
+    public ErrorCode serve(Request request, WireOutput out) {
+        ClientRequest body = request.body();
+        if (body instanceof AddWatch add) {
+            boolean recursive = add.mode() == AddWatchMode.PERSISTENT_RECURSIVE;
+            watches.add(add.path(), request.connection(), recursive ? WatchKind.RECURSIVE : WatchKind.PERSISTENT);
+            out.int32(0);
+            return ErrorCode.OK;
+        } else if (body instanceof CheckWatches check) {
+            return watches.holds(check.path(), request.connection(), check.type())
+                    ? ErrorCode.OK
+                    : ErrorCode.NO_WATCHER;
+        } else if (body instanceof RemoveWatches remove) {
+            return watches.remove(remove.path(), request.connection(), remove.type())
+                    ? ErrorCode.OK
+                    : ErrorCode.NO_WATCHER;
+        }
+        return ErrorCode.UNIMPLEMENTED;
+    }
+
+    /** Returns true if the events that this request replays make a large response. Requires the tree lock. */
+    @SuppressWarnings("ReferenceEquality") // It is the same request, not an equal one.
+    public boolean hasMissedMany(Connection connection, SetWatches set) {
+        if (missedMany.get(connection) == set) {
+            return true;
+        } else if (!canReplay(set)) {
+            return false;
+        }
+        work.addSteps((long) set.persistent().size() + set.recursive().size());
+        boolean many = recent.areWatchedLongerThan(
+                NodeReads.LARGE_BYTES, set.persistent(), set.recursive(), set.changesSince());
+        if (many) {
+            missedMany.put(connection, set);
+        }
+        return many;
+    }
+
+    /**
+     * Restores the watches of a client that has reconnected, and writes the events that it missed. If the client asks for it, the events of persistent
+     * watches come first, in their original order. Requires the tree lock.
+     *
+     * @return true if the client's persistent watches have now received every event
+     */
+    public boolean restore(Request request, SetWatches set, WireOutput out) {
+        Connection connection = request.connection();
+        missedMany.remove(connection);
+        boolean complete = canReplay(set);
+        MissedEvents replayed = new MissedEvents(request.identities(), set, acls, out);
+        if (complete) {
+            work.addSteps(replayed.tell(recent, set.changesSince()));
+        }
+        work.addSteps(
+                (long) set.data().size() + set.exist().size() + set.child().size());
+        work.addSteps((long) set.persistent().size() + set.recursive().size());
+        for (Path path : set.data()) {
+            int node = tree.find(path);
+            if (replayed.tellOf(path)) {
+                continue;
+            }
+            if (node == Tree.NONE) {
+                Replies.event(out, WatchEventType.NODE_DELETED, path, NO_ZXID);
+            } else if (tree.mzxid(node) > set.relativeZxid()) {
+                sendOrWithhold(request, node, WatchEventType.NODE_DATA_CHANGED, path, out);
+            } else {
+                watches.add(path, connection, WatchKind.DATA);
+            }
+        }
+        for (Path path : set.exist()) {
+            int node = tree.find(path);
+            if (replayed.tellOf(path)) {
+                continue;
+            }
+            if (node == Tree.NONE) {
+                watches.add(path, connection, WatchKind.DATA);
+            } else {
+                sendOrWithhold(request, node, WatchEventType.NODE_CREATED, path, out);
+            }
+        }
+        for (Path path : set.child()) {
+            int node = tree.find(path);
+            if (replayed.tellOfChildren(path) || (node == Tree.NONE && replayed.tellOf(path))) {
+                continue;
+            }
+            if (node == Tree.NONE) {
+                Replies.event(out, WatchEventType.NODE_DELETED, path, NO_ZXID);
+            } else if (tree.pzxid(node) > set.relativeZxid()) {
+                sendOrWithhold(request, node, WatchEventType.NODE_CHILDREN_CHANGED, path, out);
+            } else {
+                watches.add(path, connection, WatchKind.CHILD);
+            }
+        }
+        set.persistent().forEach(path -> watches.add(path, connection, WatchKind.PERSISTENT));
+        set.recursive().forEach(path -> watches.add(path, connection, WatchKind.RECURSIVE));
+        return complete;
+    }
+
+    /** Writes the withheld events that the client may read after this successful authentication. Needs no tree. */
+    public void onAuthenticated(Request authentication, WireOutput out) {
+        WithheldEvents events = withheld.get(authentication.connection());
+        if (events != null && !events.tell(authentication.identities(), acls, NO_ZXID, out)) {
+            withheld.remove(authentication.connection());
+        }
+    }
+
+    public void onDisconnected(Connection connection) {
+        withheld.remove(connection);
+        missedMany.remove(connection);
+    }
+
+    /** A zxid beyond the tree dates from before a restore. */
+    private boolean canReplay(SetWatches set) {
+        return set.changesSince() >= 0
+                && set.changesSince() <= tree.lastZxid()
+                && recent.reachBackTo(set.changesSince());
+    }
+
+    private void sendOrWithhold(Request request, int node, WatchEventType type, Path path, WireOutput out) {
+        List<Acl> acl = tree.acl(node);
+        if (acls.allows(acl, Acl.READ, request.identities())) {
+            Replies.event(out, type, path, NO_ZXID);
+        } else {
+            withheld.computeIfAbsent(request.connection(), first -> new WithheldEvents())
+                    .add(type, path, acl);
+        }
+    }
+}

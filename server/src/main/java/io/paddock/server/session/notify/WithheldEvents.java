@@ -1,0 +1,56 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.WatchEventType;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.tree.AclRules;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a client has missed while it was away, and was not allowed to know when it set its watches again. Some clients log in only behind that, and would
+ * wait for ever on watches that are used up. They are told when they have.
+ *
+ * <p>Of one connection, and owned by its event loop.
+ */
+final class WithheldEvents {
+
+    /** For a client that never logs in. What is beyond is dropped, like any event that its watcher may not read. */
+    private static final int BYTES_MAX = 1 << 20;
+
+    private static final int EVENT_BYTES = 64;
+
+    /** Each login looks at all that are left, so they are not kept for a client with thousands of them. */
+    private static final int LOGINS_MAX = 32;
+
+    /** @param acl of the znode when the watch was set */
+    private record Event(WatchEventType type, Path path, List<Acl> acl) {}
+
+    private List<Event> events = new ArrayList<>();
+    private long bytes;
+    private int logins;
+
+    void add(WatchEventType type, Path path, List<Acl> acl) {
+        bytes += EVENT_BYTES + path.length();
+        if (bytes <= BYTES_MAX) {
+            events.add(new Event(type, path, acl));
+        }
+    }
+
+    /** Writes those that these identities may read. False if none are kept any more. */
+    boolean tell(List<AuthId> identities, AclRules acls, long zxid, WireOutput out) {
+        List<Event> left = new ArrayList<>();
+        for (Event event : events) {
+            if (acls.allows(event.acl(), Acl.READ, identities)) {
+                Replies.event(out, event.type(), event.path(), zxid);
+            } else {
+                left.add(event);
+            }
+        }
+        events = left;
+        return !left.isEmpty() && ++logins < LOGINS_MAX;
+    }
+}

@@ -1,0 +1,166 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.CheckWatches;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.RemoveWatches;
+import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.flow.FlowControl;
+import io.paddock.server.flow.SharedPool;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.RequestQueue;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Decides whether a write may overtake an earlier read of its connection (decision 0028). Without this, a client that alternates reads and writes would
+ * get one write per fsync. The response of a deferred read cannot wait for a slow client, so its memory is reserved in advance.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class DeferredReads {
+
+    /** For the deferred responses of one connection, unless it borrows. */
+    public static final int CONNECTION_BYTES_MAX = 1 << 20;
+
+    /** For the large deferred responses of one loop, unless it borrows. The replica copies them while it holds the tree lock. */
+    private static final int LOOP_BYTES_MAX = 4 << 20;
+
+    /** The loop's limit is at most this part of the limit on growth, so that it shrinks with the heap. */
+    private static final int PARTS_OF_GROWTH = 4;
+
+    /** A read that visits more znodes is not deferred: each attempt would visit them again. */
+    private static final int STEPS_MAX = 1_000;
+
+    /** What a visited znode counts as, even if the response omits it. */
+    private static final int STEP_BYTES = 32;
+
+    private final NodeReads nodes;
+    private final FlowControl flow;
+    private final WorkBudget work;
+    private final SharedPool spareBytes;
+    private final LimitListener listener;
+    private final int loopBytesMax;
+    private final Set<DeferredRead> borrowing = new HashSet<>();
+    private long loopBytes;
+
+    public DeferredReads(
+            NodeReads nodes, FlowControl flow, WorkBudget work, ResponseLimits limits, LimitListener listener) {
+        this.nodes = nodes;
+        this.flow = flow;
+        this.work = work;
+        this.spareBytes = limits.spareDeferredBytes();
+        this.listener = listener;
+        this.loopBytesMax = Math.min(LOOP_BYTES_MAX, limits.multiReadBytesMax() / PARTS_OF_GROWTH);
+    }
+
+    /** Returns true if this request, the first that waits, delays a write and is of a kind that can be deferred. Needs no tree. */
+    boolean isCandidate(Request read) {
+        Connection connection = read.connection();
+        return connection.requests().hasWaitingWrite()
+                && (needsNoTree(read) || (read.decision() == null && NodeReads.serves(read.body())))
+                && connection.link().isWritable()
+                && flow.allowsLargeResponse();
+    }
+
+    /** Defers a candidate if there is memory for its response. Requires the tree lock. */
+    boolean tryDefer(Request read) {
+        Connection connection = read.connection();
+        int steps = needsNoTree(read) ? 1 : nodes.steps(read.body(), connection.sessionId());
+        work.addRequest(0);
+        if (steps > STEPS_MAX) {
+            return false;
+        }
+        work.addSteps(steps - 1L);
+        int bytes = (int) Math.min(Integer.MAX_VALUE, expectedBytes(read, steps));
+        boolean fits = (long) connection.requests().deferredBytes() + bytes <= CONNECTION_BYTES_MAX
+                && loopBytes + ifLarge(bytes) <= loopBytesMax;
+        if (!fits && !tryBorrow(bytes)) {
+            return false;
+        }
+        DeferredRead deferred = new DeferredRead(
+                needsNoTree(read) ? null : read.body(), connection.sessionId(), read.identities(), bytes);
+        if (fits) {
+            loopBytes += ifLarge(bytes);
+        } else {
+            borrowing.add(deferred);
+        }
+        connection.requests().deferFirstWaiting(deferred);
+        listener.readDeferred();
+        return true;
+    }
+
+    /** The read is answered, or its connection is closed. */
+    void release(DeferredRead read) {
+        if (!borrowing.isEmpty() && borrowing.remove(read)) {
+            spareBytes.giveBack(read.expectedBytes());
+        } else {
+            loopBytes -= ifLarge(read.expectedBytes());
+        }
+    }
+
+    private static int ifLarge(int bytes) {
+        return bytes > NodeReads.LARGE_BYTES ? bytes : 0;
+    }
+
+    private boolean tryBorrow(int bytes) {
+        int loan = flow.hasSpareOutboundMemory() ? spareBytes.borrow(bytes) : 0;
+        if (loan > 0 && loan < bytes) {
+            spareBytes.giveBack(loan);
+        }
+        return loan == bytes;
+    }
+
+    private static boolean needsNoTree(Request read) {
+        if (read.decision() != null) {
+            return !read.isLast() && read.type() != OpCode.SASL; // Such a response has no body.
+        }
+        ClientRequest body = read.body();
+        return read.type() == OpCode.PING
+                || body instanceof WhoAmI
+                || body instanceof AddWatch
+                || body instanceof CheckWatches
+                || body instanceof RemoveWatches;
+    }
+
+    private long expectedBytes(Request read, int steps) {
+        RequestQueue queue = read.connection().requests();
+        if (read.decision() != null) {
+            return NodeReads.PART_BYTES;
+        } else if (read.body() instanceof GetEphemerals get) {
+            return nodes.bytesOfEphemerals(read.connection().sessionId(), get)
+                    + (long) STEP_BYTES * steps
+                    + queue.creatingBytes();
+        } else if (read.body() instanceof WhoAmI) {
+            return NodeReads.PART_BYTES
+                    + read.identities().stream()
+                            .mapToLong(identity ->
+                                    (long) NodeReads.PART_BYTES + identity.id().length())
+                            .sum();
+        }
+        return expectedBytes(read.body(), queue);
+    }
+
+    /** A read may return the data that its own connection is writing. */
+    private long expectedBytes(ClientRequest read, RequestQueue queue) {
+        if (read instanceof MultiRead multi) {
+            return NodeReads.PART_BYTES
+                    + multi.ops().stream()
+                            .mapToLong(op -> expectedBytes(op, queue))
+                            .sum();
+        }
+        long now = nodes.expectedBytes(read);
+        return read instanceof GetData
+                ? Math.max(now, NodeReads.PART_BYTES + queue.dataBytesInFlight(read.path()))
+                : now;
+    }
+}

@@ -1,0 +1,176 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.Auth;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.protocol.Sasl;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireInput;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.ShardClock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Decodes the frames of an open session, authenticates, and decides the requests that need neither the tree nor the replica (client protocol, section
+ * 3.4, steps 1 to 7). Owned by the event loop.
+ */
+public final class RequestDecoder {
+
+    private final Authenticator authenticator;
+    private final ServingMode mode;
+    private final ShardClock clock;
+    private final LimitListener listener;
+    private final Consumer<Request> sink;
+
+    /** The SASL steps that run on another thread. */
+    private final Map<Connection, Request> saslSteps = new HashMap<>();
+
+    /** @param sink takes the requests in the order of their arrival */
+    public RequestDecoder(
+            Authenticator authenticator,
+            ServingMode mode,
+            ShardClock clock,
+            LimitListener listener,
+            Consumer<Request> sink) {
+        this.authenticator = authenticator;
+        this.mode = mode;
+        this.clock = clock;
+        this.listener = listener;
+        this.sink = sink;
+    }
+
+    /** Returns the reason to close the connection at once, or null. */
+    public String decode(Connection connection, WireInput in) {
+        int bytes = in.remaining();
+        if (bytes < RequestHeader.BYTES) {
+            return "a frame of " + bytes + " bytes is shorter than a request header";
+        }
+        int xid = in.int32();
+        OpCode type = OpCode.of(in.int32());
+        if (type == OpCode.AUTH) {
+            return decodeAuth(connection, xid, in);
+        }
+        long nowNanos = clock.nanos();
+        if (type != OpCode.SASL) { // SASL steps alone do not keep a session alive.
+            connection.onActive(clock.nowMs(nowNanos));
+        }
+        boolean large = connection.credit().isLarge(bytes);
+        if (large && !connection.credit().tryReserveLarge(bytes)) {
+            listener.largeRequestRefused();
+            return "this request of " + bytes
+                    + " bytes would raise the total size of large requests in flight above largeRequestMaxBytes";
+        }
+        if (type == OpCode.SASL) {
+            return decodeSasl(new Request(connection, xid, type, null, bytes, large, nowNanos), in);
+        }
+        Request request = new Request(connection, xid, type, body(type, in), bytes, large, nowNanos);
+        classify(request);
+        sink.accept(request);
+        return null;
+    }
+
+    private static ClientRequest body(OpCode type, WireInput in) {
+        if (type == null || type.kind() == OpCode.Kind.INTERNAL) {
+            return null;
+        }
+        try {
+            return ClientRequest.read(type, in);
+        } catch (MalformedRecord e) {
+            return null; // The response is MarshallingError. A write uses a zxid for it.
+        }
+    }
+
+    private void classify(Request request) {
+        OpCode type = request.type();
+        if (!authenticator.maySendRequests(request.identities())) {
+            request.decide(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, 0, true);
+        } else if (type == null || type.kind() == OpCode.Kind.INTERNAL) {
+            request.decide(ErrorCode.UNIMPLEMENTED, -1, true);
+        } else if (mode == ServingMode.READ_ONLY && needsLeader(type)) {
+            request.decide(ErrorCode.NOT_READ_ONLY, Request.ZXID_OF_TREE, false);
+        } else if (type.kind() == OpCode.Kind.WRITE) {
+            request.markAsWrite();
+        } else if (request.body() == null) {
+            request.decide(ErrorCode.MARSHALLING_ERROR, Request.ZXID_OF_TREE, false);
+        } else if (type == OpCode.SYNC && mode != ServingMode.STANDALONE) {
+            request.markAsWrite();
+        }
+    }
+
+    /** A read-only server has only local sessions, and can close them by itself. */
+    private static boolean needsLeader(OpCode type) {
+        return type == OpCode.SYNC || (type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION);
+    }
+
+    private String decodeAuth(Connection connection, int xid, WireInput in) {
+        Auth auth;
+        try {
+            auth = Auth.read(in);
+        } catch (MalformedRecord e) {
+            return "the auth packet is malformed: " + e.getMessage();
+        }
+        Authenticator.Verdict verdict = authenticator.authenticate(auth.scheme(), auth.auth(), connection.identities());
+        if (verdict.silent()) {
+            return "authentication by scheme " + auth.scheme() + " failed";
+        }
+        connection.authenticateAs(verdict.identities());
+        Request request = new Request(connection, xid, OpCode.AUTH, null, 0, false, clock.nanos());
+        request.decide(verdict.accepted() ? ErrorCode.OK : ErrorCode.AUTH_FAILED, 0, !verdict.accepted());
+        sink.accept(request);
+        return null;
+    }
+
+    private String decodeSasl(Request step, WireInput in) {
+        byte[] token;
+        try {
+            token = Sasl.read(in).token();
+        } catch (MalformedRecord e) {
+            return "the SASL packet is malformed: " + e.getMessage();
+        }
+        if (token == null) {
+            return "the SASL packet has no token";
+        }
+        Connection connection = step.connection();
+        LoginStep result = connection.link().login(token, connection.identities());
+        if (result == null) {
+            saslSteps.put(connection, step);
+            connection.moveTo(Connection.Phase.AUTHENTICATING);
+            connection.credit().setSuspended(true);
+        } else {
+            finishSasl(step, result);
+        }
+        return null;
+    }
+
+    /** The SASL step of an authenticating connection has finished on another thread. */
+    public void onSaslResult(Connection connection, LoginStep result) {
+        connection.moveTo(Connection.Phase.OPEN);
+        finishSasl(saslSteps.remove(connection), result);
+    }
+
+    private void finishSasl(Request step, LoginStep result) {
+        Connection connection = step.connection();
+        connection.authenticateAs(result.identities());
+        Request request = new Request(
+                connection,
+                step.xid(),
+                OpCode.SASL,
+                new Sasl(result.token()),
+                step.frameBytes(),
+                step.isLarge(),
+                step.receivedNanos());
+        request.decide(result.err(), 0, result.err() != ErrorCode.OK);
+        sink.accept(request);
+    }
+
+    public void onDisconnected(Connection connection) {
+        saslSteps.remove(connection);
+    }
+}

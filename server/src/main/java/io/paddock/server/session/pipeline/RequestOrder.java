@@ -1,0 +1,329 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.server.flow.FlowControl;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.ClientWrite;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.RequestQueue;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Moves requests through their connection's {@link RequestQueue}, so that each client sees what a sequential server would send:
+ *
+ * <ol>
+ *   <li>A read sees the earlier writes of its connection: it is served only when no write is in flight before it.
+ *   <li>A read does not see later writes: a write is submitted only when each read before it is served or deferred. A deferred read is served before the
+ *       write is applied, by this loop or by the replica.
+ *   <li>An event precedes every response that shows its cause: reads are served only when the {@link StreamCursor} is at the end of the stream, and the
+ *       cursor delivers events before the response of their write.
+ * </ol>
+ *
+ * <p>If a request cannot get its response, the connection is closed, because no later request may get one. Owned by the event loop.
+ */
+public final class RequestOrder {
+
+    /**
+     * The parts of a shard that this class drives.
+     *
+     * @param eagerAcls null unless ACLs are checked before a write is submitted
+     */
+    public record Parts(
+            ReadyQueue ready,
+            StreamCursor cursor,
+            DeferredReads deferredReads,
+            Submissions submissions,
+            Responder responder,
+            EagerAclCheck eagerAcls) {}
+
+    private final ReadyQueue ready;
+    private final StreamCursor cursor;
+    private final DeferredReads deferredReads;
+    private final Submissions submissions;
+    private final Responder responder;
+    private final EagerAclCheck eagerAcls;
+    private final FlowControl flow;
+    private final WorkBudget work;
+    private final LimitListener listener;
+    private final boolean localSessions;
+    private final Consumer<Connection> close;
+
+    /** @param close disconnects at once, and closes the transport after the next flush */
+    public RequestOrder(
+            Parts parts,
+            FlowControl flow,
+            WorkBudget work,
+            LimitListener listener,
+            boolean localSessions,
+            Consumer<Connection> close) {
+        this.ready = parts.ready;
+        this.cursor = parts.cursor;
+        this.deferredReads = parts.deferredReads;
+        this.submissions = parts.submissions;
+        this.responder = parts.responder;
+        this.eagerAcls = parts.eagerAcls;
+        this.flow = flow;
+        this.work = work;
+        this.listener = listener;
+        this.localSessions = localSessions;
+        this.close = close;
+    }
+
+    // From the client.
+
+    public void onReceived(Request request) {
+        Connection connection = request.connection();
+        submissions.onRequest(request);
+        connection.requests().receive(request);
+        if (request.isLast()) {
+            connection.moveTo(Connection.Phase.CLOSING);
+            connection.credit().setSuspended(true);
+        }
+    }
+
+    /** The request has passed the throttle. If its connection has closed meanwhile, it is a write that still takes effect. */
+    public void onAdmitted(Request request) {
+        Connection connection = request.connection();
+        if (connection.isDisconnected()) {
+            submissions.addWrite(request, List.of());
+        } else {
+            connection.requests().admit(request);
+            ready.add(connection);
+        }
+    }
+
+    /** The client has closed its end. Its waiting writes are still submitted: the last one often closes its session. */
+    public void onEndOfInput(Connection connection) {
+        RequestQueue queue = connection.requests();
+        while (queue.hasWaitingWrite()) {
+            Request next = queue.firstWaiting();
+            if (next.isWrite()) {
+                submissions.addWrite(next, queue.submitFirstWaiting());
+                submissions.hurry();
+            } else {
+                queue.dropFirstWaiting();
+            }
+        }
+    }
+
+    public void onDisconnected(Connection connection) {
+        submissions.onDisconnected(connection);
+        ready.onDisconnected(connection);
+        connection.requests().clear(deferredReads::release);
+    }
+
+    // Serving reads and submitting writes.
+
+    /** Returns false if {@link #advance} can do this connection's work without the tree lock. */
+    public boolean needsTree(Connection connection) {
+        Request due = connection.requests().due();
+        if (due != null) {
+            return eagerAcls != null || !due.isWrite();
+        }
+        Request first = connection.requests().firstWaiting();
+        return first != null && !first.isWrite() && deferredReads.isCandidate(first);
+    }
+
+    /** Returns true if the connection's next request takes long to serve. Requires the tree lock. */
+    public boolean hasLargeReadDue(Connection connection) {
+        Request due = connection.requests().due();
+        return due != null
+                && ((due.body() instanceof SetWatches && due.frameBytes() > NodeReads.LARGE_BYTES)
+                        || responder.mayBeLarge(due));
+    }
+
+    /** Serves the reads that are due and submits the writes that may go. A step that stops early requeues the connection if necessary. */
+    public void advance(Connection connection, boolean holdsLock) {
+        RequestQueue queue = connection.requests();
+        boolean progress;
+        do {
+            progress = tryNext(queue, holdsLock);
+        } while (progress);
+        if (connection.hasSessionEnded()) {
+            close.accept(connection);
+        } else {
+            connection.credit().resumeIfWithinLimit();
+        }
+    }
+
+    private boolean tryNext(RequestQueue queue, boolean holdsLock) {
+        Request due = queue.due();
+        if (due != null && due.isWrite() && eagerAcls != null) {
+            // Only with no write before it: the tree does not show the writes in flight.
+            ErrorCode refusal = eagerAcls.refusal(due.body(), due.identities());
+            if (refusal != null) {
+                queue.refuseFirstWaiting(refusal);
+            }
+        }
+        if (due != null && !due.isWrite()) {
+            return tryServe(due);
+        }
+        Request next = queue.firstWaiting();
+        if (next == null) {
+            return false;
+        } else if (next.isWrite() && maySubmit(next, queue)) {
+            submissions.addWrite(next, queue.submitFirstWaiting());
+            return true;
+        } else if (!next.isWrite() && deferredReads.isCandidate(next)) {
+            if (!holdsLock || work.isLockHoldFull()) {
+                ready.add(next.connection());
+                return false;
+            } else if (deferredReads.tryDefer(next)) {
+                return true;
+            }
+        }
+        if (queue.hasWaitingWrite()) {
+            flow.onHold(Hold.EARLIER_REQUEST);
+        }
+        return false;
+    }
+
+    /** Closing a local session is no transaction. Nothing would be looked up before it, and its response would overtake the writes in flight. */
+    private boolean maySubmit(Request write, RequestQueue queue) {
+        return write.type() != OpCode.CLOSE_SESSION
+                || (localSessions ? queue.firstInFlight() == null : queue.deferredBytes() == 0);
+    }
+
+    private boolean tryServe(Request read) {
+        Connection connection = read.connection();
+        if (!connection.link().isWritable()) {
+            if (!connection.credit().isBlocked()) {
+                flow.onHold(Hold.SLOW_CLIENT);
+            }
+            connection.credit().setBlocked(true);
+            return false;
+        } else if (work.isLockHoldFull() || (cursor.isBehind() && !tryDecidePing(read))) {
+            ready.add(connection);
+            return false;
+        } else if (!flow.allowsLargeResponse() && responder.mayBeLarge(read)) {
+            ready.waitForMemory(connection);
+            connection.credit().setBlocked(true);
+            return false;
+        }
+        RequestQueue queue = connection.requests();
+        removeRead(queue);
+        if (!responder.read(read)) {
+            close.accept(connection);
+            return false;
+        }
+        if (queue.firstInFlight() != null) {
+            queue.raiseSyncs(cursor.deliveredZxid());
+            respondToWrites(connection);
+        }
+        return true;
+    }
+
+    /** A ping shows nothing of the tree. But a client may take its zxid to mean that it has all events up to there. */
+    private boolean tryDecidePing(Request read) {
+        boolean isPing = read.type() == OpCode.PING && read.decision() == null;
+        if (isPing) {
+            read.decide(ErrorCode.OK, cursor.deliveredZxid(), false);
+        }
+        return isPing;
+    }
+
+    private void removeRead(RequestQueue queue) {
+        DeferredRead deferred = queue.removeOldest().deferred();
+        if (deferred != null) {
+            deferredReads.release(deferred);
+        }
+    }
+
+    // From the replica.
+
+    public boolean hasReadsBefore(Answer answer) {
+        ClientWrite origin = submissions.originOf(answer);
+        return origin != null && !origin.readsBefore().isEmpty();
+    }
+
+    /** Responds to the deferred reads that the answer's write has overtaken. Call once for each answer that {@link #hasReadsBefore}. */
+    public void onReadsBefore(Answer answer) {
+        ClientWrite origin = submissions.originOf(answer);
+        Connection connection = requestOf(origin).connection();
+        for (DeferredRead.Result found : answer.readsBefore()) {
+            origin.lookup().release(found);
+            if (!found.read().isClaimed() && !connection.isDisconnected()) {
+                respondToDeferred(connection, found);
+            }
+        }
+        List<DeferredRead> overtaken = origin.readsBefore();
+        if (!overtaken.get(overtaken.size() - 1).isClaimed() && !connection.isDisconnected()) {
+            if (answer.outcome() != null) {
+                listener.overtakenReadRefused();
+            }
+            close.accept(connection); // The read has missed its place in the history.
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A deferred read is compared by identity.
+    private void respondToDeferred(Connection connection, DeferredRead.Result found) {
+        RequestQueue queue = connection.requests();
+        completeSyncs(connection, found.zxid());
+        Request read = queue.firstInFlight();
+        if (read == null || read.deferred() != found.read()) {
+            close.accept(connection); // An earlier write has no response.
+            return;
+        }
+        removeRead(queue);
+        responder.deferredRead(read, found);
+        completeSyncs(connection, found.zxid());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A request is compared by identity.
+    public void onAnswer(Answer answer) {
+        ClientWrite origin = submissions.originOf(answer);
+        if (origin == null) {
+            return;
+        }
+        flow.onWriteReturned();
+        Request write = requestOf(origin);
+        Connection connection = write.connection();
+        if (write.answer() != null) {
+            return; // A sync that a later write has completed.
+        } else if (connection.isDisconnected()) {
+            listener.replyStale();
+            return;
+        }
+        // Closing a local session commits nothing.
+        boolean committed =
+                answer.outcome() != null && write.type() != OpCode.SYNC && write.type() != OpCode.CLOSE_SESSION;
+        if (committed && connection.requests().firstInFlight() != write) {
+            completeSyncs(connection, answer.zxid());
+        }
+        write.setAnswer(answer);
+        respondToWrites(connection);
+        submissions.onWriteAnswered(connection);
+        ready.add(connection);
+    }
+
+    private static Request requestOf(ClientWrite origin) {
+        return (Request) origin.request();
+    }
+
+    private void completeSyncs(Connection connection, long zxid) {
+        connection.requests().completeSyncs(zxid);
+        respondToWrites(connection);
+    }
+
+    /** Responds to the oldest writes, up to the first that has no answer. */
+    private void respondToWrites(Connection connection) {
+        RequestQueue queue = connection.requests();
+        while (queue.firstInFlight() != null && queue.firstInFlight().answer() != null) {
+            Request write = queue.removeOldest();
+            if (write.answer().outcome() == null) {
+                close.accept(connection); // The session has moved.
+                return;
+            }
+            responder.write(write);
+        }
+    }
+}

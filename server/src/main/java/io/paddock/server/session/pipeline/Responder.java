@@ -1,0 +1,201 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.WhoAmI;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.flow.WorkBudget;
+import io.paddock.server.read.DeferredRead;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.replica.Answer;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.Outbox;
+import io.paddock.server.session.connection.Output;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.session.connection.RequestPath;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.notify.WatchRequests;
+import io.paddock.server.tree.Slice;
+import io.paddock.server.tree.Tree;
+import java.util.List;
+
+/** Writes the response to a request that is due, and records it in the statistics. Owned by the event loop. */
+public final class Responder {
+
+    private final Tree tree;
+    private final NodeReads nodes;
+    private final WatchRequests watches;
+    private final Authenticator authenticator;
+    private final Outbox outbox;
+    private final WorkBudget work;
+    private final ShardClock clock;
+    private final ShardMeter meter;
+    private final LimitListener listener;
+    private final FrameLimitWatch frameLimit;
+
+    public Responder(
+            Tree tree,
+            NodeReads nodes,
+            WatchRequests watches,
+            Outbox outbox,
+            WorkBudget work,
+            ShardServices services,
+            int frameBytesMax) {
+        this.tree = tree;
+        this.nodes = nodes;
+        this.watches = watches;
+        this.outbox = outbox;
+        this.work = work;
+        this.authenticator = services.authenticator();
+        this.clock = services.clock();
+        this.meter = services.meter();
+        this.listener = services.listener();
+        this.frameLimit = new FrameLimitWatch(frameBytesMax, listener);
+    }
+
+    /** Returns true if the response, with its events, may be more than a socket accepts at once. Requires the tree lock. */
+    boolean mayBeLarge(Request request) {
+        return request.decision() == null
+                && (request.body() instanceof SetWatches set
+                        ? watches.hasMissedMany(request.connection(), set)
+                        : nodes.mayBeLarge(request.body()));
+    }
+
+    /** Responds to a write that the replica has answered. */
+    void write(Request write) {
+        Answer answer = write.answer();
+        WireOutput out = outbox.of(write.connection()).buffer();
+        int start =
+                Replies.begin(out, write.xid(), answer.zxid(), answer.outcome().err());
+        if (answer.outcome().err() == 0) {
+            if (write.body() instanceof Sync sync) {
+                out.path(sync.path());
+            } else {
+                Replies.written(out, write.type(), answer.outcome());
+            }
+            frameLimit.onWritten(write);
+        }
+        Replies.end(out, start);
+        onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
+    }
+
+    /** Responds to a read or a decided request. Returns false if the response would exceed its limit. Requires the tree lock. */
+    boolean read(Request read) {
+        Output output = outbox.of(read.connection());
+        long before = output.length();
+        boolean responded = respond(read, output, null);
+        work.addRequest(output.length() - before);
+        return responded;
+    }
+
+    /** Responds to a deferred read with what the replica has found. Needs no tree. */
+    void deferredRead(Request read, DeferredRead.Result found) {
+        respond(read, outbox.of(read.connection()), found);
+    }
+
+    private boolean respond(Request request, Output output, DeferredRead.Result found) {
+        WireOutput out = output.buffer();
+        Request.Decision decision = request.decision();
+        SetWatches set = decision == null && request.body() instanceof SetWatches body ? body : null;
+        boolean replayedAll = set != null && watches.restore(request, set, out); // The events precede the response.
+        long zxid = zxidOf(decision, found);
+        boolean sasl = request.type() == OpCode.SASL; // Only a SASL response has both an error and a body.
+        long before = output.length();
+        int start = Replies.begin(
+                out,
+                request.type() == OpCode.PING ? RequestHeader.PING_XID : request.xid(),
+                zxid,
+                sasl ? decision.err().code() : 0);
+        ErrorCode err =
+                found != null && found.body() != null ? copyBody(request, found, output) : writeBody(request, output);
+        if (err == null) {
+            listener.replyRefused(out.size() - start);
+            out.truncate(start);
+            return false;
+        } else if (err != ErrorCode.OK) {
+            Replies.fail(out, start, err.code());
+        } else if (set != null && set.changesSince() >= 0) {
+            out.int32(replayedAll ? 1 : 0);
+        }
+        int bytes = (int) (output.length() - before) - Integer.BYTES;
+        out.setInt32(start, bytes);
+        Path path = request.body() instanceof Exists exists ? exists.path() : RequestPath.of(request.body());
+        if (err == ErrorCode.OK && path != null) {
+            meter.read(path, Integer.BYTES + bytes);
+        }
+        onResponded(request, bytes, zxid);
+        if ((sasl || request.type() == OpCode.AUTH) && decision.err() == ErrorCode.OK) {
+            watches.onAuthenticated(request, out);
+        }
+        return true;
+    }
+
+    private long zxidOf(Request.Decision decision, DeferredRead.Result found) {
+        if (decision != null && decision.zxid() != Request.ZXID_OF_TREE) {
+            return decision.zxid();
+        }
+        return found != null ? found.zxid() : tree.lastZxid();
+    }
+
+    /** Returns null if the body would exceed its limit. */
+    private ErrorCode writeBody(Request request, Output output) {
+        ClientRequest body = request.body();
+        WireOutput out = output.buffer();
+        if (request.type() == OpCode.SASL) {
+            body.write(out);
+            return ErrorCode.OK;
+        } else if (request.decision() != null) {
+            return request.decision().err();
+        } else if (NodeReads.serves(body)) {
+            long sessionId = request.connection().sessionId();
+            if (body instanceof GetEphemerals) {
+                work.addSteps(nodes.steps(body, sessionId)); // The response may show none of the visited znodes.
+            }
+            ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output);
+            watches.watchAfter(request, err);
+            return err;
+        } else if (body instanceof WhoAmI) {
+            List<AuthId> shown = request.identities().stream()
+                    .filter(identity -> authenticator.userName(identity) != null)
+                    .toList();
+            out.vector(
+                    shown,
+                    (AuthId identity, WireOutput to) ->
+                            to.string(identity.scheme()).string(authenticator.userName(identity)));
+            return ErrorCode.OK;
+        }
+        return request.type() == OpCode.PING || body instanceof SetWatches ? ErrorCode.OK : watches.serve(request, out);
+    }
+
+    private ErrorCode copyBody(Request read, DeferredRead.Result found, Output output) {
+        if (found.body().length > NodeReads.LARGE_BYTES) {
+            output.accept(Slice.of(found.body()));
+        } else {
+            output.buffer().raw(found.body());
+        }
+        watches.watchAfter(read, found.err());
+        return found.err();
+    }
+
+    private void onResponded(Request request, int bytes, long zxid) {
+        long nowNanos = clock.nanos();
+        long latencyMs = (nowNanos - request.receivedNanos()) / 1_000_000;
+        request.connection().stats().answered(request.type(), request.xid(), zxid, clock.nowMs(nowNanos), latencyMs);
+        meter.answered(request.type(), latencyMs, bytes);
+        meter.served(request, bytes, nowNanos);
+        frameLimit.onReply(request, bytes);
+        if (request.isLast()) {
+            outbox.closeAfterFlush(request.connection());
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package io.paddock.server.session.pipeline;
+
+/** What a server can do for its clients. */
+public enum ServingMode {
+    /** The server has every committed write, so a sync is a read. */
+    STANDALONE,
+    /** The server is part of a quorum. A sync goes to the leader. */
+    ENSEMBLE,
+    /** The server has no quorum. It accepts only read-only clients, and refuses writes and syncs. */
+    READ_ONLY
+}

@@ -1,0 +1,19 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.tree.AclRules;
+
+/**
+ * What the server provides to the shards of one event loop.
+ *
+ * @param hashSeed keeps clients from choosing paths that collide in the watch table
+ */
+public record ShardServices(
+        AclRules acls,
+        Authenticator authenticator,
+        ShardClock clock,
+        ShardMeter meter,
+        LimitListener listener,
+        long hashSeed) {}

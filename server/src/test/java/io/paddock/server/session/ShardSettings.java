@@ -1,0 +1,136 @@
+package io.paddock.server.session;
+
+import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.flow.LargeRequestLimit;
+import io.paddock.server.flow.OutboundLimit;
+import io.paddock.server.flow.OutboundPressure;
+import io.paddock.server.flow.SharedPool;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.pipeline.Authenticator;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
+import io.paddock.server.session.pipeline.ResponseLimits;
+import io.paddock.server.session.pipeline.ServingMode;
+import io.paddock.server.session.pipeline.ShardServices;
+import io.paddock.server.tree.AclRules;
+
+/** Builds a shard for a test. By default it is standalone, and no limit but that on outstanding requests applies. */
+public final class ShardSettings {
+
+    private final LargeRequestLimit largeRequests = new LargeRequestLimit();
+    private int timeoutMsMin = 2000;
+    private int timeoutMsMax = 20_000;
+    private int outstandingMax = 1000;
+    private ServingMode mode = ServingMode.STANDALONE;
+    private boolean localSessions;
+    private boolean batchesWrites;
+    private boolean eagerAclCheck;
+    private Admission admission = Admission.OPEN;
+    private RequestThrottleOptions throttle = RequestThrottleOptions.OFF;
+    private SharedPool spareRequests = new SharedPool(0);
+    private SharedPool spareDeferredBytes = new SharedPool(0);
+    private OutboundLimit outbound = new OutboundPressure().limit();
+    private int frameBytesMax = Integer.MAX_VALUE;
+    private int multiReadBytesMax = Integer.MAX_VALUE;
+    private LimitListener listener = LimitListener.NOBODY;
+
+    public ShardSettings timeoutMsMin(int value) {
+        timeoutMsMin = value;
+        return this;
+    }
+
+    public ShardSettings timeoutMsMax(int value) {
+        timeoutMsMax = value;
+        return this;
+    }
+
+    public ShardSettings outstandingMax(int value) {
+        outstandingMax = value;
+        return this;
+    }
+
+    public ShardSettings mode(ServingMode value) {
+        mode = value;
+        return this;
+    }
+
+    public ShardSettings localSessions(boolean value) {
+        localSessions = value;
+        return this;
+    }
+
+    public ShardSettings batchesWrites(boolean value) {
+        batchesWrites = value;
+        return this;
+    }
+
+    public ShardSettings eagerAclCheck(boolean value) {
+        eagerAclCheck = value;
+        return this;
+    }
+
+    public ShardSettings admission(Admission value) {
+        admission = value;
+        return this;
+    }
+
+    public ShardSettings throttle(RequestThrottleOptions value) {
+        throttle = value;
+        return this;
+    }
+
+    public ShardSettings spareRequests(SharedPool value) {
+        spareRequests = value;
+        return this;
+    }
+
+    public ShardSettings spareDeferredBytes(SharedPool value) {
+        spareDeferredBytes = value;
+        return this;
+    }
+
+    public ShardSettings outbound(OutboundLimit value) {
+        outbound = value;
+        return this;
+    }
+
+    public ShardSettings frameBytesMax(int value) {
+        frameBytesMax = value;
+        return this;
+    }
+
+    public ShardSettings multiReadBytesMax(int value) {
+        multiReadBytesMax = value;
+        return this;
+    }
+
+    public ShardSettings listener(LimitListener value) {
+        listener = value;
+        return this;
+    }
+
+    public ShardSettings largeRequests(int thresholdBytes, long bytesMax) {
+        largeRequests.set(thresholdBytes, bytesMax);
+        return this;
+    }
+
+    public ShardOptions options() {
+        return new ShardOptions(
+                timeoutMsMin,
+                timeoutMsMax,
+                mode,
+                localSessions,
+                batchesWrites,
+                eagerAclCheck,
+                admission,
+                throttle,
+                new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound),
+                new ResponseLimits(frameBytesMax, multiReadBytesMax, 4 << 20, spareDeferredBytes));
+    }
+
+    public SessionShard shard(
+            Term term, AclRules acls, Authenticator authenticator, ShardClock clock, ShardMeter meter) {
+        return new SessionShard(term, new ShardServices(acls, authenticator, clock, meter, listener, 9), options());
+    }
+}
