@@ -184,6 +184,8 @@ public enum Metric {
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),
     LEADER_HELD_REQUESTS(Kind.GAUGE),
     WAITING_SYNCS(Kind.GAUGE),
+    /** How long a batch waited for more transactions before its fsync. Batches that did not wait are not counted. */
+    GROUP_COMMIT_DELAY_US(Kind.SUMMARY),
     /** Of the event loop that has the most to do. */
     CLIENT_IO_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** The limit of each share of the memory budget. */

@@ -17,7 +17,7 @@ class MetricsTest {
     private final Metrics metrics = new Metrics();
 
     @Test
-    void aFreshServerHasAllNamesOfTheOriginalAndNoMore() throws IOException {
+    void aFreshServerHasAllNamesOfTheOriginalAndOtherwiseOnlyItsOwn() throws IOException {
         List<String> names;
         try (InputStream in = MetricsTest.class.getResourceAsStream("mntr-names-standalone.txt")) {
             names = new String(in.readAllBytes(), StandardCharsets.UTF_8)
@@ -25,7 +25,12 @@ class MetricsTest {
                     .filter(name -> !name.equals("version") && !name.equals("server_state"))
                     .toList();
         }
-        assertThat(values().keySet()).containsExactlyInAnyOrderElementsOf(names);
+        // Paddock's own metrics are at the end of the table.
+        List<Metric> own =
+                List.of(Metric.values()).subList(Metric.REPLICA_BUSY_SHARE.ordinal(), Metric.values().length);
+        assertThat(values().keySet())
+                .filteredOn(name -> own.stream().noneMatch(metric -> name.endsWith(metric.shownAs())))
+                .containsExactlyInAnyOrderElementsOf(names);
     }
 
     @Test

@@ -147,7 +147,7 @@ public final class Database {
         CompletableFuture<Path> kept = new CompletableFuture<>();
         TreeCapture was = former.capture();
         TreeCapture becomes = given.capture();
-        logThread.carryOutLater(log -> {
+        logThread.runLater(log -> {
             log.close();
             try (was;
                     becomes) {

@@ -158,7 +158,7 @@ public final class HistoryKeeper {
     }
 
     public void truncate(long zxid, boolean reload, Consumer<Truncated> answer) {
-        logThread.carryOutLater(log -> {
+        logThread.runLater(log -> {
             log.close();
             if (!truncate(zxid)) {
                 answer.accept(new Truncated(false, null));
@@ -193,7 +193,7 @@ public final class HistoryKeeper {
     }
 
     public void persistEpochs(long accepted, long current, Runnable answer) {
-        logThread.carryOutLater(log -> {
+        logThread.runLater(log -> {
             epochs.write(accepted, current);
             if (restored) {
                 restored = false;
@@ -216,7 +216,7 @@ public final class HistoryKeeper {
     /** The same, where {@link #intake} may have left a draft of its file. */
     public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
-        logThread.carryOutLater(log -> {
+        logThread.runLater(log -> {
             log.close();
             replace(capture, draft, moved, zxid);
             answer.run();
@@ -226,7 +226,7 @@ public final class HistoryKeeper {
 
     /** The same with the tree of a spool, which is answered. If it cannot be made, no file has been changed. */
     public void replace(SnapshotSpool spool, Runnable moved, long zxid, Consumer<Tree> answer) {
-        logThread.carryOutLater(log -> {
+        logThread.runLater(log -> {
             log.close();
             Tree tree;
             synchronized (lock) { // A snapshot that is being written still has the former tree.

@@ -5,6 +5,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.Mailbox;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.GroupCommit;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
@@ -13,51 +14,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * The thread that owns the transaction log: it writes what has been handed to it, a batch at a time, forces that once, and says what
- * is on disk. While one force runs the next batch gathers; a quiet log delays nobody, but for a slow disk's {@link Linger}.
+ * Owns the transaction log. It appends the queued proposals, fsyncs them together when {@link GroupCommit} says so, and
+ * reports the highest durable zxid. The next batch accumulates in the queue during the fsync.
  */
 public final class LogThread implements Runnable {
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /**
-     * Ends a batch if the force before it took less than a millisecond. Such a disk gains little by larger ones, and they would move all
-     * requests as one crowd, for which loops, replica and disk work in turn instead of side by side.
-     */
-    static final long QUICK_BATCH_BYTES = 1 << 20;
+    private record Submission(List<Proposal> proposals, long submittedNanos) {}
 
-    /** Ends it otherwise. Only by a force does the replica learn that a disk with a backlog gets on. */
-    private static final long SLOW_BATCH_BYTES = 32 << 20;
-
-    private record Batch(List<Proposal> proposals, long postedNanos) {}
-
-    /** Something else that is done to the files, in its turn. */
+    /** A change to the data files, which runs between two batches. */
     @FunctionalInterface
     interface Task {
 
-        /**
-         * Answers with the log that goes on: the same, or another if it has closed the same.
-         *
-         * @param log all that was appended is on disk
-         */
+        /** Takes a fully fsynced log. Returns it, or its replacement if the task has closed it. */
         TxnLog run(TxnLog log) throws IOException;
     }
 
+    /** Holds each {@link Submission} and {@link Task}, in order. */
     private final Mailbox<Object> mailbox = new Mailbox<>();
 
-    private final Linger linger = new Linger();
+    private final GroupCommit groupCommit = new GroupCommit();
     private final Thread thread;
     private TxnLog log;
     private final SnapshotSchedule snapshots;
     private final LongConsumer onSynced;
     private final FailureHandler onFailure;
     private volatile int batchMax;
-    private boolean diskIsQuick = true;
-
     private final Counters counters;
     private volatile boolean stopping;
 
-    /** @param counters of this thread */
+    /** How long the current batch has waited for more transactions. */
+    private long delayNanos;
+
+    /** Only this thread may write to {@code counters}. */
     public LogThread(
             TxnLog log,
             SnapshotSchedule snapshots,
@@ -80,11 +70,11 @@ public final class LogThread implements Runnable {
 
     /** Takes ownership of the list. */
     public void append(List<Proposal> proposals) {
-        mailbox.post(new Batch(proposals, System.nanoTime()));
+        mailbox.post(new Submission(proposals, System.nanoTime()));
     }
 
-    /** Behind everything that was handed over before; that is forced first. */
-    void carryOutLater(Task task) {
+    /** Runs the task after all earlier proposals are fsynced and reported. */
+    void runLater(Task task) {
         mailbox.post(task);
     }
 
@@ -92,7 +82,7 @@ public final class LogThread implements Runnable {
         return mailbox.busyNanos();
     }
 
-    /** Ends when all that was handed over is on disk. False if that takes too long: it may still write. */
+    /** Waits until all queued proposals are durable. Returns false on timeout; the thread may then still write. */
     public boolean stop() throws InterruptedException {
         stopping = true;
         append(List.of());
@@ -105,7 +95,7 @@ public final class LogThread implements Runnable {
         mailbox.own();
         try {
             while (!stopping || !mailbox.isEmpty()) {
-                batch();
+                runBatch();
             }
             log.close();
         } catch (RuntimeException | Error cause) {
@@ -113,71 +103,78 @@ public final class LogThread implements Runnable {
         }
     }
 
-    private void batch() {
+    private void runBatch() {
         long startNanos = System.nanoTime();
         long oldestNanos = startNanos;
-        int appended = 0;
-        long bytes = 0;
-        Task task = null;
+        delayNanos = 0;
         Object entry = mailbox.poll();
-        while (entry != null) {
-            if (entry instanceof Task found) {
-                task = found;
-                break;
-            }
-            Batch batch = (Batch) entry;
-            counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - batch.postedNanos));
-            oldestNanos = Math.min(oldestNanos, batch.postedNanos);
-            for (Proposal proposal : batch.proposals) {
-                log.append(proposal.zxid(), proposal.payload());
-                appended++;
-                bytes += proposal.bytes();
-            }
-            linger.onAppended(batch.proposals.size(), batch.postedNanos);
-            if ((0 < batchMax && batchMax <= appended)
-                    || bytes >= (diskIsQuick ? QUICK_BATCH_BYTES : SLOW_BATCH_BYTES)) {
-                break;
-            }
-            entry = pollOrLinger();
+        while (entry instanceof Submission submission) {
+            counters.record(Metric.SYNC_PROCESSOR_QUEUE_TIME_MS, ms(startNanos - submission.submittedNanos()));
+            oldestNanos = Math.min(oldestNanos, submission.submittedNanos());
+            appendToLog(submission);
+            entry = groupCommit.isFull(batchMax) ? null : pollOrWait();
         }
-        if (appended > 0) {
-            long flushNanos = System.nanoTime();
-            log.force();
-            long forcedNanos = System.nanoTime();
-            diskIsQuick = ms(forcedNanos - flushNanos) == 0;
-            linger.onForced(appended, forcedNanos - flushNanos, forcedNanos);
-            measure(appended, oldestNanos, startNanos, flushNanos); // First: this thread may go on to apply them.
+        if (groupCommit.txns() > 0) {
+            force(oldestNanos, startNanos);
             onSynced.accept(log.forcedZxid());
             rollIfDue();
         }
-        if (task != null) {
-            carryOut(task);
+        if (entry instanceof Task task) {
+            runTask(task);
         } else if (!stopping && mailbox.isEmpty()) {
             mailbox.await(IDLE_NANOS);
         }
     }
 
-    private Object pollOrLinger() {
+    private void appendToLog(Submission submission) {
+        long bytes = 0;
+        for (Proposal proposal : submission.proposals()) {
+            byte[] payload = proposal.payload();
+            log.append(proposal.zxid(), payload);
+            bytes += payload.length;
+        }
+        groupCommit.onAppended(submission.proposals().size(), bytes, submission.submittedNanos());
+    }
+
+    /** Returns the next entry, or null when it is time to fsync. */
+    private Object pollOrWait() {
         Object entry = mailbox.poll();
         while (entry == null && !stopping) {
-            long nanos = linger.nanosLeft(System.nanoTime());
+            long nowNanos = System.nanoTime();
+            long nanos = groupCommit.nanosLeft(nowNanos);
             if (nanos <= 0) {
                 break;
             }
             mailbox.await(nanos);
+            delayNanos += System.nanoTime() - nowNanos;
             entry = mailbox.poll();
         }
         return entry;
     }
 
+    private void force(long oldestNanos, long startNanos) {
+        long flushNanos = System.nanoTime();
+        log.force();
+        long endNanos = System.nanoTime();
+        counters.add(Metric.SYNC_PROCESSOR_REQUEST_QUEUED, groupCommit.txns());
+        counters.record(Metric.SYNC_PROCESSOR_QUEUE_SIZE, groupCommit.txns());
+        counters.record(Metric.SYNC_PROCESSOR_QUEUE_FLUSH_TIME_MS, ms(endNanos - flushNanos));
+        counters.record(Metric.SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS, ms(endNanos - oldestNanos));
+        counters.record(Metric.SYNC_PROCESS_TIME, ms(endNanos - startNanos));
+        if (delayNanos > 0) {
+            counters.record(Metric.GROUP_COMMIT_DELAY_US, TimeUnit.NANOSECONDS.toMicros(delayNanos));
+        }
+        groupCommit.onForced(endNanos - flushNanos, endNanos);
+    }
+
     private void rollIfDue() {
         if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
             log.roll();
-            snapshots.onRolled(log.wantsUncached());
+            snapshots.onRolled(log.prefersDirectIo());
         }
     }
 
-    private void carryOut(Task task) {
+    private void runTask(Task task) {
         try {
             log = task.run(log);
         } catch (IOException e) {
@@ -190,20 +187,11 @@ public final class LogThread implements Runnable {
         }
     }
 
-    private void measure(int appended, long oldestNanos, long startNanos, long flushNanos) {
-        long endNanos = System.nanoTime();
-        counters.add(Metric.SYNC_PROCESSOR_REQUEST_QUEUED, appended);
-        counters.record(Metric.SYNC_PROCESSOR_QUEUE_SIZE, appended);
-        counters.record(Metric.SYNC_PROCESSOR_QUEUE_FLUSH_TIME_MS, ms(endNanos - flushNanos));
-        counters.record(Metric.SYNC_PROCESSOR_QUEUE_AND_FLUSH_TIME_MS, ms(endNanos - oldestNanos));
-        counters.record(Metric.SYNC_PROCESS_TIME, ms(endNanos - startNanos));
-    }
-
     private static long ms(long nanos) {
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nanos));
     }
 
-    /** So many transactions end a batch from now on; 0: none do. Any thread. */
+    /** Sets the maximum number of transactions per batch; 0 is no limit. Any thread may call this. */
     public void limitBatches(int txnsMax) {
         batchMax = txnsMax;
     }

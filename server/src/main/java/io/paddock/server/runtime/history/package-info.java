@@ -2,7 +2,7 @@
  * The history room: what this server has on disk, from its start to its end, and the threads that write it.
  *
  * <p>{@link Database} is all of it, {@link DatabaseLoader} reads it when the server starts. {@link LogThread} owns the
- * log and lets a slow disk {@link Linger}, {@link SnapshotThread} the snapshots, which {@link SnapshotSchedule} asks for. {@link HistoryKeeper} does to the
+ * log, {@link SnapshotThread} the snapshots, which {@link SnapshotSchedule} asks for. {@link HistoryKeeper} does to the
  * files what a leader asks for; {@link HistoryChanges} keeps snapshots from being written of a tree from before. The
  * formats are of the storage room. <b>Uses:</b> {@code threads}, {@code settings}.
  */

@@ -2,30 +2,26 @@ package io.paddock.server.storage.log;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
 import io.paddock.server.storage.io.StorageFailure;
-import io.paddock.server.storage.io.UncachedFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transaction log, for appending. Records wait in memory until {@link #force}, which writes all of them at once and
- * returns when they are on disk. Nothing behind {@link #forcedZxid} may be acknowledged.
+ * Appends to the transaction log. When {@link #force} returns, every appended record is durable. The server must not
+ * acknowledge a transaction after {@link #forcedZxid}.
  *
- * <p>Why a forced record is found again (the reader's half is in {@link TxnLogReader}):
+ * <p>Why recovery finds every fsynced record ({@link TxnLogReader} has the reader's half):
  *
  * <ol>
- *   <li>A file begins with a header and real zeros, forced together with its name before the first record. So no record
- *       lies in a file without a name or behind a missing header.
- *   <li>Zeros are written, not reserved, a step ahead of the records. So a force changes no metadata except once per
- *       step, and what lies behind the last record reads as zeros. While batches are large the file ends with what was written instead.
- *   <li>A file that holds a record is never opened for writing again after a roll or a restart.
- *   <li>After any failure this object refuses everything. A second force of the same file would prove nothing.
+ *   <li>A file's header and its directory entry are fsynced before its first record is written.
+ *   <li>Records are only appended, in zxid order. Only zeros follow the last record.
+ *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after
+ *       a restart.
+ *   <li>After a failed write or fsync, every further append or fsync fails. A second fsync could report success for lost data.
  * </ol>
  *
  * <p>Owned by the log thread.
@@ -34,60 +30,31 @@ public final class TxnLog implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TxnLog.class);
 
-    /** Zeros are written in steps of this size: large enough to be rare, small enough not to be felt. */
-    static final int PREALLOCATION_STEP_BYTES = 256 << 10;
-
-    /** A batch that outgrows this is written before it is forced. */
-    static final int BUFFER_BYTES_MAX = 4 << 20;
-
-    /** Zeros double what is written. From batches of this size on that costs more than a force that changes the size. */
-    static final int LARGE_BATCH_BYTES = 96 << 10;
-
     private final Disk disk;
     private final Path directory;
     private final TxnLogOptions options;
     private final TxnLogListener listener;
-    private final LongSupplier nanoClock;
-    private final int zeroStep;
-    private final ByteBuffer zeros;
+    private final LogWriter writer;
 
-    /** Records that are not written yet. */
-    private final LogBuffer buffer = new LogBuffer();
-
-    private DiskFile file;
     private Path path;
 
-    /** Whether the disk was asked to write this file past the cache; it may not have such a way. */
-    private boolean askedUncached;
+    /** The position in the current file that the {@link ForcedMark} records. */
+    private long markedBytes;
 
-    /** Where the next write goes: the end of what is written. */
-    private long written;
-
-    /** What the {@link ForcedMark} says of this file. */
-    private long marked;
-
-    /** The size of the file: records and zeros. */
-    private long allocated;
-
-    /** The next record with a higher zxid opens a new file. */
+    /** The next record with a higher zxid starts a new file. */
     private boolean rollPending;
 
-    /** Highest zxid that was appended. Never goes back. */
     private long lastZxid;
-
-    /** Highest zxid that is on disk. Never goes back, never ahead of {@link #lastZxid}. */
     private long forcedZxid;
-
-    /** A moving average, which a single batch does not make large. */
-    private long usualBatchBytes;
-
-    private long quickestForceNanos = Long.MAX_VALUE;
     private long unforcedRecords;
-    private long records;
-    private long bytesOfClosedFiles;
+    private long recordsSinceRoll;
+
+    /** Added to the size of the current file, this gives {@link #bytesSinceRoll}. */
+    private long bytesOffset;
+
     private StorageFailure failure;
 
-    /** @param lastZxid the end of the history on disk, as {@code Recovery} found it */
+    /** Continues the history on disk, which ends at {@code lastZxid}. */
     public TxnLog(Disk disk, Path directory, long lastZxid, TxnLogOptions options, TxnLogListener listener) {
         this(disk, directory, lastZxid, options, listener, System::nanoTime);
     }
@@ -105,117 +72,91 @@ public final class TxnLog implements Closeable {
         this.forcedZxid = lastZxid;
         this.options = options;
         this.listener = listener;
-        this.nanoClock = nanoClock;
-        this.zeroStep = (int) Math.max(0, Math.min(PREALLOCATION_STEP_BYTES, options.preAllocBytes()));
-        this.zeros = ByteBuffer.allocateDirect(zeroStep);
+        this.writer = new LogWriter(disk, options, nanoClock);
     }
 
-    /**
-     * Takes a record into the current batch. It is neither written nor durable yet.
-     *
-     * @param payload the encoded transaction; not kept
-     */
+    /** Copies an encoded transaction into the current batch. It is not durable before {@link #force}. */
     public void append(long zxid, byte[] payload) {
-        append(zxid, payload, payload.length);
-    }
-
-    /** The same, where the transaction is the first so many bytes of the array. */
-    public void append(long zxid, byte[] payload, int length) {
-        needSound();
+        throwIfFailed();
         if (zxid < lastZxid) {
             throw new IllegalArgumentException("transaction " + Zxid.toHex(zxid) + " was to be logged after "
                     + Zxid.toHex(lastZxid) + ": zxids in the log must increase");
         }
         try {
-            if (file == null || rollPending && zxid > lastZxid) {
-                force(); // A repetition of the last zxid may have come after the roll.
-                open(zxid);
+            if (!writer.isOpen() || (rollPending && zxid > lastZxid)) {
+                force(); // A record that repeats the last zxid can follow the roll.
+                startFile(zxid);
             }
-            passCacheIfBusy();
-            if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
-                write();
-            }
+            writer.append(payload);
         } catch (IOException e) {
             throw fail("write", e);
         }
-        buffer.add(payload, length);
         lastZxid = zxid;
-        records++;
+        recordsSinceRoll++;
         unforcedRecords++;
     }
 
-    /** Returns when all that was appended is on disk. Does nothing if nothing was appended since the last call. */
+    /** Returns when every appended record is durable. */
     public void force() {
-        needSound();
+        throwIfFailed();
         if (unforcedRecords == 0) {
             return;
         }
+        long tookNanos;
         try {
-            long writeNanos = nanoClock.getAsLong();
-            write();
-            long startNanos =
-                    file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong(); // Its writes wait for the disk.
-            if (options.forceSync()) {
-                file.force();
-            }
-            long tookNanos = options.forceSync() ? nanoClock.getAsLong() - startNanos : 0;
-            quickestForceNanos = Math.min(quickestForceNanos, tookNanos);
-            forcedZxid = lastZxid;
-            listener.forced(unforcedRecords, tookNanos);
-            unforcedRecords = 0;
-            reportIfSlow(tookNanos / 1_000_000);
+            tookNanos = writer.force();
         } catch (IOException e) {
             throw fail("fsync", e);
         }
-        if (options.forceSync() && written - marked >= ForcedMark.STRIDE_BYTES) {
-            marked = written;
-            ForcedMark.write(disk, path, written);
+        forcedZxid = lastZxid;
+        listener.forced(unforcedRecords, tookNanos);
+        unforcedRecords = 0;
+        long tookMs = tookNanos / 1_000_000;
+        if (tookMs > options.slowForceMs()) {
+            listener.slowForce(path, tookMs, writer.fileBytes());
         }
-        if (options.sizeLimitBytes() > 0 && allocated > options.sizeLimitBytes()) {
+        if (options.forceSync() && writer.writtenBytes() - markedBytes >= ForcedMark.STRIDE_BYTES) {
+            markedBytes = writer.writtenBytes();
+            ForcedMark.write(disk, path, markedBytes);
+        }
+        if (options.sizeLimitBytes() > 0 && writer.fileBytes() > options.sizeLimitBytes()) {
             rollPending = true;
         }
     }
 
-    /**
-     * Ends the current file, because a snapshot is about to be taken: what was appended is forced, and the next record
-     * opens a new file. {@link #recordsSinceRoll} and {@link #bytesSinceRoll} count from here.
-     */
+    /** Fsyncs and ends the current file before a snapshot. The next record starts a new file. */
     public void roll() {
         force();
         rollPending = true;
-        records = 0;
-        bytesOfClosedFiles = file == null ? 0 : -allocated;
+        recordsSinceRoll = 0;
+        bytesOffset = -writer.fileBytes();
     }
 
-    /** Records appended since the last {@link #roll}. */
     public long recordsSinceRoll() {
-        return records;
+        return recordsSinceRoll;
     }
 
-    /** Bytes of the files written since the last {@link #roll}, zeros behind the records included. */
+    /** Returns how much the log has grown since the last {@link #roll}, including preallocated zeros. */
     public long bytesSinceRoll() {
-        return file == null ? 0 : bytesOfClosedFiles + allocated;
+        return bytesOffset + writer.fileBytes();
     }
 
-    /** Whether batches are so large, and the disk so quick, that they are to be written past the cache of the system. */
-    public boolean wantsUncached() {
-        return options.uncached()
-                && options.forceSync()
-                && usualBatchBytes >= UncachedFile.BYTES_MIN
-                && quickestForceNanos <= options.quickForceNanos();
+    /** Returns whether the load calls for direct I/O. Snapshots then use it too. */
+    public boolean prefersDirectIo() {
+        return writer.prefersDirectIo();
     }
 
-    /** Highest zxid that was appended, durable or not. */
+    /** Returns the highest appended zxid, durable or not. */
     public long lastZxid() {
         return lastZxid;
     }
 
-    /** Highest zxid that is on disk. */
+    /** Returns the highest durable zxid. */
     public long forcedZxid() {
         return forcedZxid;
     }
 
-    /** Forces what was appended, unless writing failed before, and closes the file. */
+    /** Fsyncs the appended records, unless the log has failed, and closes the file. */
     @Override
     public void close() {
         try {
@@ -227,46 +168,25 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    private void open(long zxid) throws IOException {
+    private void startFile(long zxid) throws IOException {
         LogFile log = LogFile.in(directory, zxid);
-        if (file != null) {
-            bytesOfClosedFiles += allocated;
-            closeFile();
-        }
+        bytesOffset += writer.fileBytes();
+        closeFile();
         path = log.path();
-        removeHollow(log);
+        deleteIfEmpty(log);
         ForcedMark.remove(disk, directory);
-        marked = 0;
+        markedBytes = 0;
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
-        file = disk.create(path);
-        askedUncached = false;
-        file.write(0, LogFormat.header());
-        written = LogFormat.HEADER_BYTES;
-        allocated = LogFormat.HEADER_BYTES;
-        buffer.beginAt(written);
-        extend();
+        writer.create(path);
         if (options.forceSync()) {
-            file.force();
             disk.forceDirectory(directory);
         }
         rollPending = false;
-        listener.created(path);
     }
 
-    /** Not only at a roll: with long records that may be gigabytes away. */
-    private void passCacheIfBusy() throws IOException {
-        if (!askedUncached && wantsUncached()) {
-            askedUncached = true;
-            file = disk.uncached(path, file);
-            if (file instanceof UncachedFile) {
-                buffer.expectUncached();
-            }
-        }
-    }
-
-    /** A file of this name may be left from a start that ended before its first record. */
-    private void removeHollow(LogFile log) throws IOException {
+    /** A crash before the first record can leave an empty file with this name. */
+    private void deleteIfEmpty(LogFile log) throws IOException {
         if (!disk.exists(log.path())) {
             return;
         }
@@ -285,44 +205,15 @@ public final class TxnLog implements Closeable {
         disk.delete(log.path());
     }
 
-    private void write() throws IOException {
-        int count = buffer.writeTo(file, written);
-        written += count;
-        allocated = Math.max(allocated, written);
-        usualBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - usualBatchBytes) / 8;
-        if (usualBatchBytes < LARGE_BATCH_BYTES && allocated - written < zeroStep / 4) {
-            extend();
-        }
-    }
-
-    private void extend() throws IOException {
-        if (zeroStep > 0) {
-            file.write(allocated, zeros.clear());
-            allocated += zeroStep;
-        }
-    }
-
-    private void reportIfSlow(long tookMs) {
-        if (tookMs > options.slowForceMs()) {
-            listener.slowForce(path, tookMs, allocated);
-        }
-    }
-
     private void closeFile() {
-        if (file != null) {
-            try {
-                file.close();
-            } catch (IOException e) {
-                LOG.warn(
-                        "Closing {} failed: {}. All acknowledged transactions were already fsynced.",
-                        path,
-                        e.toString());
-            }
-            file = null;
+        try {
+            writer.closeFile();
+        } catch (IOException e) {
+            LOG.warn("Closing {} failed: {}. All acknowledged transactions were already fsynced.", path, e.toString());
         }
     }
 
-    private void needSound() {
+    private void throwIfFailed() {
         if (failure != null) {
             throw failure;
         }

@@ -10,9 +10,6 @@ public interface TxnLogListener {
     /** A new log file, whose first transaction is this, is about to be made. */
     default void creating(long zxid) {}
 
-    /** A new log file is on disk, without records. */
-    default void created(Path file) {}
-
     /** A batch is durable. */
     default void forced(long records, long tookNanos) {}
 

@@ -77,7 +77,7 @@ class BusyLogThreadTest {
         handOver(ROLL_BATCHES + 5);
         long before = lastZxid;
         CompletableFuture<List<Long>> found = new CompletableFuture<>();
-        thread.carryOutLater(same -> {
+        thread.runLater(same -> {
             found.complete(List.of(same.forcedZxid(), lastReport()));
             return same;
         });

@@ -17,12 +17,15 @@ import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Proposal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,14 +40,20 @@ class LogThreadTest {
     private final AtomicInteger snapshots = new AtomicInteger();
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
 
+    private final Metrics metrics = new Metrics();
+
     private LogThread thread(int snapCount) {
+        return thread(snapCount, TxnLogListener.NONE);
+    }
+
+    private LogThread thread(int snapCount, TxnLogListener listener) {
         disk.createDirectories(LOGS);
-        TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(4096, true, 1000, -1), TxnLogListener.NONE);
+        TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(4096, true, 1000, -1), listener);
         SnapshotSchedule schedule =
                 new SnapshotSchedule(snapCount, 0, 1, new Random(1), () -> snapshots.incrementAndGet() > 0);
         schedule.onAgreed();
         return new LogThread(
-                log, schedule, 1000, synced::add, (name, cause) -> fatal.complete(cause), new Metrics().newCounters());
+                log, schedule, 1000, synced::add, (name, cause) -> fatal.complete(cause), metrics.newCounters());
     }
 
     private static List<Proposal> proposals(long from, long to) {
@@ -104,7 +113,7 @@ class LogThreadTest {
     @Test
     void aCrowdOfLongRecordsIsReportedInParts() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
-        byte[] data = new byte[(int) LogThread.QUICK_BATCH_BYTES / 4];
+        byte[] data = new byte[256 << 10];
         for (long zxid = 1; zxid <= 10; zxid++) {
             Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
             thread.append(List.of(
@@ -127,6 +136,33 @@ class LogThreadTest {
         thread.start();
         assertThat(reportsUpTo(4)).hasSizeGreaterThan(2);
         thread.stop();
+    }
+
+    @Test
+    void aGroupCommitDelayShowsInItsMetric() throws Exception {
+        TxnLogListener slowDisk = new TxnLogListener() {
+            @Override
+            public void forced(long records, long tookNanos) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+            }
+        };
+        LogThread thread = thread(Integer.MAX_VALUE, slowDisk);
+        thread.start();
+        Map<String, Number> values = new HashMap<>();
+        long zxid = 0;
+        do { // The last batch waits for 4 more transactions, unless this thread submits it late.
+            for (int txns : new int[] {5, 5, 1}) {
+                thread.append(proposals(zxid + 1, zxid + txns));
+                zxid += txns;
+                reportsUpTo(zxid);
+            }
+            metrics.forEach(values::put);
+        } while (values.get("cnt_group_commit_delay_us").longValue() == 0);
+        thread.stop();
+
+        assertThat(values.get("sum_group_commit_delay_us").longValue()).isPositive();
+        assertThat(values.get("cnt_group_commit_delay_us").longValue())
+                .isLessThan(values.get("cnt_sync_process_time").longValue());
     }
 
     @Test

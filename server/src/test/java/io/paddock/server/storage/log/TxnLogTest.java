@@ -68,7 +68,7 @@ class TxnLogTest {
         TxnLog log = log(0, new TxnLogOptions(64L << 20, true, 1000, -1));
         log.append(1, Records.of(1, 10));
         log.force();
-        long step = TxnLog.PREALLOCATION_STEP_BYTES;
+        long step = LogWriter.PREALLOCATION_STEP_BYTES;
         assertThat(disk.size(LOGS.resolve("log.1"))).isEqualTo(LogFormat.HEADER_BYTES + step);
         log.append(2, Records.of(2, (int) step));
         log.force();
@@ -251,7 +251,7 @@ class TxnLogTest {
         TxnLog log = log(0, new TxnLogOptions(64L << 20, true, 1000, -1));
         long end = LogFormat.HEADER_BYTES;
         for (int zxid = 1; zxid <= 40; zxid++) {
-            byte[] payload = Records.of(zxid, zxid <= 20 ? 2 * TxnLog.LARGE_BATCH_BYTES : 10);
+            byte[] payload = Records.of(zxid, zxid <= 20 ? 2 * LogWriter.LARGE_BATCH_BYTES : 10);
             log.append(zxid, payload);
             log.force();
             end += LogFormat.FRAME_BYTES + payload.length;

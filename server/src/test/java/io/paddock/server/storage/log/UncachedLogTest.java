@@ -208,7 +208,7 @@ class UncachedLogTest {
             log.roll();
             batches(log, random, 20, 400_000);
             batches(log, random, 60, 10_000);
-            batches(log, random, 1, 3 * TxnLog.BUFFER_BYTES_MAX);
+            batches(log, random, 1, 3 * LogWriter.BUFFER_BYTES_MAX);
             batches(log, random, 10, 400_000);
             return log.forcedZxid();
         }

@@ -1,0 +1,102 @@
+package io.paddock.server.storage.log;
+
+/**
+ * Decides when the log fsyncs: when the batch is full, or when no further transaction is worth a wait (decision 0029).
+ *
+ * <p>Clients that wait for each response fall into two groups, and each group waits for the other's fsync before its
+ * own. On a slow disk, a batch therefore waits for as many new transactions as the previous batch had, which merges the
+ * groups. A single client never waits. If the clients do not return in time, the next batches skip the wait.
+ *
+ * <p>Deterministic: the caller passes the time, in monotonic nanoseconds. Owned by the log thread.
+ */
+public final class GroupCommit {
+
+    /** A faster disk completes its fsync before the clients send their next writes. */
+    static final long SLOW_FSYNC_NANOS = 1_000_000;
+
+    static final long WAIT_NANOS_MAX = 10_000_000;
+
+    /** A wait of a third of an fsync pays off if half of the clients return. */
+    private static final int FSYNC_TO_WAIT_RATIO = 3;
+
+    /** Each useless wait doubles the number of batches that skip the wait, up to this limit. */
+    static final int BACKOFF_BATCHES_MAX = 64;
+
+    /** A fast disk gains little from larger batches, and the event loops and the replica would idle during each. */
+    private static final long FAST_DISK_BATCH_BYTES = 1 << 20;
+
+    /** Only an fsync shows the replica that a disk with a backlog makes progress. */
+    private static final long SLOW_DISK_BATCH_BYTES = 32 << 20;
+
+    private long lastFsyncNanos;
+    private long lastFsyncEndNanos;
+    private int lastBatchTxns;
+
+    private int txns;
+    private long bytes;
+
+    /** Transactions of this batch that were submitted after the last fsync. */
+    private int returnedTxns;
+
+    private long waitStartNanos;
+
+    /** 0 if this batch does not wait. */
+    private long waitNanos;
+
+    private boolean waited;
+    private int backoffBatches;
+    private int backoffLeft;
+
+    /** Adds transactions, which were all submitted at the same time, to the batch. */
+    public void onAppended(int addedTxns, long addedBytes, long submittedNanos) {
+        long sinceFsyncNanos = submittedNanos - lastFsyncEndNanos;
+        if (sinceFsyncNanos >= 0) {
+            returnedTxns += addedTxns;
+            if (txns == 0 && sinceFsyncNanos < lastFsyncNanos / 2) {
+                waitStartNanos = submittedNanos; // No transaction has waited until now.
+            }
+        }
+        txns += addedTxns;
+        bytes += addedBytes;
+    }
+
+    /** Returns the number of transactions in the batch. */
+    public int txns() {
+        return txns;
+    }
+
+    /** Returns whether the batch must be fsynced although more transactions are queued. {@code txnsMax} 0 is no limit. */
+    public boolean isFull(int txnsMax) {
+        return (txnsMax > 0 && txns >= txnsMax)
+                || bytes >= (lastFsyncNanos < SLOW_FSYNC_NANOS ? FAST_DISK_BATCH_BYTES : SLOW_DISK_BATCH_BYTES);
+    }
+
+    /** Returns how much longer to wait for transactions when none is queued; 0 or less means fsync now. */
+    public long nanosLeft(long nowNanos) {
+        long left = returnedTxns < lastBatchTxns ? waitStartNanos + waitNanos - nowNanos : 0;
+        waited |= left > 0;
+        return left;
+    }
+
+    /** Ends the batch and starts the next one. */
+    public void onForced(long tookNanos, long nowNanos) {
+        if (waited) {
+            boolean paidOff = 2 * returnedTxns >= lastBatchTxns;
+            backoffBatches = paidOff ? 0 : Math.min(BACKOFF_BATCHES_MAX, Math.max(1, 2 * backoffBatches));
+            backoffLeft = backoffBatches;
+        } else if (backoffLeft > 0) {
+            backoffLeft--;
+        }
+        long usualNanos = Math.min(lastFsyncNanos, tookNanos); // One stall does not make a disk slow.
+        boolean waits = usualNanos >= SLOW_FSYNC_NANOS && backoffLeft == 0;
+        waitNanos = waits ? Math.min(usualNanos / FSYNC_TO_WAIT_RATIO, WAIT_NANOS_MAX) : 0;
+        waitStartNanos = nowNanos;
+        lastFsyncNanos = tookNanos;
+        lastFsyncEndNanos = nowNanos;
+        lastBatchTxns = txns;
+        txns = 0;
+        bytes = 0;
+        returnedTxns = 0;
+        waited = false;
+    }
+}

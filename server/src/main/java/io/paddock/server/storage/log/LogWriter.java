@@ -1,0 +1,143 @@
+package io.paddock.server.storage.log;
+
+import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.io.UncachedFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes records to one log file at a time, and chooses how. Small batches overwrite preallocated zeros, so that an fsync
+ * rarely changes the file size. Large batches extend the file, with direct I/O on a fast disk (decision 0026).
+ *
+ * <p>Owned by its {@link TxnLog}.
+ */
+final class LogWriter {
+
+    /** Large enough that preallocation is rare, and small enough that it does not delay a batch much. */
+    static final int PREALLOCATION_STEP_BYTES = 256 << 10;
+
+    /** A larger batch is written in several parts before its fsync. */
+    static final int BUFFER_BYTES_MAX = 4 << 20;
+
+    /** Preallocation doubles the bytes written. From this batch size on, that costs more than extending the file. */
+    static final int LARGE_BATCH_BYTES = 96 << 10;
+
+    private final Disk disk;
+    private final TxnLogOptions options;
+    private final LongSupplier nanoClock;
+    private final ByteBuffer zeros;
+    private final LogBuffer buffer = new LogBuffer();
+
+    private Path path;
+    private DiskFile file;
+    private boolean directIoRequested;
+    private long writtenBytes;
+    private long fileBytes;
+
+    /** A moving average, so that a single large batch changes nothing. */
+    private long averageBatchBytes;
+
+    private long fastestFsyncNanos = Long.MAX_VALUE;
+
+    LogWriter(Disk disk, TxnLogOptions options, LongSupplier nanoClock) {
+        this.disk = disk;
+        this.options = options;
+        this.nanoClock = nanoClock;
+        this.zeros = ByteBuffer.allocateDirect(
+                (int) Math.max(0, Math.min(PREALLOCATION_STEP_BYTES, options.preAllocBytes())));
+    }
+
+    /** Creates a file and fsyncs its header. The previous file must be closed. */
+    void create(Path newPath) throws IOException {
+        path = newPath;
+        file = disk.create(path);
+        directIoRequested = false;
+        file.write(0, LogFormat.header());
+        writtenBytes = LogFormat.HEADER_BYTES;
+        fileBytes = writtenBytes;
+        buffer.beginAt(writtenBytes);
+        preallocate();
+        if (options.forceSync()) {
+            file.force();
+        }
+    }
+
+    boolean isOpen() {
+        return file != null;
+    }
+
+    /** Returns the position after the last record that was written. */
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    /** Returns the size of the current file, including preallocated zeros; 0 before the first file. */
+    long fileBytes() {
+        return fileBytes;
+    }
+
+    boolean prefersDirectIo() {
+        return options.uncached()
+                && options.forceSync()
+                && averageBatchBytes >= UncachedFile.BYTES_MIN
+                && fastestFsyncNanos <= options.quickForceNanos();
+    }
+
+    void append(byte[] payload) throws IOException {
+        // Switches within a file: with large records, the next roll can be gigabytes away.
+        if (!directIoRequested && prefersDirectIo()) {
+            directIoRequested = true;
+            file = disk.uncached(path, file);
+            if (file instanceof UncachedFile) {
+                buffer.expectUncached();
+            }
+        }
+        if (buffer.size() > 0 && buffer.bytesWith(payload.length) > BUFFER_BYTES_MAX) {
+            writeBuffer();
+        }
+        buffer.add(payload);
+    }
+
+    /** Writes and fsyncs all appended records. Returns the nanoseconds spent waiting for the disk. */
+    long force() throws IOException {
+        long writeNanos = nanoClock.getAsLong();
+        writeBuffer();
+        if (!options.forceSync()) {
+            return 0;
+        }
+        // A direct write waits for the disk too.
+        long startNanos = file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong();
+        file.force();
+        long tookNanos = nanoClock.getAsLong() - startNanos;
+        fastestFsyncNanos = Math.min(fastestFsyncNanos, tookNanos);
+        return tookNanos;
+    }
+
+    void closeFile() throws IOException {
+        DiskFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private void writeBuffer() throws IOException {
+        int count = buffer.writeTo(file, writtenBytes);
+        writtenBytes += count;
+        fileBytes = Math.max(fileBytes, writtenBytes);
+        averageBatchBytes += (Math.min(count, 4 * LARGE_BATCH_BYTES) - averageBatchBytes) / 8;
+        if (averageBatchBytes < LARGE_BATCH_BYTES && fileBytes - writtenBytes < zeros.capacity() / 4) {
+            preallocate();
+        }
+    }
+
+    private void preallocate() throws IOException {
+        if (zeros.capacity() > 0) {
+            file.write(fileBytes, zeros.clear());
+            fileBytes += zeros.capacity();
+        }
+    }
+}
