@@ -21,7 +21,7 @@ find_applied() {
   applied_at=$(now_ms)
   answer=$(ask_server srvr 2>/dev/null)
   applied=$(printf '%s\n' "$answer" | sed -n 's/^Zxid: //p')
-  if [ -z "$applied" ] && [ -n "$config" ] && is_member; then
+  if [ -z "$applied" ] && [ -n "$config" ] && $cfg_member; then
     if $ssl && ! answer=$(ask_server srvr 2>&1); then
       echo "Error: cannot query the server on TLS port $port: $answer" >&2
       echo "This command reads the zookeeper.ssl.* properties of its trust store and key store from CLIENT_JVMFLAGS." >&2
@@ -40,7 +40,7 @@ find_applied() {
       exit 1
       ;;
     # A member can be behind the quorum for syncLimit ticks before it stops serving.
-    *) [ -z "$applied" ] || applied_at=$((applied_at - $(cfg_number syncLimit 5) * $(cfg_number tickTime 3000))) ;;
+    *) [ -z "$applied" ] || applied_at=$((applied_at - $(number_or "$cfg_sync_limit" 5) * $(number_or "$cfg_tick_time" 3000))) ;;
   esac
 }
 
@@ -52,17 +52,9 @@ now_ms() {
   echo "$now"
 }
 
-# cfg_number KEY DEFAULT
-cfg_number() {
-  local value
-  value=$(cfg_value "$1" "$config")
-  [[ $value =~ ^[1-9][0-9]*$ ]] || value=$2
-  echo "$value"
-}
-
-is_member() {
-  [ -n "$(cfg_value dynamicConfigFile "$config")" ] \
-    || text_of "$config" | grep -Eq '^[[:space:]]*server\.[0-9]+[[:space:]]*[=:[:space:]]'
+# number_or VALUE DEFAULT
+number_or() {
+  [[ $1 =~ ^[1-9][0-9]*$ ]] && echo "$1" || echo "$2"
 }
 
 data_dir=

@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2034 # The scripts that source this file use its variables.
 # What all programs in this folder share: where things are, which Java, with what memory. Sourced by them, after they have
 # set ZOOBINDIR; removes "--config <folder>" from their arguments.
 #
@@ -18,7 +19,9 @@ if [ "$1" = --config ] && [ $# -gt 1 ]; then
 fi
 
 ZOOBINDIR=${ZOOBINDIR:-$(dirname "${BASH_SOURCE[0]}")}
-ZOOKEEPER_PREFIX=$(CDPATH= cd "$ZOOBINDIR/.." && pwd -P)
+ZOOKEEPER_PREFIX=$(CDPATH='' cd "$ZOOBINDIR/.." && pwd -P)
+
+# The next three functions read zookeeper-env.sh and java.env. Those files choose the JVM, so Java cannot read them.
 
 # utf_16_of FILE: what iconv calls the encoding of a file in UTF-16; nothing for any other.
 utf_16_of() {
@@ -32,15 +35,12 @@ utf_16_of() {
 }
 
 # is_from_elsewhere FILE: it has a byte order mark, the carriage returns of Windows or of old Macs, or is UTF-16.
-is_from_elsewhere() (
-  LC_ALL=C
-  [ -z "$(utf_16_of "$1")" ] || exit 0
-  { text=$(<"$1"); } 2>/dev/null
-  case $text in
-    *$'\r'* | $'\xef\xbb\xbf'*) true ;;
-    *) false ;;
-  esac
-)
+is_from_elsewhere() {
+  local LC_ALL=C text
+  [ -r "$1" ] || return 1
+  # read succeeds only at a NUL, which text in UTF-16 has.
+  IFS= read -r -d '' text <"$1" || [[ $text == *$'\r'* || $text == $'\xef\xbb\xbf'* ]]
+}
 
 # text_of FILE: its text as if it had been saved on this system.
 text_of() (
@@ -69,6 +69,7 @@ for zk_env_file in zookeeper-env.sh java.env; do
   elif is_from_elsewhere "$zk_env_file"; then
     eval "$(text_of "$zk_env_file")"
   else
+    # shellcheck source=/dev/null
     . "$zk_env_file"
   fi
   # The second file may use the path, and may name another file.
@@ -163,6 +164,7 @@ use_jars() {
 # make_private_folder FOLDER...: creates those that are missing, for the owner only, because they will hold znode data.
 # Parents get the usual mode, and a folder that exists keeps its mode.
 make_private_folder() {
+  # shellcheck disable=SC2174
   [ $# -eq 0 ] || mkdir -p -m 700 "$@"
 }
 
@@ -173,12 +175,51 @@ make_log_folder() {
   esac
 }
 
-# Sets config, which is empty for a server without one, data_dir and data_log_dir: where its data is. Or ends.
+# take_values PREFIX OUTPUT: sets the variable PREFIX_NAME for each line "paddock:NAME=VALUE" (see the class ScriptValues).
+take_values() {
+  local LC_ALL=C line rest=$2$'\n'
+  while [ -n "$rest" ]; do
+    line=${rest%%$'\n'*}
+    rest=${rest#*$'\n'}
+    if [[ $line =~ ^paddock:([a-z_]+)=(.*)$ ]]; then
+      printf -v "$1_${BASH_REMATCH[1]}" %b "${BASH_REMATCH[2]}"
+    fi
+  done
+}
+
+# explain_java_failure OUTPUT
+explain_java_failure() {
+  case $1 in
+    *UnsupportedClassVersionError*) echo "Paddock needs Java 17 or newer, and $JAVA is older." ;;
+    *) printf '%s\n' "$1" ;;
+  esac
+} >&2
+
+# read_config FILE: sets the cfg_ variables from a zoo.cfg, through the server's parser. Fails if Java cannot run.
+read_config() {
+  local output
+  cfg_data_dir='' cfg_data_log_dir='' cfg_pid_dir='' cfg_myid='' cfg_member=false cfg_sync_limit='' cfg_tick_time=''
+  cfg_port='' cfg_address='' cfg_ssl='' cfg_port_search=''
+  use_jars
+  if ! output=$(
+    # Options that are meant for the server, such as an agent with a port, could keep this JVM from starting.
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    exec "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" \
+      io.paddock.server.runtime.scripts.ConfigQuery 2>&1 <"$1"
+  ); then
+    explain_java_failure "${output:-Error: $JAVA could not read $1.}"
+    return 1
+  fi
+  take_values cfg "$output"
+}
+
+# Sets data_dir, data_log_dir and config, which is empty for the built-in defaults. Exits on failure.
 find_data() {
   config=$ZOOCFG
   if [ -r "$ZOOCFG" ]; then
-    data_dir=$(cfg_value dataDir "$ZOOCFG")
-    data_log_dir=$(cfg_value dataLogDir "$ZOOCFG")
+    read_config "$ZOOCFG" || exit 1
+    data_dir=$cfg_data_dir
+    data_log_dir=$cfg_data_log_dir
     if [ -z "$data_dir" ]; then
       echo "Error: there is no dataDir in $ZOOCFG" >&2
       exit 1
@@ -193,87 +234,34 @@ find_data() {
   data_log_dir=${data_log_dir:-$data_dir}
 }
 
-# Sets port, address and ssl: where the server of the file config, with the data in data_dir, serves its clients. Or ends.
+# After read_config, or with an empty config. Sets port, address and ssl: where the server accepts clients. Exits on failure.
 find_client_port() {
-  local myid dynamic secure=
-  ssl=false
-  if [ -z "$config" ]; then
-    port=2181
-    address=localhost
-    return
-  fi
-  port=$(cfg_value clientPort "$config")
-  address=$(cfg_value clientPortAddress "$config")
-  myid=$([ ! -r "$data_dir/myid" ] || text_of "$data_dir/myid" | sed -n -e '1s/[[:space:]]//g' -e '1s/^+*0*\([0-9]\)/\1/p')
-  dynamic=$(cfg_value dynamicConfigFile "$config")
-  if [ -z "$port" ]; then
-    case $myid in
-      '' | *[!0-9]*)
-        echo "myid could not be determined, will not able to locate clientPort in the server configs."
-        ;;
-      *)
-        client_of_member "$myid" "$config"
-        if [ -z "$port" ]; then
-          echo "Client port not found in static config file. Looking in dynamic config file."
-          [ ! -r "$dynamic" ] || client_of_member "$myid" "$dynamic"
-        fi
-        [ -n "$port" ] || echo "Client port not found in the server configs"
-        ;;
-    esac
-  elif [ -n "$myid" ]; then
-    # If the line of this member names an address, only that one is open.
-    client_of_member "$myid" "$config"
-    [ ! -r "$dynamic" ] || client_of_member "$myid" "$dynamic"
-  fi
-  if [ -z "$port" ]; then
-    echo "Client port not found. Looking for secureClientPort in the static config."
-    port=$(cfg_value secureClientPort "$config")
-    address=$(cfg_value secureClientPortAddress "$config")
-    ssl=true
-    if [ -z "$port" ] && [ -n "$secure" ]; then
-      port=${secure##*:}
-      case $secure in
-        *:*) address=${secure%:*} ;;
-      esac
-    fi
-  fi
+  port=2181 address=localhost ssl=false
+  [ -n "$config" ] || return 0
+  port=$cfg_port address=$cfg_address ssl=$cfg_ssl
+  printf %s "$cfg_port_search"
   if [ -z "$port" ]; then
     echo "Unable to find either secure or unsecure client port in any configs. Terminating."
     exit 1
   fi
-  address=${address:-localhost}
 }
 
-# client_of_member ID FILE: sets port and address from what follows the semicolon of server.ID, as far as something does; and secure,
-# from what follows the second one.
-client_of_member() {
-  local client
-  client=$(cfg_value "server.0*$1" "$2" | tr -d '[:blank:]')
-  case $client in
-    *";"*) client=${client#*;} ;;
-    *) return ;;
-  esac
-  case $client in
-    *";"*) secure=${client#*;} ;;
-  esac
-  client=${client%%;*}
-  port=${client##*:}
-  [ -n "$port" ] || port=$(cfg_value clientPort "$config")
-  case $client in
-    *:*) address=${client%:*} ;;
-  esac
-}
-
-# ask_server WORD: the answer of the server to a four-letter word.
-ask_server() (
-  set -f # The flags are words, not patterns.
+# run_client CLASS ARGUMENT...: runs a program that connects to a server.
+run_client() (
+  set -f
+  # shellcheck disable=SC2086 # The flags are words, not patterns.
   exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" \
-    $CLIENT_JVMFLAGS $JVMFLAGS io.paddock.client.FourLetterWord "$address" "$port" "$1" "$ssl"
+    $CLIENT_JVMFLAGS $JVMFLAGS "$@"
 )
+
+# ask_server COMMAND: after find_client_port. Prints the response to a four-letter command.
+ask_server() {
+  run_client io.paddock.client.FourLetterWord "$address" "$port" "$1" "$ssl"
+}
 
 # run_tool CLASS ARGUMENT...: becomes a program that reads files. As with ZooKeeper it gets no flags but JVMFLAGS.
 run_tool() {
-  local stream terminals= collector=-XX:+UseSerialGC
+  local stream terminals='' collector=-XX:+UseSerialGC
   use_jars
   make_log_folder "$JVMFLAGS"
   # Which of its streams are terminals Java cannot tell one by one.
@@ -284,7 +272,8 @@ run_tool() {
   case "$JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
     *-XX:+Use*GC*) collector= ;;
   esac
-  set -f # The flags are words, not patterns.
+  set -f
+  # shellcheck disable=SC2086 # The flags are words, not patterns.
   exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "-Dpaddock.toolkit.terminals=$terminals" \
     -Dzookeeper.console.threshold=ERROR "${quiet_logback[@]}" $collector -XX:-UsePerfData \
     -cp "$CLASSPATH" $JVMFLAGS "$@"
@@ -300,7 +289,7 @@ find_class_archive() {
   archive_flags=()
   [ "$ZOO_CLASS_ARCHIVE" != off ] && [ -r "$java_home/lib/server/classes.jsa" ] || return 0
   # Java passes over an archive whose jars had another path or time. One that was copied or moved with them must not count as made.
-  place=$({ CDPATH= cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null) || :
+  place=$({ CDPATH='' cd "$ZOO_LIB_DIR" && pwd -P && date -r "${LIBPATH[0]##*/}" +%s; } 2>/dev/null | cksum 2>/dev/null) || :
   name=$1_${name//[!A-Za-z0-9._+-]/}_${place%% *}-
   for folder in "$ZOO_LIB_DIR" "$ZOO_LOG_DIR"; do
     for class_archive in "$folder/$name"*.jsa; do
@@ -397,64 +386,6 @@ build_clone() {
   fi
 }
 
-# utf_8_of NUMBER: the character with that number in Unicode.
-utf_8_of() {
-  if [ "$1" -lt 128 ]; then
-    printf "\\$(printf %03o "$1")"
-  elif [ "$1" -lt 2048 ]; then
-    printf "\\$(printf %03o $((192 | $1 >> 6)))\\$(printf %03o $((128 | $1 & 63)))"
-  else
-    printf "\\$(printf %03o $((224 | $1 >> 12)))\\$(printf %03o $((128 | $1 >> 6 & 63)))\\$(printf %03o $((128 | $1 & 63)))"
-  fi
-}
-
-# cfg_value KEY FILE: the value of the last line "KEY=value" without blanks around it; nothing if there is none. As for the
-# server, a line that ends with a backslash goes on in the next one, and elsewhere a backslash only guards what follows it.
-cfg_value() {
-  if is_plain_text "$2"; then
-    value_in_lines "$1" <"$2" # Without a process: a start waits for it.
-  else
-    text_of "$2" | value_in_lines "$1"
-  fi
-}
-
-# is_plain_text FILE: a file that text_of would not change. UTF-16 has zero bytes, at which read succeeds.
-is_plain_text() {
-  local LC_ALL=C text
-  [ -f "$1" ] && [ -r "$1" ] && ! IFS= read -r -d '' text <"$1" && [[ $text != *$'\r'* && $text != $'\xef\xbb\xbf'* ]]
-}
-
-value_in_lines() {
-  local line next rest value=
-  local form="^[[:space:]]*${1//./\\.}([[:space:]]*[=:]|[[:space:]])[[:space:]]*(.*)$"
-  local comment='^[[:space:]]*[#!]' continued='^(.*[^\])?(\\\\)*\\$'
-  while IFS= read -r line || [ -n "$line" ]; do
-    while [[ ! $line =~ $comment && $line =~ $continued ]] && IFS= read -r next; do
-      line=${line%?}${next#"${next%%[![:space:]]*}"}
-    done
-    if [[ $line =~ $form ]]; then
-      value=${BASH_REMATCH[2]}
-    fi
-  done
-  rest=${value%"${value##*[![:space:]]}"}
-  value=
-  while [[ $rest == *\\* ]]; do
-    value=$value${rest%%\\*}
-    rest=${rest#*\\}
-    case $rest in
-      u[0-9a-fA-F][0-9a-fA-F][0-9a-fA-F][0-9a-fA-F]*)
-        value=$value$(utf_8_of "$((16#${rest:1:4}))")
-        rest=${rest:5}
-        ;;
-      *)
-        value=$value${rest:0:1}
-        rest=${rest:1}
-        ;;
-    esac
-  done
-  printf '%s' "$value$rest"
-}
-
 # is_alive PID: a process of that number exists and is not just waiting for its parent to notice its end.
 is_alive() {
   local stat
@@ -492,7 +423,7 @@ is_server_of() {
     return 0
   fi
   is_same "$argument" "$2" "$base" || is_same "$argument" "$3" "$base" \
-    || { [ -f "$argument" ] && is_same "$(cfg_value dataDir "$argument")" "$2" "$base"; }
+    || ([ -f "$argument" ] && read_config "$argument" 2>/dev/null && is_same "$cfg_data_dir" "$2" "$base")
 }
 
 # is_same A B BASE: the same file or folder, where A is relative to BASE.

@@ -43,7 +43,8 @@ join_step() {
 # Sets data_dir; local, where clients connect to the server of this machine; and ssl, whether with TLS.
 find_server() {
   config=$ZOOCFG
-  data_dir=$(cfg_value dataDir "$config")
+  read_config "$config" || exit 1
+  data_dir=$cfg_data_dir
   (find_client_port) >/dev/null || find_client_port >&2 # Which says where it has looked, and ends.
   find_client_port >/dev/null
   case $address in
@@ -56,7 +57,7 @@ find_server() {
 
 # After find_server. True if zkServer.sh has started it.
 is_ours() {
-  is_server_of "$(cat "${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}" 2>/dev/null)" "$data_dir" "$config"
+  is_server_of "$(cat "${ZOOPIDFILE:-$cfg_pid_dir/zookeeper_server.pid}" 2>/dev/null)" "$data_dir" "$config"
 }
 
 # After find_server. True if a server answers there: a service manager, or start-foreground, leaves no pid file.
@@ -110,7 +111,7 @@ join() {
     # In the foreground, so that the pid file exists before a rollback.
     # The server's environment need not hold the password.
     (unset ZOO_AUTH && "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG") || exit
-    pid=$(cat "${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}")
+    pid=$(cat "${ZOOPIDFILE:-$cfg_pid_dir/zookeeper_server.pid}")
   fi
   PADDOCK_JOIN_PID=$pid PADDOCK_JOIN_ELAPSED=$SECONDS \
     join_step vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
@@ -138,8 +139,7 @@ case $1 in
       exit 1
     fi
     find_server
-    id=$([ ! -r "$data_dir/myid" ] || text_of "$data_dir/myid" | tr -d ' \t')
-    ask_ensemble leave "$local" "$ssl" "$id" || exit
+    ask_ensemble leave "$local" "$ssl" "$cfg_myid" || exit
     if ! is_ours && is_served; then
       echo "The server is still running, and zkServer.sh did not start it: stop it as it was started"
       exit

@@ -53,13 +53,13 @@ done
 
 case $myid in *[!0-9]*) fail "$myid is not a number: --myid takes one from 1 to 255" ;; esac
 [ -f "$config" ] && [ -r "$config" ] || fail "Unable to find config file at $config"
-data_dir=$(cfg_value dataDir "$config")
+read_config "$config" || exit 1
+data_dir=$cfg_data_dir
 [ -n "$data_dir" ] || fail "Unable to determine dataDir from $config"
-data_log_dir=$(cfg_value dataLogDir "$config")
-data_log_dir=${data_log_dir:-$data_dir}
+data_log_dir=${cfg_data_log_dir:-$data_dir}
 
 if $force; then
-  pid_file=${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}
+  pid_file=${ZOOPIDFILE:-$cfg_pid_dir/zookeeper_server.pid}
   if [ -f "$pid_file" ] && is_server_of "$(cat "$pid_file")" "$data_dir" "$config"; then
     fail "A server is running on $data_dir (process $(cat "$pid_file")): stop it first"
   fi

@@ -11,9 +11,10 @@ usage() {
 set +eu # Whoever calls it may have exported SHELLOPTS.
 
 self=$(readlink -f "${BASH_SOURCE[0]}" 2>/dev/null) || self=${BASH_SOURCE[0]} # It may have been called by a link.
-ZOOBINDIR=$(CDPATH= cd "$(dirname "$self")" && pwd -P)
+ZOOBINDIR=$(CDPATH='' cd "$(dirname "$self")" && pwd -P)
 self=$ZOOBINDIR/../libexec/zkEnv.sh
 [ -f "$self" ] || self=$ZOOBINDIR/zkEnv.sh
+# shellcheck source=bin/zkEnv.sh
 . "$self"
 
 # How long to wait, in seconds, until the server serves; and until it has ended.
@@ -36,10 +37,10 @@ find_jmx() {
     # unless JMXLOCALONLY is true.
     jmx=()
     if [ -n "$JMXLOCALONLY" ]; then
-      jmx=($jmx_beans -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY")
+      jmx=("$jmx_beans" -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.local.only=$JMXLOCALONLY")
     else
       case "$SERVER_JVMFLAGS $JVMFLAGS" in
-        *-javaagent:* | *jmxremote*) jmx=($jmx_beans) ;;
+        *-javaagent:* | *jmxremote*) jmx=("$jmx_beans") ;;
       esac
     fi
     return
@@ -48,7 +49,7 @@ find_jmx() {
   echo "ZooKeeper remote JMX authenticate set to ${JMXAUTH:-false}" >&2
   echo "ZooKeeper remote JMX ssl set to ${JMXSSL:-false}" >&2
   echo "ZooKeeper remote JMX log4j set to ${JMXLOG4J:-true}" >&2
-  jmx=($jmx_beans -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.port=$JMXPORT"
+  jmx=("$jmx_beans" -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.port=$JMXPORT"
     "-Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
     "-Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
     "-Dzookeeper.jmx.log4j.disable=${JMXLOG4J:-true}")
@@ -60,6 +61,7 @@ find_jmx() {
 
 # Sets config, empty for the built-in defaults, and from it data_dir, data_log_dir and pid_file.
 find_config() {
+  local pid_dir
   [ -z "$1" ] || ZOOCFG_IS_DEFAULT=false
   case $1 in
     '') config=$ZOOCFG ;;
@@ -71,6 +73,7 @@ find_config() {
     config=
     data_dir=$ZOO_EMBEDDED_DATADIR
     data_log_dir=$data_dir
+    pid_dir=$data_dir
   else
     echo "Using config: $config" >&2
     [ "$action" != version ] || return
@@ -78,12 +81,32 @@ find_config() {
       echo "Error: the configuration file $config does not exist or cannot be read." >&2
       exit 1
     fi
-    data_dir=$(cfg_value dataDir "$config")
-    data_log_dir=$(cfg_value dataLogDir "$config")
+    if needs_config_values; then
+      read_config "$config" || fail_without_java
+    fi
+    data_dir=$cfg_data_dir
+    data_log_dir=$cfg_data_log_dir
+    pid_dir=$cfg_pid_dir
   fi
   pid_file=$ZOOPIDFILE
   # Without a data directory the server refuses to start, so that there is nothing to write down.
-  [ -n "$pid_file" ] || pid_file=${data_dir:-$ZOO_LOG_DIR}/zookeeper_server.pid
+  [ -n "$pid_file" ] || pid_file=${pid_dir:-$ZOO_LOG_DIR}/zookeeper_server.pid
+}
+
+# start-foreground avoids the extra JVM and lets the server create the data directories. That is too late for a JVM log,
+# which may be in one of them.
+needs_config_values() {
+  [ "$action" != start-foreground ] || [ -n "$ZOO_DATADIR_AUTOCREATE_DISABLE" ] \
+    || [[ "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" == *-Xlog* ]]
+}
+
+fail_without_java() {
+  case $action in
+    start | restart) echo "Starting zookeeper ... FAILED TO START" ;;
+    stop) echo "Stopping zookeeper ... FAILED" ;;
+    status) echo "Error contacting service. It is probably not running." ;;
+  esac
+  exit 1
 }
 
 # For operators who want a lost disk to be an error, not a new and empty database.
@@ -145,10 +168,11 @@ find_command() {
   [ $$ != 1 ] || exit_flag=-XX:+ExitOnOutOfMemoryError
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file"
-    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" $exit_flag
-    $native_access "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}"
+    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"}
+    ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}"
     -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.
+  # shellcheck disable=SC2206
   command+=($SERVER_JVMFLAGS $JVMFLAGS)
   set +f
   main=("${jmx[@]}" org.apache.zookeeper.server.quorum.QuorumPeerMain)
@@ -165,6 +189,10 @@ say_where_data_is() {
     "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it." >&2
 }
 
+make_start_file() {
+  mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp
+}
+
 start() {
   local pid
   printf 'Starting zookeeper ... '
@@ -178,19 +206,20 @@ start() {
   make_folders
   # The output of the start before this one may be what somebody is looking for.
   [ ! -s "$out_file" ] || mv -f "$out_file" "$out_file.1"
-  if ! { true >"$out_file"; } 2>/dev/null || ! report=$(mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp); then
+  if ! { true >"$out_file"; } 2>/dev/null || ! report=$(make_start_file) || ! errors=$(make_start_file); then
     echo "SERVER DID NOT START"
     echo "$ZOO_LOG_DIR cannot be written: change its permissions, or set ZOO_LOG_DIR." >&2
     exit 1
   fi
-  trap 'rm -f "$report"' EXIT
+  trap 'rm -f "$report" "$errors"' EXIT
   if ! { true >"$pid_file"; } 2>/dev/null; then
     echo "FAILED TO WRITE PID"
     echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE." >&2
     exit 1
   fi
   allow_huge_pages
-  nohup "${command[@]}" "-Dpaddock.start.report=$report" "${main[@]}" >"$out_file" 2>&1 </dev/null &
+  nohup "${command[@]}" "-Dpaddock.start.report=$report" "-Dpaddock.start.errors=$errors" \
+    "${main[@]}" >"$out_file" 2>&1 </dev/null &
   pid=$!
   printf '%s' "$pid" >"$pid_file"
   await_start "$pid" "$report"
@@ -267,47 +296,18 @@ await_start() {
   fi
 }
 
-# say_why CODE: the errors that the server logged, its last words if it logged none, and where to read on.
+# say_why CODE: prints the errors that the server recorded, or else the end of its output, and where to read more.
 say_why() {
-  local reason places=$out_file
-  reason=$(errors_of "$out_file")
-  if [ -z "$reason" ] && [ "$ZOO_LOG_DIR/$log_file" -nt "$report" ]; then
-    # The configuration of the log sends it to a file of its own.
-    reason=$(errors_of "$ZOO_LOG_DIR/$log_file")
-    places="$places and $ZOO_LOG_DIR/$log_file"
+  local places=$out_file
+  if [ -s "$errors" ]; then
+    cat "$errors" >&2
+  else
+    explain_java_failure "$(tail -n 20 "$out_file")"
   fi
-  printf '%s\n' "${reason:-$(tail -n 20 "$out_file")}" >&2
+  if [ "$ZOO_LOG_DIR/$log_file" -nt "$report" ] && ! grep -q ' - ERROR ' "$out_file"; then
+    places="$places and $ZOO_LOG_DIR/$log_file" # logback.xml sends the log there instead.
+  fi
   echo "The server exited with exit code $1. Its full output is in $places" >&2
-}
-
-# errors_of FILE: the errors of the newest run in a log, without their dates.
-errors_of() {
-  tail -n 200 "$1" | {
-    local line reason= relevant=false
-    local entry='^[0-9-]{10} [0-9:,.]+ \[myid:[^]]*\] - ([A-Z]+) +\[[^]]*\] - (.*)$'
-    while IFS= read -r line; do
-      if [[ $line =~ $entry ]]; then
-        relevant=false
-        case ${BASH_REMATCH[2]} in
-          "Reading configuration from: "* | "No configuration file: "*) reason= ;;
-          "Exiting JVM with code"*) ;;
-          *)
-            if [ "${BASH_REMATCH[1]}" = ERROR ]; then
-              relevant=true
-              line=${BASH_REMATCH[2]}
-            fi
-            ;;
-        esac
-      elif [[ $line == *UnsupportedClassVersionError* ]]; then
-        reason="Paddock needs Java 17 or newer, and $JAVA is older."
-        break
-      fi
-      if $relevant; then
-        reason=$reason$line$'\n'
-      fi
-    done
-    printf '%s' "$reason"
-  }
 }
 
 stop() {
@@ -347,25 +347,19 @@ stop_process() {
   echo STOPPED
 }
 
-# Its last line is the one that scripts around ZooKeeper read, also where they get both streams as one. So all that is for
-# people goes before, in words that a search for "Mode", "leader", "follower" or "observer" does not find.
+# Scripts read the last line, also where both streams are merged. So the details for operators come first.
 status() {
-  local answer code mode
+  local output status_mode='' status_details='' status_failure='' pid
   find_client_port
   echo "Client port found: $port. Client address: $address. Client SSL: $ssl."
   use_jars
   make_log_folder "$CLIENT_JVMFLAGS $JVMFLAGS"
-  answer=$(ask_server srvr 2>&1)
-  code=$?
-  # What Java says of JAVA_TOOL_OPTIONS is no answer.
-  answer=$(printf '%s\n' "$answer" | sed '/^Picked up /d')
-  mode=$(printf '%s\n' "$answer" | sed -n '/^Mode/p')
-  if [ -n "$mode" ]; then
-    [ "$mode" = "Mode: standalone" ] || say_where_the_ensemble_stands
-    printf '%s\n' "$mode"
-    return
+  if output=$(run_client io.paddock.client.cli.ServerStatus "$address" "$port" "$ssl" 2>&1); then
+    take_values status "$output"
+  else
+    status_failure=java status_details=$output$'\n'
   fi
-  if $ssl && [ "$code" -ne 0 ]; then
+  if $ssl && [ -n "$status_failure" ]; then
     printf '%s\n' "The client port is a TLS port." \
       "To connect, this command needs the trust store, and the key store if" \
       "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \
@@ -374,39 +368,17 @@ status() {
       "  -Dzookeeper.ssl.keyStore.location=<file>" \
       "  -Dzookeeper.ssl.keyStore.password=<password>"
   fi
-  explain_silence "$code" "$answer" 2>&1 | without_roles >&2
+  printf %s "$status_details" >&2
+  if [ -n "$status_mode" ]; then
+    printf %s "$status_mode"
+    return
+  fi
+  pid=$(cat "$pid_file" 2>/dev/null)
+  if [ -n "$status_failure" ] && [ "$status_failure" != tls ] && is_server_of "$pid" "$data_dir" "$config"; then
+    echo "Process $pid is alive and may still be loading its database." >&2
+  fi
   echo "Error contacting service. It is probably not running."
   exit 1
-}
-
-# What a member knows of the others. A server of ZooKeeper's does not know the word and says nothing.
-say_where_the_ensemble_stands() {
-  ask_server peer 2>/dev/null | sed -n -E '/^(Epoch|Leader|Behind|Quorum|Server [0-9]+):/p' | without_roles >&2
-}
-
-# Words what a server tells so that nobody who looks for the role of this one finds that of another.
-without_roles() {
-  sed -E -e 's/^Leader:/Leading server:/' -e 's/(^| )leader([ ,;]|$)/\1leading server\2/g' \
-    -e 's/(^| )follower([ ,;]|$)/\1following server\2/g' -e 's/(^| )observer([ ,;]|$)/\1observing server\2/g'
-}
-
-# explain_silence CODE ANSWER: what is known beyond "probably not running".
-explain_silence() {
-  local pid
-  pid=$(cat "$pid_file" 2>/dev/null)
-  if [ "$1" -ne 0 ]; then
-    printf '%s\n' "$2"
-    if [[ $2 != *"TLS connection to "* ]] && is_server_of "$pid" "$data_dir" "$config"; then
-      echo "Process $pid is alive and may still be loading its database."
-    fi
-  elif [ -n "$2" ]; then
-    echo "A process listens on that port but does not serve: $2"
-    case $2 in
-      *"not currently serving"*) echo "It is starting or stopping, or has no quorum." ;;
-    esac
-  else
-    echo "A process listens on that port but does not answer four-letter words."
-  fi
 }
 
 case $1 in
@@ -440,6 +412,7 @@ case $action in
     offer_folders
     make_class_archive_later
     allow_huge_pages
+    command+=(-Dpaddock.start.privateData=true)
     [ -n "$ZOO_NOEXEC" ] || exec "${command[@]}" "${main[@]}"
     "${command[@]}" "${main[@]}"
     ;;
@@ -464,6 +437,7 @@ case $action in
     use_jars
     make_log_folder "$JVMFLAGS"
     set -f
+    # shellcheck disable=SC2086 # The flags are words, not patterns.
     exec "$JAVA" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS io.paddock.server.admin.Version
     ;;
 esac

@@ -2,7 +2,7 @@
 # probe.sh alive|serving: checks the server in this container, at the client port of its zoo.cfg or at ZOO_PROBE_PORT.
 #   alive    for liveness probes: the process answers. A server that waits for a quorum is alive.
 #   serving  for readiness probes: the server accepts sessions.
-# Starts Java only to ask a TLS-only server whether it is serving.
+# Starts Java to read zoo.cfg, unless ZOO_PROBE_PORT is set, and to ask a TLS-only server whether it is serving.
 state=${1-}
 if [ "$state" != alive ] && [ "$state" != serving ]; then
   echo "Usage: $0 alive|serving" >&2

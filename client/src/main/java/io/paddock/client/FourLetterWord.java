@@ -15,8 +15,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks a server a four-letter word, on its ordinary client port (operations, section 9.1). As a program it is what {@code
- * zkServer.sh status} runs. May be used by any thread; each question has a connection of its own.
+ * Asks a server a four-letter word, on its ordinary client port (operations, section 9.1). The scripts run it as a
+ * program. May be used by any thread; each question has a connection of its own.
  */
 public final class FourLetterWord {
 

@@ -89,12 +89,13 @@ class RoomsTest {
             settings   ->
             threads    -> machine
             audit      ->
+            scripts    ->
             history    -> settings, threads
             clients    -> machine, settings, threads
             member     -> machine, settings, threads, history, clients
             monitoring -> settings, threads, history, clients, audit, member
-            runtime    -> machine, settings, threads, history, clients, audit, member, monitoring
-            rehearsal  -> runtime, settings
+            runtime    -> machine, settings, threads, history, clients, audit, member, monitoring, scripts
+            rehearsal  -> runtime, settings, scripts
             """);
 
     private static final Map<String, Set<String>> STORAGE_PACKAGES = arrows("""

@@ -1,6 +1,7 @@
 package io.paddock.server.runtime;
 
 import io.paddock.common.NameMemory;
+import io.paddock.common.PrivateFiles;
 import io.paddock.server.admin.jmx.OnDemandBuilder;
 import io.paddock.server.auth.UnusableLogin;
 import io.paddock.server.clientport.ClientPort;
@@ -9,6 +10,7 @@ import io.paddock.server.config.ExitCode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.runtime.scripts.StartErrors;
 import io.paddock.server.runtime.settings.NettySettings;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.StorageFailure;
@@ -45,6 +47,12 @@ public final class Main {
      */
     public static final String START_REPORT = "paddock.start.report";
 
+    /** Set by a script that has not read the configuration: the server then creates its data directories as the script would. */
+    private static final String PRIVATE_DATA = "paddock.start.privateData";
+
+    /** Null unless a script waits for the start. Used by the main thread. */
+    private static StartErrors startErrors;
+
     private Main() {}
 
     public static void main(String[] args) {
@@ -75,13 +83,17 @@ public final class Main {
             return run(StandaloneArguments.read(args, System.getProperties()));
         } catch (IllegalArgumentException e) {
             LOG.error("Invalid arguments, exiting abnormally: {}", e.getMessage());
-            System.err.println(StandaloneArguments.USAGE);
+            complain(StandaloneArguments.USAGE);
             return ExitCode.INVALID_INVOCATION;
         }
     }
 
     /** Null if the server runs. */
     private static ExitCode run(String[] args) {
+        String errorFile = System.getProperty(StartErrors.PROPERTY);
+        if (errorFile != null && isLogback()) {
+            startErrors = StartErrors.recordIn(Path.of(errorFile));
+        }
         ConfigResult result;
         if (args.length == 1) {
             LOG.info("Reading configuration from: {}", args[0]);
@@ -92,7 +104,7 @@ public final class Main {
         } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
             return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
         } else {
-            System.err.println(USAGE);
+            complain(USAGE);
             return ExitCode.INVALID_INVOCATION;
         }
         return run(result);
@@ -107,7 +119,7 @@ public final class Main {
         logProblems(result.problems());
         if (result instanceof ConfigResult.Refused refused) {
             if (refused.exitCode() == ExitCode.INVALID_INVOCATION) {
-                System.err.println("Invalid config, exiting abnormally");
+                complain("Invalid config, exiting abnormally");
             }
             return refused.exitCode();
         }
@@ -122,6 +134,21 @@ public final class Main {
         thread.start();
     }
 
+    private static void complain(String line) {
+        System.err.println(line);
+        if (startErrors != null) {
+            startErrors.add(line);
+        }
+    }
+
+    private static void createPrivately(Path directory) {
+        try {
+            PrivateFiles.createDirectories(directory);
+        } catch (IOException e) {
+            LOG.debug("Cannot create {}; opening the database will report why", directory, e);
+        }
+    }
+
     private static void logProblems(List<Problem> problems) {
         for (Problem problem : problems) {
             switch (problem.severity()) {
@@ -133,17 +160,21 @@ public final class Main {
     }
 
     private static ExitCode start(ServerConfig config) {
+        if (Boolean.getBoolean(PRIVATE_DATA)) {
+            createPrivately(config.storage().dataDir());
+            createPrivately(config.storage().dataLogDir());
+        }
         OnDemandBuilder.install();
         PaddockServer server = new PaddockServer(config, Main::onFatal);
         try {
             server.start();
         } catch (UnavailableScheme | UnusableLogin e) {
             LOG.error("{}", e.getMessage());
-            System.err.println(USAGE);
+            complain(USAGE);
             return ExitCode.INVALID_INVOCATION;
         } catch (UnusableDirectory e) {
             LOG.error("{}", e.getMessage());
-            System.err.println("Unable to access datadir, exiting abnormally");
+            complain("Unable to access datadir, exiting abnormally");
             return ExitCode.UNABLE_TO_ACCESS_DATADIR;
         } catch (DamagedData | StorageFailure e) {
             LOG.error("{}", e.getMessage());
@@ -158,6 +189,9 @@ public final class Main {
             // Nobody was served yet, so there is nothing to end in order. What is on disk is as after any end.
             LOG.info("Shutdown was requested during startup");
             return null;
+        }
+        if (startErrors != null) {
+            startErrors.finish();
         }
         report(server);
         return null;

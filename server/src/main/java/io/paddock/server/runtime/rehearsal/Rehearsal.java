@@ -4,6 +4,7 @@ import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.runtime.Main;
 import io.paddock.server.runtime.PaddockServer;
+import io.paddock.server.runtime.scripts.StartErrors;
 import io.paddock.server.runtime.settings.NettySettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,7 @@ public final class Rehearsal {
     /** The port of a server of this process. A start that fails ends the process. */
     private static int start(Path config, Path report) throws IOException {
         System.setProperty(Main.START_REPORT, report.toString());
+        System.setProperty(StartErrors.PROPERTY, report + ".errors");
         QuorumPeerMain.main(new String[] {config.toString()});
         return Integer.parseInt(Files.readString(report).strip());
     }

@@ -51,8 +51,25 @@ class OwnScriptsTest extends WithOneServer {
     void aValueIsWhatTheServerTakesItFor() throws IOException {
         Path file = paddock.base().resolve("own.cfg");
         Files.writeString(file, "dataDir = /home/\\u7528\\u00fc\\u0041/a\\\\b\\ c \n");
-        Outcome own = own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"\ncfg_value dataDir '" + file + "'\n");
+        Outcome own =
+                own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"\nread_config '" + file + "'\nprintf %s \"$cfg_data_dir\"\n");
         assertThat(own).isEqualTo(new Outcome(0, "/home/\u7528\u00fcA/a\\b c", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$(exit 3) `id` 'a' \"b\" * %s; c=d", "a\\c\\n\\0101", "a\npaddock:data_dir=b"})
+    void aValueStaysText(String value) throws IOException {
+        Files.writeString(
+                server.file(), "dataDir=" + value.replace("\\", "\\\\").replace("\n", "\\n") + "\n");
+        Outcome own = own(Map.of(), ". \"$ZOOBINDIR/zkEnv.sh\"; find_data; printf %s \"$data_dir\"");
+        assertThat(own).isEqualTo(new Outcome(0, value, ""));
+    }
+
+    @Test
+    void thePidFileKeepsTheBytesOfDataDir() throws IOException {
+        Files.writeString(server.file(), "dataDir=/nowhere/\u00fc\ntickTime=soon\nserver.x=\\u12\n");
+        assertThat(paddock.zkServer("stop", server.file().toString()).out())
+                .endsWith("(could not find file /nowhere/\u00fc/zookeeper_server.pid)\n");
     }
 
     @Test

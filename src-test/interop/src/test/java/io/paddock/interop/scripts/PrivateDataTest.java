@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.interop.scripts.Installed.Configured;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,6 +23,21 @@ class PrivateDataTest extends WithOneServer {
         Configured split = paddock.configured("split", "dataLogDir=" + logs, "admin.enableServer=false");
         assertThat(paddock.zkServer("start", split.file().toString()).exitCode())
                 .isZero();
+        assertThat(mode(split.data())).isEqualTo(PRIVATE);
+        assertThat(mode(logs)).isEqualTo(PRIVATE);
+        assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));
+    }
+
+    @Test
+    void aServerInTheForegroundCreatesPrivateDataDirectories() throws IOException {
+        Path logs = paddock.base().resolve("disk/txnlog");
+        Configured split = paddock.configured("split", "dataLogDir=" + logs, "admin.enableServer=false");
+        // The port is taken, so the server exits after it has opened its database.
+        try (ServerSocket taken = new ServerSocket(split.port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(paddock.zkServer("start-foreground", split.file().toString())
+                            .out())
+                    .contains("127.0.0.1:" + taken.getLocalPort());
+        }
         assertThat(mode(split.data())).isEqualTo(PRIVATE);
         assertThat(mode(logs)).isEqualTo(PRIVATE);
         assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));

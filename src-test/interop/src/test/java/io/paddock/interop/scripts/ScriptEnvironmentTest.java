@@ -112,7 +112,7 @@ class ScriptEnvironmentTest extends WithOneServer {
         Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
         Files.writeString(java, """
                 #!/bin/sh
-                case "$*" in *QuorumPeerMain*) printf %%s "$GLIBC_TUNABLES" >'%s' ;; esac
+                case "$*" in *QuorumPeerMain*) printf %%s "$GLIBC_TUNABLES" >'%s' ;; *ConfigQuery) exit 0 ;; esac
                 exit 1
                 """.formatted(told));
         assertThat(java.toFile().setExecutable(true)).isTrue();

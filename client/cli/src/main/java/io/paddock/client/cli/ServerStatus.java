@@ -1,0 +1,88 @@
+package io.paddock.client.cli;
+
+import io.paddock.client.FourLetterWord;
+import io.paddock.common.ScriptValues;
+import java.io.IOException;
+
+/**
+ * Queries a server for {@code zkServer.sh status}: {@code ServerStatus host port secure}. Prints these {@link ScriptValues}:
+ *
+ * <ul>
+ *   <li>{@code mode}: the server's {@code Mode} line, if the server is serving
+ *   <li>{@code details}: lines for the operator
+ *   <li>{@code failure}: {@code tls} or {@code connection}, if no response arrived
+ * </ul>
+ */
+public final class ServerStatus {
+
+    private static final int PORT_MAX = 65535;
+
+    private ServerStatus() {}
+
+    public static void main(String[] arguments) {
+        String host = arguments[0];
+        boolean secure = Boolean.parseBoolean(arguments[2]);
+        try {
+            int port = port(arguments[1]);
+            String response = ask(host, port, "srvr", secure).stripTrailing();
+            String mode = linesMatching(response, "Mode.*");
+            ScriptValues.print("mode", mode);
+            if (mode.isEmpty()) {
+                printDetails(whyNotServing(response));
+            } else if (!mode.equals("Mode: standalone\n")) {
+                printEnsemble(host, port, secure);
+            }
+        } catch (IOException e) {
+            ScriptValues.print("failure", e.getMessage().contains("TLS connection to ") ? "tls" : "connection");
+            printDetails(e.getMessage() + "\n");
+        }
+    }
+
+    private static int port(String text) throws IOException {
+        int port = text.matches("\\+?[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+        if (port < 1 || port > PORT_MAX) {
+            throw new IOException(text + " is not a port: expected a number from 1 to " + PORT_MAX + ".");
+        }
+        return port;
+    }
+
+    private static String ask(String host, int port, String command, boolean secure) throws IOException {
+        return secure ? FourLetterWord.askOverTls(host, port, command) : FourLetterWord.ask(host, port, command);
+    }
+
+    private static String whyNotServing(String response) {
+        if (response.isEmpty()) {
+            return "A process listens on that port but does not answer four-letter words.\n";
+        }
+        String hint =
+                response.contains("not currently serving") ? "It is starting or stopping, or has no quorum.\n" : "";
+        return "A process listens on that port but does not serve: " + response + "\n" + hint;
+    }
+
+    /** A ZooKeeper server does not know the command {@code peer} and sends nothing. */
+    private static void printEnsemble(String host, int port, boolean secure) {
+        try {
+            String response = ask(host, port, "peer", secure);
+            printDetails(linesMatching(response, "(Epoch|Leader|Behind|Quorum|Server [0-9]+):.*"));
+        } catch (IOException e) {
+            printDetails(""); // The mode is known, so the command still succeeds.
+        }
+    }
+
+    private static String linesMatching(String text, String pattern) {
+        StringBuilder lines = new StringBuilder();
+        for (String line : text.split("\n", -1)) {
+            if (line.matches(pattern)) {
+                lines.append(line).append('\n');
+            }
+        }
+        return lines.toString();
+    }
+
+    /** Scripts search the output for "leader", "follower" or "observer", and must find only the mode of this server. */
+    private static void printDetails(String text) {
+        String withoutRoles = text.replaceAll("(?m)^Leader:", "Leading server:")
+                .replaceAll("(?m)(^| )(lead|follow|observ)er(?=[ ,;]|$)", "$1$2ing server");
+        ScriptValues.print("details", withoutRoles);
+    }
+}
