@@ -11,7 +11,6 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.tree.AclRules;
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.Apply;
@@ -23,7 +22,6 @@ import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
-import io.paddock.server.zab.ForwardedRequest;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leading;
@@ -77,7 +75,6 @@ public final class Replica {
 
     private Tree tree;
     private Apply apply;
-    private Lookahead lookahead;
     /** What this peer does for clients in its present role. Never null. */
     private Serving serving = Serving.NOBODY;
 
@@ -418,25 +415,6 @@ public final class Replica {
         }
     }
 
-    /** These are told next. It changes nothing but the time that the first {@link Lookahead#PATHS_MAX} of them take. */
-    void expect(List<Submission> coming) {
-        if (serving.leads()) {
-            lookahead.fetch(
-                    coming,
-                    next -> next instanceof Submission.Write write
-                                    && write.request().body() != null
-                            ? write.request().body().path()
-                            : null);
-        }
-    }
-
-    /** The same for REQUESTs of learners. */
-    public void expectForwarded(List<QuorumPacket> coming) {
-        if (serving.leads()) {
-            lookahead.fetch(coming, ForwardedRequest::likelyPath);
-        }
-    }
-
     /** Of a client, or a sync. Answered by {@link Answer}. */
     public void onWrite(WriteRequest request, ClientConnection connection) {
         if (request.type() == OpCode.SYNC) {
@@ -534,10 +512,7 @@ public final class Replica {
 
     /** Applies what was committed and links it to the stream. Behind the gate. */
     public Applied applyCommitted() {
-        for (int i = 0; history.hasUnapplied(); i++) {
-            if (i % Lookahead.PATHS_MAX == 0) {
-                lookahead.fetch(history.unapplied(), next -> next.txn().txn().path());
-            }
+        while (history.hasUnapplied()) {
             apply(history.takeUnapplied());
         }
         roleIsNew = false;
@@ -606,7 +581,6 @@ public final class Replica {
     private void use(Tree newTree) {
         tree = newTree;
         apply = new Apply(newTree, stream.changes());
-        lookahead = new Lookahead(newTree);
         stream.restart(newTree.lastZxid());
         check.onRestored(newTree);
     }

@@ -1,6 +1,5 @@
 package io.paddock.server.replica;
 
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.zab.Proposal;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,13 +172,7 @@ public final class ReplicaDriver {
     private void take(ReplicaInput.Requests batch) {
         listener.onTaken(batch);
         if (!stopping && host.accepts(batch.term())) {
-            List<Submission> submissions = batch.submissions();
-            for (int i = 0; i < submissions.size(); i++) {
-                if (i % Lookahead.PATHS_MAX == 0) {
-                    replica.expect(submissions.subList(i, submissions.size()));
-                }
-                submit(submissions.get(i));
-            }
+            batch.submissions().forEach(this::submit);
         }
     }
 

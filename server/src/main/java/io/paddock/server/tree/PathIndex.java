@@ -119,24 +119,13 @@ final class PathIndex {
     }
 
     /** Reads the first slot of each hash, none depending on another. The answer means nothing. */
-    long touch(long[] hashes, int count) {
+    private long touch(long[] hashes, int count) {
         long touched = 0;
         for (int i = 0; i < count; i++) {
             long[] slots = segments[segment(hashes[i])];
             touched ^= slots[home(tag(hashes[i]), slots)];
         }
         return touched;
-    }
-
-    /** The first znode that could have a path with this hash, or {@link Znodes#NONE}. */
-    int guess(long hash) {
-        long[] slots = segments[segment(hash)];
-        int tag = tag(hash);
-        int i = home(tag, slots);
-        while (slots[i] != 0 && (int) (slots[i] >>> 32) != tag) {
-            i = i + 1 & slots.length - 1;
-        }
-        return (int) slots[i] - 1;
     }
 
     private void refuseTwin(long hash, int n) {

@@ -17,11 +17,6 @@ public sealed interface Txn {
 
     OpCode type();
 
-    /** The znode that it is about; null unless that is exactly one. */
-    default Path path() {
-        return null;
-    }
-
     /** The body as the log has it, without header and digest. */
     void write(WireOutput out);
 

@@ -1,7 +1,5 @@
 package io.paddock.server.zab;
 
-import io.paddock.common.Path;
-import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.util.Arrays;
@@ -53,15 +51,5 @@ public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] byte
     /** Begins the data of a REQUEST, whose body is to be written behind it. */
     public static WireOutput writeHeader(WireOutput out, long sessionId, int cxid, int opCode) {
         return out.int64(sessionId).int32(cxid).int32(opCode);
-    }
-
-    /** What the body of that REQUEST begins with, if that could be a path; else null. A guess: nothing is to be decided by it. */
-    public static Path likelyPath(QuorumPacket request) {
-        byte[] data = request.data();
-        int from = HEADER_BYTES + Integer.BYTES;
-        int length = data == null || data.length < from ? 0 : BigEndian.int32(data, HEADER_BYTES);
-        return length > 0 && length <= data.length - from
-                ? Path.ofUtf8(Arrays.copyOfRange(data, from, from + length))
-                : null;
     }
 }

@@ -2,7 +2,6 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import java.util.ArrayDeque;
-import java.util.Collection;
 
 /**
  * What this peer has, as the roles need to know it: the end of its log, how much of that is on disk, how much is committed,
@@ -223,11 +222,6 @@ public final class History {
 
     public boolean hasUnapplied() {
         return !unapplied.isEmpty();
-    }
-
-    /** What {@link #takeUnapplied} will answer, in its order. Not to be changed. */
-    public Collection<Proposal> unapplied() {
-        return unapplied;
     }
 
     /** The oldest that the tree does not show yet, which it shows from here on; null if there is none. */

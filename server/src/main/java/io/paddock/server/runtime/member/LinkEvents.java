@@ -5,9 +5,7 @@ import io.paddock.server.peerport.PeerEvents;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,9 +35,6 @@ final class LinkEvents implements PeerEvents {
 
     /** Packets, and what was told behind them, since the port began to look at its connections. */
     private List<Runnable> burst = new ArrayList<>();
-
-    /** The first REQUESTs among them. */
-    private List<QuorumPacket> requests = new ArrayList<>();
 
     /** @param replica asked for when something is told to it */
     LinkEvents(ReplicaThread replicaThread, RoleTimes times, Supplier<Replica> replica) {
@@ -93,9 +88,6 @@ final class LinkEvents implements PeerEvents {
 
     @Override
     public void onPacket(long link, QuorumPacket packet, ReceivedSnapshot snapshot) {
-        if (packet.code() == PacketType.REQUEST.code() && requests.size() < Lookahead.PATHS_MAX) {
-            requests.add(packet);
-        }
         burst.add(() -> {
             if (snapshot != null && !dialledLinks.contains(link)) {
                 snapshot.discard(); // The link was ended while it was on its way.
@@ -113,13 +105,8 @@ final class LinkEvents implements PeerEvents {
     public void onBurstEnd() {
         if (!burst.isEmpty()) {
             List<Runnable> events = burst;
-            List<QuorumPacket> forwarded = requests;
             burst = new ArrayList<>();
-            requests = new ArrayList<>();
-            replicaThread.post(() -> {
-                replica.get().expectForwarded(forwarded);
-                events.forEach(Runnable::run);
-            });
+            replicaThread.post(() -> events.forEach(Runnable::run));
         }
     }
 

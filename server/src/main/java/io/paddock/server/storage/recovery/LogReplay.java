@@ -6,7 +6,6 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.io.TrailingWork;
 import io.paddock.server.storage.log.LogDamage;
 import io.paddock.server.storage.log.TxnLogReader;
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
@@ -15,7 +14,6 @@ import io.paddock.server.txn.Txn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,15 +22,6 @@ import org.slf4j.LoggerFactory;
 final class LogReplay {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogReplay.class);
-
-    /** Limits the heap that a batch of large transactions takes. */
-    private static final int BATCH_BYTES_MAX = 256 << 10;
-
-    /** A decoded transaction and its position, for error messages. */
-    private record Entry(LoggedTxn logged, Path file, long offset) {}
-
-    /** Transactions are applied in batches so that {@link Lookahead} can prefetch their znodes. */
-    private final List<Entry> batch = new ArrayList<>();
 
     private final ArrayDeque<byte[]> tail = new ArrayDeque<>();
     private final RecoveryOptions options;
@@ -48,18 +37,12 @@ final class LogReplay {
 
     /** Replays the reader's transactions, and reports to {@code onNewestFile} how far the newest file is valid. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
-        Lookahead lookahead = new Lookahead(tree);
-        boolean more = true;
-        while (more) {
-            try {
-                more = readBatch(reader);
-            } finally {
-                // Also after a read error: the operator must be told of the earliest corrupt transaction.
-                lookahead.fetch(batch, entry -> entry.logged().txn().path());
-                batch.forEach(entry -> apply(tree, entry));
-                batch.clear();
-            }
-            if (more && reader.file().equals(reader.newestFile())) {
+        Path newest = reader.newestFile();
+        while (reader.next()) {
+            byte[] payload = reader.payload();
+            apply(tree, payload, reader);
+            addToTail(payload);
+            if (reader.file().equals(newest)) {
                 onNewestFile.reached(reader.offset());
             }
         }
@@ -79,25 +62,6 @@ final class LogReplay {
         return List.copyOf(tail);
     }
 
-    /** Returns false at the end of the log. */
-    private boolean readBatch(TxnLogReader reader) throws IOException {
-        long bytes = 0;
-        while (batch.size() < Lookahead.PATHS_MAX && bytes < BATCH_BYTES_MAX) {
-            if (!reader.next()) {
-                return false;
-            }
-            byte[] payload = reader.payload();
-            try {
-                batch.add(new Entry(LoggedTxn.decode(payload), reader.file(), reader.offset()));
-            } catch (RuntimeException e) {
-                throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
-            }
-            addToTail(payload);
-            bytes += payload.length;
-        }
-        return true;
-    }
-
     private void addToTail(byte[] payload) {
         tail.add(payload);
         tailBytes += payload.length;
@@ -107,16 +71,16 @@ final class LogReplay {
         }
     }
 
-    private void apply(Tree tree, Entry entry) {
-        LoggedTxn logged = entry.logged();
+    private void apply(Tree tree, byte[] payload, TxnLogReader reader) {
         try {
+            LoggedTxn logged = LoggedTxn.decode(payload);
             Outcome outcome = Apply.replay(tree, logged);
             if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
                 foundDone++;
             }
             digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
         } catch (RuntimeException e) {
-            throw LogDamage.inTransaction(entry.file(), entry.offset(), logged.zxid(), problem(logged.zxid(), e));
+            throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
         }
         replayed++;
     }

@@ -9,7 +9,6 @@ import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.storage.io.FileDisk;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
-import io.paddock.server.tree.Lookahead;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.Apply;
@@ -38,7 +37,6 @@ final class Transactions implements State {
     private static final long SESSION = 1;
 
     private final Tree tree = new Tree(0);
-    private final Lookahead lookahead = new Lookahead(tree);
     private final Prepare prepare = new Prepare(
             tree, new ProposedTree(tree), new AccessRules(AuthOptions.DEFAULT), id -> true, PrepareOptions.DEFAULT);
     private final Apply apply = new Apply(tree, change -> {});
@@ -59,7 +57,6 @@ final class Transactions implements State {
     @Override
     public byte[] decide(byte[] writes) {
         List<WriteRequest> requests = requests(writes);
-        lookahead.fetch(requests, request -> request.body().path());
         List<LoggedTxn> txns = new ArrayList<>(requests.size());
         long timeMs = System.currentTimeMillis();
         encoded.clear();
@@ -91,7 +88,6 @@ final class Transactions implements State {
     public void store(byte[] decided) {
         boolean leads = !outstanding.isEmpty();
         List<LoggedTxn> txns = leads ? outstanding.remove() : decode(decided);
-        lookahead.fetch(txns, txn -> txn.txn().path());
         for (LoggedTxn txn : txns) {
             apply.apply(txn);
             if (txn.zxid() % SNAPSHOT_WRITES == 0 && snapshot.isDone()) {
