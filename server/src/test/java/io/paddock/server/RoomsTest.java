@@ -243,6 +243,25 @@ class RoomsTest {
                 .check(OURS);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "names, names",
+        "transport, transport names",
+        "authentication, authentication transport names",
+        "election, election authentication transport names",
+        "quorum, quorum authentication transport names"
+    })
+    void aSubpackageOfPeerportUsesOnlyThoseBelowIt(String subpackage, String allowed) {
+        String peerport = SERVER + "peerport.";
+        String[] open = Stream.of(allowed.split(" ")).map(peerport::concat).toArray(String[]::new);
+        noClasses()
+                .that()
+                .resideInAPackage(peerport + subpackage)
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(peerport + ".").and(resideOutsideOfPackages(open)))
+                .check(OURS);
+    }
+
     static Stream<String> shellRooms() {
         return SHELL_ROOMS.keySet().stream();
     }

@@ -9,7 +9,7 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.runtime.audit.AuditLog;
 import io.paddock.server.runtime.audit.AuditTrail;
 import io.paddock.server.runtime.clients.ClientService;

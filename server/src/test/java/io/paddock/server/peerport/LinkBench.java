@@ -12,11 +12,11 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Three peers on the loopback: one that leads, and learners of ours or bare sockets. For one test. */
-final class LinkBench implements AfterEachCallback {
+public final class LinkBench implements AfterEachCallback {
 
-    final TestPeers peers = new TestPeers(1, 2, 3);
-    final Told leaderTold = new Told();
-    final Told learnerTold = new Told();
+    public final TestPeers peers = new TestPeers(1, 2, 3);
+    public final Told leaderTold = new Told();
+    public final Told learnerTold = new Told();
 
     @Override
     public void afterEach(ExtensionContext context) {
@@ -24,9 +24,9 @@ final class LinkBench implements AfterEachCallback {
     }
 
     /** A leader and a learner of ours, linked. */
-    record Pair(PeerPort leader, PeerPort learner, long atLeader, long atLearner) {}
+    public record Pair(PeerPort leader, PeerPort learner, long atLeader, long atLearner) {}
 
-    Pair pair() {
+    public Pair pair() {
         PeerPort leader = peers.prepared(3, leaderTold);
         leader.listen(true);
         PeerPort learner = peers.prepared(1, learnerTold);
@@ -42,7 +42,7 @@ final class LinkBench implements AfterEachCallback {
     }
 
     /** As a core does it: again when it has failed. */
-    static void dial(PeerPort from, Told told, long sid) {
+    public static void dial(PeerPort from, Told told, long sid) {
         long failures = told.all(Told.DialFailed.class).size();
         long links = told.all(Told.Linked.class).size();
         while (told.all(Told.Linked.class).size() == links) {
@@ -59,17 +59,17 @@ final class LinkBench implements AfterEachCallback {
                         || told.all(Told.Linked.class).size() > links);
     }
 
-    static QuorumPacket followerInfo(long sid) {
+    public static QuorumPacket followerInfo(long sid) {
         byte[] info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
         return QuorumPacket.of(PacketType.FOLLOWER_INFO, 0, info);
     }
 
-    RawPeer rawLearner(long sid) throws IOException {
+    public RawPeer rawLearner(long sid) throws IOException {
         return RawPeer.dial(peers.quorumPort(3)).send(RawPeer.bytes(followerInfo(sid)));
     }
 
     /** As soon as the port of the leader is bound. */
-    RawPeer rawLearnerSoon(long sid) {
+    public RawPeer rawLearnerSoon(long sid) {
         AtomicReference<RawPeer> learner = new AtomicReference<>();
         Eventually.holds(() -> {
             try {
@@ -81,7 +81,7 @@ final class LinkBench implements AfterEachCallback {
         return learner.get();
     }
 
-    PeerPort leader() {
+    public PeerPort leader() {
         PeerPort leader = peers.prepared(3, leaderTold);
         leader.listen(true);
         // The port is open when somebody can connect.

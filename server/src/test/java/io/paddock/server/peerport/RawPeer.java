@@ -13,28 +13,28 @@ import java.net.Socket;
 import java.util.List;
 
 /** One end of a connection, byte by byte. Owned by the test that closes it. */
-final class RawPeer implements AutoCloseable {
+public final class RawPeer implements AutoCloseable {
 
     private static final int LIMIT_MS = 20_000;
 
     /** Where another server would listen. */
-    static final class Listener implements AutoCloseable {
+    public static final class Listener implements AutoCloseable {
         private final ServerSocket socket;
 
-        Listener() throws IOException {
+        public Listener() throws IOException {
             socket = new ServerSocket(0, 16, InetAddress.getByName(TestPeers.LOOPBACK));
             socket.setSoTimeout(LIMIT_MS);
         }
 
-        int port() {
+        public int port() {
             return socket.getLocalPort();
         }
 
-        String address() {
+        public String address() {
             return TestPeers.LOOPBACK + ":" + port();
         }
 
-        RawPeer accept() throws IOException {
+        public RawPeer accept() throws IOException {
             return new RawPeer(socket.accept());
         }
 
@@ -66,53 +66,53 @@ final class RawPeer implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    static RawPeer dial(int port) throws IOException {
+    public static RawPeer dial(int port) throws IOException {
         return new RawPeer(new Socket(TestPeers.LOOPBACK, port));
     }
 
-    RawPeer send(byte[] bytes) throws IOException {
+    public RawPeer send(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
         return this;
     }
 
     /** Each byte in a segment of its own, as far as the machine does it. */
-    RawPeer sendSlowly(byte[] bytes) throws IOException {
+    public RawPeer sendSlowly(byte[] bytes) throws IOException {
         for (byte each : bytes) {
             socket.getOutputStream().write(each);
         }
         return this;
     }
 
-    RawPeer greet(long sid, String... addresses) throws IOException {
+    public RawPeer greet(long sid, String... addresses) throws IOException {
         return send(new Greeting(sid, List.of(addresses)).toBytes());
     }
 
-    RawPeer send(Notification notification) throws IOException {
+    public RawPeer send(Notification notification) throws IOException {
         return send(new WireOutput().buffer(notification.toBytes()).toByteArray());
     }
 
-    static byte[] bytes(QuorumPacket packet) {
+    public static byte[] bytes(QuorumPacket packet) {
         WireOutput out = new WireOutput();
         packet.write(out);
         return out.toByteArray();
     }
 
-    byte[] read(int count) throws IOException {
+    public byte[] read(int count) throws IOException {
         return in.readNBytes(count);
     }
 
-    Greeting readGreeting() throws IOException {
+    public Greeting readGreeting() throws IOException {
         byte[] prefix = in.readNBytes(Greeting.PREFIX_BYTES);
         byte[] rest = in.readNBytes(Greeting.bytes(prefix) - prefix.length);
         return Greeting.read(new WireOutput().raw(prefix).raw(rest).toByteArray());
     }
 
-    Notification readNotification() throws IOException {
+    public Notification readNotification() throws IOException {
         return Notification.read(in.readNBytes(in.readInt()));
     }
 
     /** Without identities. */
-    QuorumPacket readPacket() throws IOException {
+    public QuorumPacket readPacket() throws IOException {
         int code = in.readInt();
         long zxid = in.readLong();
         int length = in.readInt();
@@ -121,7 +121,7 @@ final class RawPeer implements AutoCloseable {
     }
 
     /** Whether the other end closes, or has. */
-    boolean awaitEnd() throws IOException {
+    public boolean awaitEnd() throws IOException {
         try {
             return in.read() < 0;
         } catch (java.net.SocketException reset) {
@@ -129,12 +129,12 @@ final class RawPeer implements AutoCloseable {
         }
     }
 
-    void hangUp() throws IOException {
+    public void hangUp() throws IOException {
         socket.close();
     }
 
     /** So that the next write of the other end breaks the connection. */
-    void reset() throws IOException {
+    public void reset() throws IOException {
         socket.setSoLinger(true, 0);
         socket.close();
     }

@@ -6,6 +6,9 @@ import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.peerport.transport.PeerEvents;
+import io.paddock.server.peerport.transport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerPortOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -22,9 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Peer ports of one ensemble on free ports of the loopback address. Owned by the test, which closes it. */
-final class TestPeers implements AutoCloseable {
+public final class TestPeers implements AutoCloseable {
 
-    static final String LOOPBACK = "127.0.0.1";
+    public static final String LOOPBACK = "127.0.0.1";
 
     /** The clock of the election ports moves by {@link #pass} alone, so a test that is held up sees what a quick one does. */
     private static final long START_MS = 1_000_000;
@@ -38,27 +41,27 @@ final class TestPeers implements AutoCloseable {
     private int identifyMsMax = 20_000;
     private int cnxTimeoutMs = PeerPortOptions.CNX_TIMEOUT_MS;
     private boolean listenOnAllIps;
-    static final long PACKET_BYTES_MAX = 2_097_150;
+    public static final long PACKET_BYTES_MAX = 2_097_150;
 
     private long outboundBytesMax = 64 << 20;
     private long catchUpBytesMax;
     private final Map<Long, PeerLogins> logins = new HashMap<>();
 
-    TestPeers(long... sids) {
+    public TestPeers(long... sids) {
         for (long sid : sids) {
             at(sid, freePort(), freePort());
         }
     }
 
     /** Where that peer is. */
-    TestPeers at(long sid, int quorumPort, int electionPort) {
+    public TestPeers at(long sid, int quorumPort, int electionPort) {
         Peer.Address address = new Peer.Address(LOOPBACK, quorumPort, electionPort);
         peers.put(sid, new Peer(sid, List.of(address), true, null));
         return this;
     }
 
     /** Another address of that peer. */
-    TestPeers alsoAt(long sid, int quorumPort, int electionPort) {
+    public TestPeers alsoAt(long sid, int quorumPort, int electionPort) {
         List<Peer.Address> addresses = new ArrayList<>(peers.get(sid).addresses());
         addresses.add(new Peer.Address(LOOPBACK, quorumPort, electionPort));
         peers.put(sid, new Peer(sid, addresses, true, null));
@@ -66,58 +69,58 @@ final class TestPeers implements AutoCloseable {
     }
 
     /** The same ports at another host. */
-    TestPeers named(long sid, String host) {
+    public TestPeers named(long sid, String host) {
         Peer.Address address = new Peer.Address(host, quorumPort(sid), electionPort(sid));
         peers.put(sid, new Peer(sid, List.of(address), true, null));
         return this;
     }
 
-    TestPeers identifyMsMax(int newIdentifyMsMax) {
+    public TestPeers identifyMsMax(int newIdentifyMsMax) {
         identifyMsMax = newIdentifyMsMax;
         return this;
     }
 
-    TestPeers cnxTimeoutMs(int newCnxTimeoutMs) {
+    public TestPeers cnxTimeoutMs(int newCnxTimeoutMs) {
         cnxTimeoutMs = newCnxTimeoutMs;
         return this;
     }
 
-    TestPeers listenOnAllIps() {
+    public TestPeers listenOnAllIps() {
         listenOnAllIps = true;
         return this;
     }
 
-    TestPeers outboundBytesMax(long newOutboundBytesMax) {
+    public TestPeers outboundBytesMax(long newOutboundBytesMax) {
         outboundBytesMax = newOutboundBytesMax;
         return this;
     }
 
-    TestPeers catchUpBytesMax(long newCatchUpBytesMax) {
+    public TestPeers catchUpBytesMax(long newCatchUpBytesMax) {
         catchUpBytesMax = newCatchUpBytesMax;
         return this;
     }
 
     /** How that peer logs in to others, and they to it. */
-    TestPeers logins(long sid, PeerLogins how) {
+    public TestPeers logins(long sid, PeerLogins how) {
         logins.put(sid, how);
         return this;
     }
 
     /** It is later by so much, for what the election ports judge by the clock. */
-    void pass(long ms) {
+    public void pass(long ms) {
         lateMs.addAndGet(ms);
     }
 
-    int electionPort(long sid) {
+    public int electionPort(long sid) {
         return peers.get(sid).addresses().get(0).electionPort();
     }
 
-    int quorumPort(long sid) {
+    public int quorumPort(long sid) {
         return peers.get(sid).addresses().get(0).quorumPort();
     }
 
     /** A loop that a daemon thread drives until the loop is closed. */
-    static PeerLoop drivenLoop(String name) {
+    public static PeerLoop drivenLoop(String name) {
         PeerLoop loop = new PeerLoop();
         Thread driver = loop.newDriver(name, () -> {
             while (!loop.isClosed()) {
@@ -130,7 +133,7 @@ final class TestPeers implements AutoCloseable {
     }
 
     /** A port that only dials. */
-    PeerPort prepared(long sid, PeerEvents events) {
+    public PeerPort prepared(long sid, PeerEvents events) {
         PeerPort port = new PeerPort(
                 new PeerPortOptions(
                         sid,
@@ -157,7 +160,7 @@ final class TestPeers implements AutoCloseable {
         return port;
     }
 
-    PeerPort started(long sid, PeerEvents events) {
+    public PeerPort started(long sid, PeerEvents events) {
         PeerPort port = prepared(sid, events);
         try {
             port.start();
@@ -167,12 +170,12 @@ final class TestPeers implements AutoCloseable {
         return port;
     }
 
-    static Notification looking(long leader, long round) {
+    public static Notification looking(long leader, long round) {
         return Notification.of(PeerState.LOOKING, new Vote(leader, 0, 0), round, "version=0");
     }
 
     /** Not one of those that the system gives to connections: it is bound a moment later. */
-    static int freePort() {
+    public static int freePort() {
         Random random = new Random();
         while (true) {
             int port = 11_000 + random.nextInt(20_000);

@@ -1,6 +1,7 @@
 package io.paddock.server.peerport;
 
 import io.paddock.server.election.Notification;
+import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.zab.QuorumPacket;
 import java.util.ArrayList;
@@ -9,23 +10,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** What a {@link PeerPort} has told, in order. Any thread may look and wait. */
-final class Told implements PeerEvents {
+public final class Told implements PeerEvents {
 
     sealed interface Event {}
 
-    record Heard(long from, Notification notification) implements Event {}
+    public record Heard(long from, Notification notification) implements Event {}
 
-    record Reachable(long sid, boolean reachable) implements Event {}
+    public record Reachable(long sid, boolean reachable) implements Event {}
 
-    record Linked(long link, long dialled) implements Event {}
+    public record Linked(long link, long dialled) implements Event {}
 
-    record DialFailed() implements Event {}
+    public record DialFailed() implements Event {}
 
-    record Unlinked(long link, String why) implements Event {}
+    public record Unlinked(long link, String why) implements Event {}
 
-    record PartMoved(long link) implements Event {}
+    public record PartMoved(long link) implements Event {}
 
-    record Packet(long link, QuorumPacket packet, ReceivedSnapshot snapshot) implements Event {}
+    public record Packet(long link, QuorumPacket packet, ReceivedSnapshot snapshot) implements Event {}
 
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -40,16 +41,16 @@ final class Told implements PeerEvents {
         notifyAll();
     }
 
-    synchronized List<Event> events() {
+    public synchronized List<Event> events() {
         return List.copyOf(events);
     }
 
-    synchronized int bursts() {
+    public synchronized int bursts() {
         return bursts;
     }
 
     /** Waits until a burst has ended behind that many events. */
-    synchronized void awaitEndOfBurst(int behind) throws InterruptedException {
+    public synchronized void awaitEndOfBurst(int behind) throws InterruptedException {
         long startNanos = System.nanoTime();
         while (endOfBurst < behind) {
             long leftMs = TimeUnit.NANOSECONDS.toMillis(LIMIT_NANOS - (System.nanoTime() - startNanos));
@@ -60,17 +61,17 @@ final class Told implements PeerEvents {
         }
     }
 
-    <T extends Event> List<T> all(Class<T> type) {
+    public <T extends Event> List<T> all(Class<T> type) {
         return events().stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     /** Waits for it. */
-    <T extends Event> T await(Class<T> type, Predicate<T> such) {
+    public <T extends Event> T await(Class<T> type, Predicate<T> such) {
         return await(1, type, such);
     }
 
     /** Waits for the n-th. */
-    synchronized <T extends Event> T await(int n, Class<T> type, Predicate<T> such) {
+    public synchronized <T extends Event> T await(int n, Class<T> type, Predicate<T> such) {
         long startNanos = System.nanoTime();
         int found = 0;
         for (int i = 0; ; ) {
@@ -93,11 +94,11 @@ final class Told implements PeerEvents {
         }
     }
 
-    Heard awaitHeard(long from, Predicate<Notification> such) {
+    public Heard awaitHeard(long from, Predicate<Notification> such) {
         return await(Heard.class, heard -> heard.from == from && such.test(heard.notification));
     }
 
-    void awaitReachable(long sid, boolean reachable) {
+    public void awaitReachable(long sid, boolean reachable) {
         await(Reachable.class, told -> told.equals(new Reachable(sid, reachable)));
     }
 

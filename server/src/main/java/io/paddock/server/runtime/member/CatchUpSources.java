@@ -4,7 +4,7 @@ import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.flow.MemoryBudget;
-import io.paddock.server.peerport.SnapshotSource;
+import io.paddock.server.peerport.quorum.SnapshotSource;
 import io.paddock.server.runtime.history.HistoryKeeper;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.transfer.LogDiff;

@@ -6,7 +6,7 @@ import io.paddock.server.admin.EnsembleView.Progress;
 import io.paddock.server.admin.LearnerView;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.peerport.LearnerLink;
+import io.paddock.server.peerport.quorum.LearnerLink;
 import io.paddock.server.zab.Followership;
 import io.paddock.server.zab.InSync;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.election.Notification;
-import io.paddock.server.peerport.PeerEvents;
+import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;

@@ -10,7 +10,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.flow.MemoryBudget;
-import io.paddock.server.peerport.PeerPortOptions;
+import io.paddock.server.peerport.transport.PeerPortOptions;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;

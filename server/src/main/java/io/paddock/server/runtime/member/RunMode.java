@@ -5,7 +5,7 @@ import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;

@@ -3,7 +3,7 @@ package io.paddock.server.runtime.member;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.Database;
 import io.paddock.server.runtime.machine.Machine;

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.threads;
 
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import java.util.concurrent.locks.LockSupport;
 
 /** A thread that drives the connections to other servers waits for what comes by them. */

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.paddock.server.metrics.Counters;
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaDriver;
 import io.paddock.server.replica.ReplicaInput;

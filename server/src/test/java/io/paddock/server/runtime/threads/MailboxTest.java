@@ -2,7 +2,7 @@ package io.paddock.server.runtime.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -3,7 +3,7 @@ package io.paddock.server.runtime.threads;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.peerport.PeerLoop;
+import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;

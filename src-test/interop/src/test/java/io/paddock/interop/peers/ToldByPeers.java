@@ -1,7 +1,7 @@
 package io.paddock.interop.peers;
 
 import io.paddock.server.election.Notification;
-import io.paddock.server.peerport.PeerEvents;
+import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.zab.QuorumPacket;
 import java.time.Duration;

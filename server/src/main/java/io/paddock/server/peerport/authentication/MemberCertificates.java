@@ -1,0 +1,79 @@
+package io.paddock.server.peerport.authentication;
+
+import io.paddock.common.tls.CertificateNames;
+import io.paddock.common.tls.PeerCheck;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Lets in who shows a certificate for a host of the member list: that of a client makes no server, though the same authority
+ * has signed it (hazard H39). A host may be listed by name and certified by address, or the other way round. Any thread.
+ */
+public final class MemberCertificates implements PeerCheck {
+
+    /** The hosts of the members, and the ids of the members whose address is a wildcard, which names no host. */
+    private record Listed(Set<String> hosts, Set<Long> unnamed) {}
+
+    private volatile Listed listed;
+    private final boolean reverseNames;
+
+    /** @param reverseNames a certificate may also have the name that belongs to the address of a member */
+    public MemberCertificates(Ensemble ensemble, boolean reverseNames) {
+        this.reverseNames = reverseNames;
+        set(ensemble, ensemble);
+    }
+
+    /** The members are others, or others are proposed: those are let in too. */
+    public void set(Ensemble current, Ensemble proposed) {
+        Listed next = new Listed(new LinkedHashSet<>(), new TreeSet<>());
+        for (Ensemble ensemble : List.of(current, proposed)) {
+            for (Peer peer : ensemble.peers()) {
+                for (Peer.Address at : peer.addresses()) {
+                    if (at.isWildcard()) {
+                        next.unnamed().add(peer.sid());
+                    } else {
+                        next.hosts().add(at.host());
+                    }
+                }
+            }
+        }
+        listed = next;
+    }
+
+    @Override
+    public void check(X509Certificate certificate, String host) throws CertificateException {
+        CertificateNames names = CertificateNames.of(certificate);
+        Listed now = listed;
+        if (now.hosts().stream().noneMatch(names::include)
+                && now.hosts().stream().noneMatch(member -> isFor(names, member))) {
+            throw new CertificateException("it is for " + names + ", and the member list has "
+                    + (now.hosts().isEmpty() ? "no host" : String.join(", ", now.hosts()))
+                    + now.unnamed().stream()
+                            .map(sid -> "; server." + sid + " has a wildcard address instead of a host name")
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    private boolean isFor(CertificateNames names, String member) {
+        try {
+            for (InetAddress address : InetAddress.getAllByName(member)) {
+                if (names.include(address.getHostAddress())
+                        || (reverseNames && names.include(address.getCanonicalHostName()))) {
+                    return true;
+                }
+            }
+        } catch (UnknownHostException e) {
+            // Then it has no other name either.
+        }
+        return false;
+    }
+}

@@ -1,0 +1,57 @@
+package io.paddock.server.peerport.election;
+
+/**
+ * Whether an election connection leaves questions unanswered for so long that another one is to be tried (hazard H27).
+ *
+ * <p>Between two elections it carries nothing, for weeks. A firewall may have forgotten it since, or its network may have failed while another address of the peer
+ * works. So one that was idle has to answer soon. One that is new, or in use, has time: a server that agrees says nothing.
+ *
+ * <p>Owned by the event loop. Times are monotonic milliseconds.
+ */
+final class ElectionSilence {
+
+    private static final long SILENCE_MS_MAX = 10_000;
+
+    /** After so long without a sign of life it is idle. */
+    private static final long IDLE_MS = 10_000;
+
+    /** A round trip on the longest line. The second repetition of a vote comes a little later. */
+    private static final long IDLE_SILENCE_MS_MAX = 500;
+
+    /** Who looks for a leader asks once a second at least. The last question of an election that has ended is mostly not answered. */
+    private static final long QUESTION_GAP_MS_MAX = 3_000;
+
+    private long aliveMs;
+    private boolean heard;
+    private boolean waits;
+    private long askedMs;
+    private long dueMs;
+
+    ElectionSilence(long connectedMs) {
+        this.aliveMs = connectedMs;
+    }
+
+    /** A question is asked now. */
+    boolean isTooLongAtQuestion(long nowMs) {
+        if (!waits || nowMs - askedMs > QUESTION_GAP_MS_MAX) {
+            waits = true;
+            dueMs = nowMs + (nowMs - aliveMs >= IDLE_MS ? IDLE_SILENCE_MS_MAX : SILENCE_MS_MAX);
+        }
+        askedMs = nowMs;
+        return nowMs > dueMs;
+    }
+
+    void onHeard(long nowMs) {
+        aliveMs = nowMs;
+        heard = true;
+        waits = false;
+    }
+
+    boolean wasHeardSince(long sinceMs) {
+        return heard && aliveMs >= sinceMs;
+    }
+
+    boolean wasJustHeard(long nowMs) {
+        return heard && nowMs - aliveMs < IDLE_MS;
+    }
+}

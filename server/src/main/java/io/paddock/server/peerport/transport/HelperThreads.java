@@ -1,0 +1,32 @@
+package io.paddock.server.peerport.transport;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Pools for work that may wait. They have threads only while they have work, and any number of tasks may wait for one. */
+public final class HelperThreads {
+
+    private static final int IDLE_THREAD_S = 10;
+
+    private HelperThreads() {}
+
+    public static ThreadPoolExecutor pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                IDLE_THREAD_S,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    /** With a queue that is never full only the core size counts, which may at no time be above the maximum. */
+    public static void resize(ThreadPoolExecutor pool, int threads) {
+        pool.setMaximumPoolSize(Math.max(threads, pool.getMaximumPoolSize()));
+        pool.setCorePoolSize(threads);
+    }
+}

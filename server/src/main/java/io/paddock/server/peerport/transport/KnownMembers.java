@@ -1,0 +1,63 @@
+package io.paddock.server.peerport.transport;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Who is a member, and where: those in force and those that are proposed, who have to be reached too. Changed on the thread of the
+ * ports, and read by it.
+ */
+public final class KnownMembers {
+
+    private final long self;
+    private TreeMap<Long, Peer> peers = new TreeMap<>();
+    /** Where this server is. It listens there also when the ensemble has left it out. */
+    private Peer own;
+
+    public KnownMembers(long self, Ensemble members) {
+        this.self = self;
+        set(members, members);
+    }
+
+    public void set(Ensemble current, Ensemble proposed) {
+        TreeMap<Long, Peer> known = new TreeMap<>();
+        proposed.peers().forEach(peer -> known.put(peer.sid(), peer));
+        current.peers().forEach(peer -> known.put(peer.sid(), peer));
+        peers = known;
+        Peer line = known.getOrDefault(self, own);
+        own = own == null ? line : keepingWildcards(line);
+    }
+
+    /** A socket on the wildcard address also serves the host that the new line names, and would prevent binding that host. */
+    private Peer keepingWildcards(Peer line) {
+        List<Peer.Address> addresses = line.addresses().stream()
+                .map(next -> own.addresses().stream()
+                        .filter(bound -> bound.isWildcard() && bound.electionPort() == next.electionPort())
+                        .map(bound -> new Peer.Address(bound.host(), next.quorumPort(), next.electionPort()))
+                        .findFirst()
+                        .orElse(next))
+                .distinct()
+                .toList();
+        return new Peer(self, addresses, line.voter(), line.client(), line.secureClient());
+    }
+
+    public Collection<Peer> all() {
+        return peers.values();
+    }
+
+    public boolean includes(long sid) {
+        return peers.containsKey(sid);
+    }
+
+    /** Null if there is no such member. */
+    public Peer peer(long sid) {
+        return peers.get(sid);
+    }
+
+    public Peer own() {
+        return own;
+    }
+}
