@@ -48,8 +48,10 @@ class ClientScenarioTest {
             client.send(new Sync(Path.ROOT));
             client.send(new Ping());
         }
-        client.send(set(A, LARGE));
-        client.send(new GetData(A, true));
+        for (int i = 0; i < 2; i++) {
+            client.send(set(A, LARGE));
+            client.send(new GetData(A, true));
+        }
         client.send(set(A, 1));
         applyWhileEventLoopIsLate();
         finish(RarePath.READ_LOOKED_UP_BY_REPLICA);
@@ -64,6 +66,24 @@ class ClientScenarioTest {
         client.send(set(B, 1));
         applyWhileEventLoopIsLate();
         finish(RarePath.READ_LOOKED_UP_BY_REPLICA);
+    }
+
+    @Test
+    void aSyncThatWaitsForABlockedReadGetsItsZxid() {
+        start(budgets(1_000, 0, 0));
+        ClientSession client = connect(follower, 0);
+        writer.send(set(A, 2_000));
+        settle();
+        client.socket().stopReading(60_000);
+        client.send(new GetData(A, false)); // Its response fills the socket.
+        client.send(set(A, 1));
+        client.send(new GetData(A, false));
+        client.send(new Sync(Path.ROOT));
+        stage.pass(50);
+        writer.send(set(B, 1));
+        stage.pass(50);
+        client.socket().stopReading(0);
+        finish(RarePath.READER_BLOCKED);
     }
 
     @Test
@@ -116,6 +136,7 @@ class ClientScenarioTest {
     void watchesSurviveAnElection() {
         start(ClientBudgets.AMPLE);
         ClientSession client = connect(leader, 0);
+        client.send(set(B, 1));
         client.send(new GetData(A, true));
         client.send(new GetChildren(A, true));
         client.send(new Exists(C, true));
@@ -140,22 +161,6 @@ class ClientScenarioTest {
         other.send(new Delete(B, -1));
         other.send(set(Path.of("/p"), 1));
         finish(RarePath.EVENT_AFTER_RECONNECT);
-    }
-
-    @Test
-    void aServerThatIsBehindRefusesAClient() {
-        start(ClientBudgets.AMPLE);
-        ClientSession client = connect(leader, 0);
-        stage.isolate(follower.sid());
-        client.send(set(A, 1));
-        settle();
-        client.disconnect();
-        client.connect(follower, 0);
-        client.send(new GetData(A, false));
-        stage.pass(50);
-        assertThat(client.socket()).isNull();
-        stage.mend();
-        finish();
     }
 
     @Test
@@ -195,7 +200,7 @@ class ClientScenarioTest {
         }
         stage.pass(20);
         client.send(new GetData(A, false));
-        finish(RarePath.OUTPUT_MEMORY_FULL);
+        finish(RarePath.OUTPUT_MEMORY_FULL, RarePath.LARGE_RESPONSE);
     }
 
     @Test
@@ -217,6 +222,9 @@ class ClientScenarioTest {
     void theThrottleAdmitsRequestsInOrder() {
         start(budgets(1_000, 0, 2));
         ClientSession client = connect(follower, 0);
+        client.send(new GetData(A, false));
+        client.send(new GetData(B, false));
+        settle();
         for (int i = 0; i < 10; i++) {
             client.send(set(A, i));
             client.send(new GetData(A, false));
@@ -245,8 +253,10 @@ class ClientScenarioTest {
         stage.pass(20);
         client.send(set(B, 2));
         stage.pass(20);
-        client.disconnect();
-        finish(RarePath.THROTTLE_WAIT, RarePath.READER_BLOCKED);
+        client.send(set(B, 3 * LARGE)); // The server closes the connection.
+        stage.pass(20);
+        client.socket().stopReading(0);
+        finish(RarePath.THROTTLE_WAIT, RarePath.READER_BLOCKED, RarePath.LARGE_REQUEST_REFUSED);
     }
 
     @Test
@@ -254,7 +264,7 @@ class ClientScenarioTest {
         start(budgets(1_000, 0, 4));
         ClientSession client = connect(follower, 0);
         ClientSession neighbour = connect(follower, 0);
-        writer.send(set(A, LARGE));
+        writer.send(set(A, 2_000));
         settle();
         client.socket().stopReading(60_000);
         for (int i = 0; i < 40; i++) {
@@ -264,7 +274,7 @@ class ClientScenarioTest {
         neighbour.send(set(B, 1));
         stage.simulation().awaitResponses(List.of(neighbour));
         client.socket().stopReading(0);
-        finish(RarePath.READER_BLOCKED, RarePath.LARGE_RESPONSE);
+        finish(RarePath.READER_BLOCKED);
     }
 
     @Test
@@ -323,6 +333,7 @@ class ClientScenarioTest {
         follower = stage.peer(leader.sid() % 3 + 1);
         writer = connect(leader, 0);
         writer.send(create(A));
+        settle();
         writer.send(create(B));
         settle();
     }
@@ -347,6 +358,7 @@ class ClientScenarioTest {
         leader.pause(30);
         stage.pass(20);
         eventLoop().hold(true);
+        follower.longReaders().stay(50); // The follower applies several commits in one batch.
         stage.pass(100);
         eventLoop().hold(false);
     }

@@ -120,6 +120,7 @@ final class SimClientPort {
     }
 
     private ShardOptions options() {
+        boolean dropsStale = world.workload().isDisturbed() && luck.chance(0.5);
         return new ShardOptions(
                 SESSION_TIMEOUT_MS_MIN,
                 SESSION_TIMEOUT_MS_MAX,
@@ -129,7 +130,7 @@ final class SimClientPort {
                 /* eagerAclCheck= */ false,
                 Admission.OPEN,
                 new RequestThrottleOptions(
-                        budgets.throttle(), world.workload().isDisturbed() && luck.chance(0.5), false, true, 0),
+                        budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),
                 new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes));
     }

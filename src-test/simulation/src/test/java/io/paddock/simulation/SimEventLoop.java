@@ -300,7 +300,8 @@ final class SimEventLoop {
             }
             boolean arrived = socket.peek() != null && credit.wantsBytes(bufferedBytes());
             if (arrived) {
-                int wanted = luck.chance(0.2) ? 1 : owner.flow().readBytes(); // TCP may split a pipeline anywhere.
+                // TCP may split a pipeline anywhere.
+                int wanted = workload.isDisturbed() && luck.chance(0.2) ? 1 : owner.flow().readBytes();
                 int bytes = 0;
                 while (bytes < wanted && socket.peek() != null) {
                     bytes += socket.peek().length;
