@@ -87,6 +87,23 @@ class ClientScenarioTest {
     }
 
     @Test
+    void aStandaloneServerKeepsItsClientsWritesThroughCrashes() {
+        Stage alone = new Stage(1);
+        Simulation simulation = alone.simulation();
+        alone.peer(1).runStandalone();
+        simulation.clients(3, budgets(4, 2, 3), 0.1);
+        for (int i = 0; i < 4; i++) {
+            alone.boot(1);
+            alone.pass(1_500);
+            alone.peer(1).crash();
+        }
+        alone.boot(1);
+        alone.pass(500);
+        simulation.drainClients();
+        assertThat(simulation.world().workload().answers()).isPositive();
+    }
+
+    @Test
     void closeSessionWaitsForTheReadsBeforeIt() {
         start(ClientBudgets.AMPLE);
         ClientSession client = connect(follower, 0);

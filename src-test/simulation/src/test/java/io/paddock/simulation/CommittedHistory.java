@@ -70,7 +70,7 @@ final class CommittedHistory {
     }
 
     void onProposed(LoggedTxn txn) {
-        proposed.putIfAbsent(txn.zxid(), txn);
+        proposed.put(txn.zxid(), txn);
     }
 
     Write onSent(long sessionId, int xid, Write previous) {

@@ -55,6 +55,10 @@ final class GhostNode {
         return node;
     }
 
+    void forgetFollowing() {
+        following.clear();
+    }
+
     GhostNode ancestor(int wantedHeight) {
         GhostNode node = this;
         while (node.height > wantedHeight) {

@@ -24,6 +24,7 @@ final class Lives {
     /** Guarded by this, as all below. */
     private long runs;
 
+    private long ensembleRuns;
     private long answers;
     private long established;
     private long undecided;
@@ -62,6 +63,7 @@ final class Lives {
     }
 
     private synchronized void sum(Simulation simulation) {
+        ensembleRuns += simulation.peer(1).isStandalone() ? 0 : 1;
         answers += simulation.world().workload().answers();
         established += simulation.world().witness().establishedCount();
         undecided += simulation.undecided() ? 1 : 0;
@@ -75,8 +77,9 @@ final class Lives {
         return List.copyOf(failures);
     }
 
-    synchronized long runs() {
-        return runs;
+    /** Runs that were not of a standalone server. */
+    synchronized long ensembleRuns() {
+        return ensembleRuns;
     }
 
     /** Writes that were answered. */

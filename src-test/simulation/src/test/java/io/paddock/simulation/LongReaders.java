@@ -1,7 +1,9 @@
 package io.paddock.simulation;
 
+import io.paddock.server.replica.TreeLock;
+
 /** Clients of one peer that stay in its gate for a while, so that it goes on without applying what is committed. */
-final class LongReaders {
+final class LongReaders implements TreeLock {
 
     private static final double CHANCE = 0.05;
     private static final long STAY_MS_MAX = 40;
@@ -29,11 +31,18 @@ final class LongReaders {
         peer.afterwards(ms, () -> peer.deliver(() -> {}));
     }
 
-    /** Asked by a replica that could go on without them leaving. */
-    boolean areInside() {
+    /** The wait takes no simulated time. */
+    @Override
+    public void lockExclusive() {}
+
+    @Override
+    public boolean tryLockExclusive() {
         if (luck != null && agenda.nowMs() > untilMs && luck.chance(CHANCE)) {
             stay(luck.between(1, STAY_MS_MAX));
         }
-        return agenda.nowMs() < untilMs;
+        return agenda.nowMs() >= untilMs;
     }
+
+    @Override
+    public void unlockExclusive() {}
 }

@@ -172,6 +172,11 @@ final class SimClient {
             sessionRecorded = true;
             history.invoke(session.id(), new Call.EndSession(), now());
         }
+        if (luck.chance(0.002)) { // More than the read quota.
+            for (int i = 0; i < 300; i++) {
+                session.send(new Exists(Path.of("/q"), false));
+            }
+        }
         int requests = luck.chance(0.15) ? (int) luck.between(2, PIPELINE_MAX) : 1;
         for (int i = 0; i < requests; i++) {
             if (luck.chance(0.5)) {

@@ -11,6 +11,7 @@ import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.runtime.clients.SimTerm;
 import io.paddock.server.session.Admission;
@@ -95,7 +96,7 @@ final class SimClientPort {
         long number = ++terms;
         accepted = number;
         Applied tail = replica.tail();
-        SimTerm shared = new SimTerm(() -> accepted == number, tail, loops.size());
+        SimTerm shared = new SimTerm(() -> accepts(number), tail, loops.size());
         term = shared;
         spareRequests = new SharedPool(budgets.spareRequests());
         spareReplyBytes = new SharedPool(budgets.spareReplyBytes());
@@ -124,26 +125,23 @@ final class SimClientPort {
         return new ShardOptions(
                 SESSION_TIMEOUT_MS_MIN,
                 SESSION_TIMEOUT_MS_MAX,
-                ServingMode.ENSEMBLE,
+                peer.isStandalone() ? ServingMode.STANDALONE : ServingMode.ENSEMBLE,
                 /* localSessions= */ false,
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
                 Admission.OPEN,
-                new RequestThrottleOptions(
-                        budgets.throttle(), dropsStale, false, true, 0),
+                new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),
                 new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes));
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {
         from.onSubmitted(batch);
-        peer.afterwards(
-                0,
-                () -> peer.deliver(() -> {
-                    if (accepted == ofTerm) {
-                        batch.forEach(peer.process()::take);
-                    }
-                }));
+        peer.afterwards(0, () -> peer.post(new ReplicaInput.Requests(batch, ofTerm, 0)));
+    }
+
+    boolean accepts(long ofTerm) {
+        return accepted == ofTerm;
     }
 
     void onTransition(EnsembleRole from, EnsembleRole to, Applied tail) {

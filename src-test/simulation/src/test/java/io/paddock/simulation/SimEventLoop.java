@@ -301,7 +301,9 @@ final class SimEventLoop {
             boolean arrived = socket.peek() != null && credit.wantsBytes(bufferedBytes());
             if (arrived) {
                 // TCP may split a pipeline anywhere.
-                int wanted = workload.isDisturbed() && luck.chance(0.2) ? 1 : owner.flow().readBytes();
+                int wanted = workload.isDisturbed() && luck.chance(0.2)
+                        ? 1
+                        : owner.flow().readBytes();
                 int bytes = 0;
                 while (bytes < wanted && socket.peek() != null) {
                     bytes += socket.peek().length;

@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.BothEnsembles;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
@@ -24,8 +25,6 @@ import java.util.function.Supplier;
 
 /** One machine: a disk, a clock, and sometimes a process, which is the production code. */
 final class SimPeer implements Party {
-
-    private static final long TICK_MS = 20;
 
     private final long sid;
     private final SimWorld world;
@@ -49,6 +48,7 @@ final class SimPeer implements Party {
     private int life;
 
     private boolean countedOnLostDisk;
+    private boolean standalone;
     private boolean wiped;
     private boolean meetsStrangers;
     private long pausedUntilMs;
@@ -87,6 +87,15 @@ final class SimPeer implements Party {
     @Override
     public boolean listensForObservers() {
         return up && replicaRole() instanceof Following following && following.takesObservers();
+    }
+
+    /** From its next start on, this only server of its ensemble runs as a standalone server. */
+    void runStandalone() {
+        standalone = true;
+    }
+
+    boolean isStandalone() {
+        return standalone;
     }
 
     boolean serves() {
@@ -227,6 +236,9 @@ final class SimPeer implements Party {
         if (!wiped && state.lastZxid() != -1) {
             world.witness().recovered(this, state, found, ghosts.acked(), storage.cutsAhead() ? null : ghosts.logged());
         }
+        if (standalone) {
+            world.witness().forgetAfter(found);
+        }
         ghosts.found(found, state.lastZxid());
         storage.recovered(found);
         EpochFiles.Epochs epochs = storage.loadEpochs(state.lastZxid());
@@ -236,14 +248,7 @@ final class SimPeer implements Party {
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "
                 + epochs.current());
         process = new SimProcess(this, world, luck, storage, clock, ghosts, state, epochs);
-        tick(life);
-    }
-
-    private void tick(int ofLife) {
-        if (ofLife == life && up) {
-            awake(life, () -> process.step(replica()::onTick));
-            world.agenda().after((long) Math.max(1, TICK_MS / clock.rate()), () -> tick(ofLife));
-        }
+        process.tick();
     }
 
     long localMs() {
@@ -408,7 +413,11 @@ final class SimPeer implements Party {
 
     /** Steps the process, when it is awake. */
     void deliver(Runnable event) {
-        awake(life, () -> process.step(event));
+        post(new ReplicaInput.Event(event));
+    }
+
+    void post(ReplicaInput input) {
+        awake(life, () -> process.post(input));
     }
 
     @Override

@@ -13,8 +13,11 @@ import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaDriver;
+import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
+import io.paddock.server.replica.StepListener;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
@@ -45,7 +48,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,6 +64,8 @@ final class SimProcess implements PeerWorld {
     private static final Pattern IMPOSSIBLE =
             Pattern.compile("transaction .* came after .*|COMMIT of .* instead of .*|.* is unexpected .*");
 
+    private static final long TICK_INTERVAL_MS = 20;
+
     private final SimPeer peer;
     private final long sid;
     private final SimWorld world;
@@ -68,6 +75,10 @@ final class SimProcess implements PeerWorld {
     private final GhostLog ghosts;
     private final History history;
     private final Replica replica;
+    private final ReplicaDriver driver;
+    private final ArrayDeque<ReplicaInput> inputs = new ArrayDeque<>();
+    /** The histories that end with the proposals which the driver has not handed to the log yet. */
+    private final ArrayDeque<GhostNode> unlogged = new ArrayDeque<>();
     /** Null in a scenario with {@link Probe}s. */
     private final SimClientPort clientPort;
 
@@ -89,6 +100,8 @@ final class SimProcess implements PeerWorld {
     private long offeredEpoch;
 
     private boolean memoryRots;
+    /** A step is scheduled, and inputs gather until then. */
+    private boolean late;
 
     /** Transactions in the DIFFs that began in its log. */
     private long sentFromLog;
@@ -132,27 +145,39 @@ final class SimProcess implements PeerWorld {
                 standard.listEphemerals(),
                 standard.digest(),
                 standard.recordBytesMax());
-        this.replica = new Replica(
-                state.tree(),
-                new AccessRules(AuthOptions.DEFAULT),
-                prepare,
-                new ReplicaOptions(sid, (int) world.zabOptions().tickMs(), 5_000, 1_000_000, 0, true),
-                new Self(sid, members, world.zabOptions(), history)
-                        .with(world.variant().observers(), world.variant().oracle(sid)),
-                new FastElection(
-                        sid,
-                        ensemble,
-                        ensemble,
-                        EnsembleText.write(ensemble),
-                        world.electionOptions(),
-                        world.variant().oracle(sid)),
-                this,
-                ReplicaListener.NONE,
-                new Beginning(
-                        clock.localMs(),
-                        clock.wallMs(),
-                        Math.max(history.newestTimeMs(), state.tree().newestTimeMs()),
-                        new Random(luck.next())));
+        int tickMs = (int) world.zabOptions().tickMs();
+        AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
+        ReplicaOptions options = new ReplicaOptions(sid, tickMs, 5_000, 1_000_000, 0, true);
+        Beginning beginning = new Beginning(
+                clock.localMs(),
+                clock.wallMs(),
+                Math.max(history.newestTimeMs(), state.tree().newestTimeMs()),
+                new Random(luck.next()));
+        Host host = new Host();
+        this.driver = new ReplicaDriver(tickMs, TICK_INTERVAL_MS, peer.longReaders(), host, host);
+        this.replica = peer.isStandalone()
+                ? Replica.alone(state.tree(), acls, prepare, options, this::append, ReplicaListener.NONE, beginning)
+                : new Replica(
+                        state.tree(),
+                        acls,
+                        prepare,
+                        options,
+                        new Self(sid, members, world.zabOptions(), history)
+                                .with(
+                                        world.variant().observers(),
+                                        world.variant().oracle(sid)),
+                        new FastElection(
+                                sid,
+                                ensemble,
+                                ensemble,
+                                EnsembleText.write(ensemble),
+                                world.electionOptions(),
+                                world.variant().oracle(sid)),
+                        this,
+                        ReplicaListener.NONE,
+                        beginning);
+        driver.drive(replica);
+        leadsSinceMs = clock.localMs();
     }
 
     Replica replica() {
@@ -180,19 +205,42 @@ final class SimProcess implements PeerWorld {
         return replica.role() instanceof Restoring;
     }
 
-    /** Does one thing, and what follows of it. */
-    void step(Runnable event) {
-        replica.at(clock.localMs(), clock.wallMs());
+    /** Runs a step now, and again whenever a tick is due. */
+    void tick() {
+        runSteps();
+        if (peer.isUp()) {
+            peer.afterwards(Math.max(1, (long) ((driver.nextTickMs() - clock.localMs()) / clock.rate())), this::tick);
+        }
+    }
+
+    /** During faults the replica is sometimes late, so that one step takes several inputs. */
+    void post(ReplicaInput input) {
+        inputs.add(input);
+        if (late) {
+            return;
+        }
+        if (world.workload().isDisturbed() && luck.chance(0.1)) {
+            late = true;
+            peer.afterwards(luck.between(0, 2), () -> {
+                late = false;
+                runSteps();
+            });
+        } else {
+            runSteps();
+        }
+    }
+
+    private void runSteps() {
+        do {
+            step();
+        } while (peer.isUp() && !inputs.isEmpty());
+    }
+
+    private void step() {
         Applied before = replica.tail();
         boolean led = leads();
         try {
-            event.run();
-            if (peer.isUp()) {
-                replica.onStepEnd();
-            }
-            if (peer.isUp() && replica.hasNews()) {
-                applyUnlessRead();
-            }
+            driver.step(inputs::poll, clock.localMs(), clock.localMs(), clock.wallMs());
         } catch (LeftHistory left) {
             storage.distrust(left.zxid(), left.getMessage());
             peer.kill(left.getMessage());
@@ -212,11 +260,40 @@ final class SimProcess implements PeerWorld {
         }
     }
 
-    private void applyUnlessRead() {
-        if (!replica.mayApplyLater() || !peer.longReaders().areInside()) {
-            alone(replica::applyCommitted);
-        } else if (leads() || history.committed() <= leaderAcked) {
-            world.witness().commit(peer, world.witness().node(history.committed()));
+    private final class Host implements ReplicaDriver.Host, StepListener {
+        @Override
+        public void log(List<Proposal> proposals) {
+            proposals.forEach(proposal -> storage.append(proposal, unlogged.remove()));
+        }
+
+        @Override
+        public void wakeClientLoops() {
+            if (clientPort != null) {
+                clientPort.onApplied(replica.tail());
+            }
+        }
+
+        @Override
+        public boolean accepts(long term) {
+            return clientPort.accepts(term);
+        }
+
+        @Override
+        public void onTaken(ReplicaInput.Requests batch) {
+            for (Submission submission : batch.submissions()) {
+                if (submission instanceof Submission.Touched touched && accepts(batch.term())) {
+                    for (int i = 0; i < touched.sessionIds().size(); i++) {
+                        onTouched(touched.sessionIds().get(i), touched.heardMs().get(i));
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void onApplyDeferred() {
+            if (!peer.isStandalone() && (leads() || history.committed() <= leaderAcked)) {
+                world.witness().commit(peer, world.witness().node(history.committed()));
+            }
         }
     }
 
@@ -262,27 +339,13 @@ final class SimProcess implements PeerWorld {
         replica.onUnlinked(link, why);
     }
 
-    void take(Submission submission) {
-        if (submission instanceof Submission.Write write) {
-            replica.onWrite(write.request(), write.connection());
-        } else if (submission instanceof Submission.Touched touched) {
-            for (int i = 0; i < touched.sessionIds().size(); i++) {
-                touch(touched.sessionIds().get(i), touched.heardMs().get(i));
-            }
-        } else if (submission instanceof Submission.OpenSession open) {
-            replica.onOpenSession(open.connection(), open.timeoutMs());
-        } else if (submission instanceof Submission.ResumeSession resume) {
-            replica.onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
-        }
-    }
-
     /** A client says that it lives. */
     void touch(long sessionId) {
-        touch(sessionId, clock.localMs());
+        replica.onTouched(sessionId, clock.localMs());
+        onTouched(sessionId, clock.localMs());
     }
 
-    private void touch(long sessionId, long heardMs) {
-        replica.onTouched(sessionId, heardMs);
+    private void onTouched(long sessionId, long heardMs) {
         if (leads()) {
             touchedMs.merge(sessionId, heardMs, Math::max);
         }
@@ -386,13 +449,15 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void catchUp(long link) {
-        peer.afterwards(1, () -> step(() -> replica.onCaughtUp(link)));
+        peer.afterwards(1, () -> peer.deliver(() -> replica.onCaughtUp(link)));
     }
 
     @Override
     public void append(Proposal proposal) {
         TxnHeader header = proposal.txn().header();
-        if (leads() && Zxid.counter(proposal.zxid()) > world.zabOptions().counterMax()) {
+        if (leads()
+                && !peer.isStandalone()
+                && Zxid.counter(proposal.zxid()) > world.zabOptions().counterMax()) {
             throw new Broken(
                     "S1", peer + " gives away " + Zxid.toHex(proposal.zxid()) + " behind the end of its numbers");
         }
@@ -410,7 +475,8 @@ final class SimProcess implements PeerWorld {
         GhostNode node =
                 world.witness().appended(peer, ghosts.logged(), proposal.zxid(), header.timeMs(), proposal.payload());
         ghosts.appended(node);
-        storage.append(proposal, node);
+        unlogged.add(node);
+        driver.append(proposal);
     }
 
     @Override
@@ -432,6 +498,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void truncate(long zxid) {
+        driver.flushAppends();
         ghosts.cut(zxid);
         storage.truncate(zxid, ghosts.logged(), replica.tree().lastZxid() > zxid);
     }
@@ -442,6 +509,7 @@ final class SimProcess implements PeerWorld {
         if (next || replica.role() instanceof Establishing) {
             world.witness().begins(peer, currentEpoch);
         }
+        driver.flushAppends();
         storage.persistEpochs(acceptedEpoch, currentEpoch);
     }
 
@@ -453,6 +521,7 @@ final class SimProcess implements PeerWorld {
         SimSnapshot snapshot =
                 link == EnsembleEffects.NOTHING ? snapshot(new Tree(luck.next()).capture()) : received.remove(link);
         ghosts.replaced(snapshot.node(), zxid);
+        driver.flushAppends();
         storage.saveSnapshot(zxid, snapshot);
     }
 
@@ -507,6 +576,7 @@ final class SimProcess implements PeerWorld {
         touchedMs.clear();
         leadsSinceMs = clock.localMs();
         if (to instanceof Establishing && !(from instanceof Establishing) && luck.chance(peer.eagerSnapshot())) {
+            driver.flushAppends();
             storage.snapshot(replica.tree());
         }
         if (to instanceof Leading leading) {
@@ -524,10 +594,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void alone(Runnable change) {
-        change.run();
-        if (clientPort != null) {
-            clientPort.onApplied(replica.tail());
-        }
+        driver.runExclusive(change);
     }
 
     @Override

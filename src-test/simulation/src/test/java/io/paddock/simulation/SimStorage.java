@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.storage.io.DiskFile;
 import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
@@ -448,7 +449,7 @@ final class SimStorage {
             unforced = null;
             durable = node;
             world.witness().durableChanged();
-            tell(() -> peer.replica().onLogSynced(zxid));
+            peer.afterwards(0, () -> peer.post(new ReplicaInput.LogSynced(zxid)));
         }
     }
 

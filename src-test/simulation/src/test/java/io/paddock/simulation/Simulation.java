@@ -147,6 +147,9 @@ final class Simulation {
             return changing(seed, voters, Variant.of(more, false), change, choice, told);
         }
         Simulation simulation = new Simulation(seed, ensemble, Variant.of(more, Oracle.suits(ensemble)), told);
+        if (voters == 1 && observers == 0 && more.chance(0.8)) {
+            simulation.peer(1).runStandalone();
+        }
         simulation.faults(FaultPlan.of(choice.fork()));
         simulation.clients(choice);
         return simulation;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.testsupport.Seeds;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -24,7 +26,7 @@ class SimulationTest {
         }
         System.out.println(lives);
         assertThat(lives.failures()).isEmpty();
-        assertThat(lives.established()).isGreaterThanOrEqualTo(lives.runs());
+        assertThat(lives.established()).isGreaterThanOrEqualTo(lives.ensembleRuns());
         assertThat(lives.answers()).isPositive();
     }
 
@@ -34,6 +36,19 @@ class SimulationTest {
             assertThat(run(seed, Trace.Told.NOTHING).trace().fingerprint())
                     .isEqualTo(run(seed, Trace.Told.NOTHING).trace().fingerprint());
         }
+    }
+
+    /** A change to the clients or to the budgets must not quietly keep the seeds away from a path. */
+    @Test
+    void randomClientsReachEveryRarePath() {
+        Set<RarePath> missing = EnumSet.allOf(RarePath.class);
+        for (long seed = 1; seed <= 300 && !missing.isEmpty(); seed++) {
+            Simulation simulation = Simulation.of(seed, Trace.Told.NOTHING);
+            simulation.bootAll();
+            simulation.run(10_000);
+            missing.removeAll(simulation.world().workload().reached());
+        }
+        assertThat(missing).isEmpty();
     }
 
     /** In this run an observer is synchronized by a follower while a change of the members is under way. */

@@ -119,6 +119,14 @@ final class Witness {
         return numbered(peer, last, node);
     }
 
+    /** A standalone server has no epochs: after a restart it uses the zxids of lost transactions again. */
+    void forgetAfter(GhostNode recovered) {
+        recovered.forgetFollowing();
+        byZxid.tailMap(recovered.zxid, false).clear();
+        requests.tailMap(recovered.zxid, false).clear();
+        sessions.values().removeIf(zxid -> zxid > recovered.zxid);
+    }
+
     /** The id of a session is never given away again. */
     void opens(long sessionId, long zxid) {
         Long other = sessions.putIfAbsent(sessionId, zxid);
