@@ -181,6 +181,21 @@ class ClientScenarioTest {
     }
 
     @Test
+    void pingsAtAFollowerKeepASessionAlive() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0, 1_000);
+        for (int i = 0; i < 12 && !client.isExpired(); i++) {
+            if (client.socket() == null) {
+                client.connect(follower, 0);
+            }
+            client.send(new Ping());
+            stage.pass(250);
+        }
+        stage.simulation().requireLiveSessions(0, 0);
+        assertThat(client.isEstablished()).isTrue();
+    }
+
+    @Test
     void aConnectionIsPausedAtTheOutstandingLimitAndResumed() {
         start(budgets(2, 4, 0));
         ClientSession client = connect(follower, 0);
@@ -356,10 +371,14 @@ class ClientScenarioTest {
     }
 
     private ClientSession connect(SimPeer peer, int loop) {
+        return connect(peer, loop, 30_000);
+    }
+
+    private ClientSession connect(SimPeer peer, int loop, int timeoutMs) {
         SimWorld world = stage.simulation().world();
         int number = sessions.size();
         ClientSession session =
-                new ClientSession("client " + number, world, new Luck(number), 30_000, ClientSession.ANYBODY);
+                new ClientSession("client " + number, world, new Luck(number), timeoutMs, ClientSession.ANYBODY);
         sessions.add(session);
         session.connect(peer, loop);
         stage.await("a session at " + peer, session::isEstablished);

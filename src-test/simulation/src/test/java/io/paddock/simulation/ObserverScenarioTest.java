@@ -39,6 +39,30 @@ class ObserverScenarioTest {
         return stage.simulation().world().network();
     }
 
+    /** An observer master closes the connection of an observer that acknowledges a transaction. */
+    @Test
+    void anObserverAcknowledgesNoTransactionForAChange() {
+        Stage changing = Stage.of(Members.majority(3, 1), 1, Variant.OBSERVER_MASTERS);
+        changing.boot(1, 2, 3, 4);
+        SimPeer leading = changing.leaderOf(1, 2, 3, 4);
+        Probe admin = changing.session(leading);
+        changing.pass(100);
+        changing.peer(4).kill("to miss a transaction");
+        changing.done(admin.create("/a"));
+        for (long voter = 1; voter <= 3; voter++) {
+            changing.peer(voter).storage().hangUntil(changing.nowMs() + 700);
+        }
+        Probe.Request change = admin.send(
+                OpCode.RECONFIG,
+                new Reconfig(Members.line(5, false), null, null, -1),
+                List.of(new AuthId("super", "")));
+        changing.pass(20);
+        changing.boot(4);
+
+        changing.done(change);
+        changing.await("the observer serves", changing.peer(4)::serves);
+    }
+
     @Test
     void observersSpreadOverTheFollowersAndWriteThroughThem() {
         SimPeer leader = ensemble();

@@ -407,15 +407,19 @@ final class Simulation {
         }
         long healthyMs = agenda.nowMs();
         run(LONGEST_SILENCE_MS);
-        List<String> lost = world.workload().lostSessions(start, healthyMs);
-        if (!lost.isEmpty()) {
-            throw new Broken("L6", "sessions expire although their clients live: " + lost);
-        }
+        requireLiveSessions(start, healthyMs);
         lookAround();
         drainClients();
         judgeHistory();
         rest();
         trace.line(0, () -> "healthy after " + (agenda.nowMs() - start) + " ms");
+    }
+
+    void requireLiveSessions(long faultsEndedMs, long healthyMs) {
+        List<String> lost = world.workload().lostSessions(faultsEndedMs, healthyMs);
+        if (!lost.isEmpty()) {
+            throw new Broken("L6", "sessions expire although their clients live: " + lost);
+        }
     }
 
     /** The clients stop sending. They must get all responses (C10) and events (C7), and leave all budgets complete (C9). */

@@ -51,13 +51,6 @@ class SimulationTest {
         assertThat(missing).isEmpty();
     }
 
-    /** In this run an observer is synchronized by a follower while a change of the members is under way. */
-    @Test
-    void anObserverAcknowledgesNoTransactionForAChange() {
-        assertThat(run(1_100_000_145, Trace.Told.NOTHING).world().workload().answers())
-                .isPositive();
-    }
-
     /** A failure is lived once more, with its story. */
     static Simulation run(long seed, Trace.Told told) {
         Simulation simulation = Simulation.of(seed, told);

@@ -18,6 +18,9 @@ class WaitingScenarioTest {
     /** For all that is not stalled. */
     private static final long SOON_MS = 500;
 
+    /** Well below a tenth of tickTime, after which a replica waits for its readers. */
+    private static final long BRIEFLY_MS = 50;
+
     private final Stage stage = new Stage(3, 1, ZabOptions.of(2_000, 10, 5));
     private final SimPeer leader = boot();
     private final SimPeer follower = stage.peer(leader.sid() == 1 ? 2 : 1);
@@ -120,11 +123,11 @@ class WaitingScenarioTest {
         leader.longReaders().stay(STALL_MS);
 
         Probe.Request own = here.create("/a");
-        stage.pass(SOON_MS);
+        stage.pass(BRIEFLY_MS);
         stage.done(there.create("/a/b"));
         stage.done(there.sync());
         Probe.Request sync = here.sync();
-        stage.pass(SOON_MS);
+        stage.pass(BRIEFLY_MS);
 
         assertThat(own.answered() || sync.answered()).isFalse();
         stage.done(own);

@@ -328,8 +328,7 @@ final class Witness {
             if (candidate.isBlank() || committed.isPrefixOf(candidate.durable())) {
                 continue;
             }
-            boolean electable = deciding.isQuorum(
-                    other -> !parties.get(other).isBlank() && !isAhead(parties.get(other), candidate));
+            boolean electable = deciding.isQuorum(other -> mayVoteFor(parties.get(other), candidate));
             if (electable && deciding.isVoter(sid)) {
                 throw new Broken(
                         "S3",
@@ -337,6 +336,14 @@ final class Witness {
                                 + candidate.currentEpochOnDisk() + ", and lacks " + committed);
             }
         }
+    }
+
+    /** A server with a newer configuration sends that configuration to the candidate, instead of a vote under the old one. */
+    private boolean mayVoteFor(Party voter, Party candidate) {
+        boolean newerConfiguration = membersChange
+                && ((SimPeer) voter).ensemble().version()
+                        > ((SimPeer) candidate).proposed().version();
+        return !voter.isBlank() && !isAhead(voter, candidate) && !newerConfiguration;
     }
 
     private static boolean isAhead(Party one, Party other) {
