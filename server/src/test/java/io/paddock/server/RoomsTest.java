@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The drawing in docs/architecture.md as a test: who may use whom, and what the core may not touch. A failure names the
- * line that breaks an arrow. A new room, or a new arrow, is a line here and one in the drawing.
+ * Which package may use which, and what the deterministic core may not touch. A failure names the offending line.
  */
 class RoomsTest {
     private static final String SERVER = "io.paddock.server.";
@@ -404,6 +404,20 @@ class RoomsTest {
                 .dependOnClassesThat()
                 .resideInAPackage("java.util.concurrent.atomic")
                 .check(OURS);
+    }
+
+    /** The roles of zab are one sealed type, and replica is one state machine. */
+    @Test
+    void noOtherServerPackageHasMoreThanThirtyFiles() {
+        Map<String, Long> files = OURS.stream()
+                .filter(type -> type.isTopLevelClass() && type.getName().startsWith(SERVER))
+                .collect(Collectors.groupingBy(
+                        type -> type.getPackageName().substring(SERVER.length()), Collectors.counting()));
+        assertThat(files).containsKey("session").allSatisfy((name, count) -> {
+            if (!name.equals("zab") && !name.equals("replica")) {
+                assertThat(count).as(name).isLessThanOrEqualTo(30);
+            }
+        });
     }
 
     @Test

@@ -114,7 +114,7 @@ final class LimitReports implements LimitListener {
     @Override
     public void overtakenReadRefused() {
         longReplies.warn(
-                "Closed a connection: a znode grew while many reads of it were queued, and the responses would grow by more than 1/16 of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
+                "Closed a connection: a znode grew while many reads of it were queued, and the responses would grow beyond their share of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
     }
 
     @Override
