@@ -10,7 +10,8 @@ import java.util.List;
  *
  * @param zxid of its transaction
  * @param outcome null if the session has moved to another connection; the event loop then closes this connection without a response
- * @param readsBefore the results of the deferred reads that the replica looked up before it applied the write
+ * @param readsBefore the results of the deferred reads that the replica looked up before it applied the write; only the write's event loop
+ *     reads the list, and empties it
  */
 public record Answer(WriteRequest.Origin origin, long zxid, Outcome outcome, List<DeferredRead.Result> readsBefore) {
 

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param loop identifies the event loop: every loop sees all answers
  * @param request belongs to the event loop; the replica never looks into it
- * @param readsBefore the requests that this write has overtaken, in order
+ * @param readsBefore the requests that this write has overtaken, in order; the event loop empties the list when it reaches the answer
  */
 public record ClientWrite(
         WakeFilter loop, Object request, int frameBytes, List<DeferredRead> readsBefore, DeferredReadLookup lookup)

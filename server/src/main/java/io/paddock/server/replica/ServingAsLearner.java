@@ -36,8 +36,7 @@ final class ServingAsLearner implements Serving {
     private final EnsembleEffects effects;
     /**
      * By which connection or observer clients came back to their sessions. The leader knows only the server that a session is at: what an
-     * older connection of it still brings must not get there behind the return. The values are
-     * {@link SessionOwner#token}s.
+     * older connection of it still brings must not get there behind the return.
      */
     private final Map<Long, SessionOwner> owners = new HashMap<>();
 

@@ -32,7 +32,7 @@ final class SessionTable {
         /** If it has been given its whole timeout for a pause, and has not been heard since: from when that counts. */
         private long excusedFromMs = HEARD;
 
-        /** The {@link SessionOwner#token}; null until somebody takes it. */
+        /** Null until somebody takes it. */
         private SessionOwner owner;
 
         Session(long id, int timeoutMs) {

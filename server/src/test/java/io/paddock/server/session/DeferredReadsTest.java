@@ -24,6 +24,9 @@ import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.ClientWrite;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.ServingMode;
@@ -57,6 +60,26 @@ class DeferredReadsTest {
         for (int i = 0; i < 100; i++) {
             assertThat(data(frames.get(3 * i + 1))).isEqualTo("v" + i);
         }
+    }
+
+    /** Another event loop may keep the batch for seconds, and no limit counts the reads in it. */
+    @Test
+    void aBatchDoesNotKeepTheReadsThatAreAnswered() {
+        client.ok(Client.create("/a"));
+        client.send(setData("/a", "first"));
+        client.send(getData("/a"));
+        client.send(setData("/a", "second"));
+        client.endBurst();
+        bench.deliver();
+        Applied batch = bench.sync();
+        Answer overtaking = batch.answers().get(1);
+        assertThat(overtaking.readsBefore()).hasSize(1);
+
+        bench.publish();
+
+        assertThat(client.taken()).hasSize(3);
+        assertThat(overtaking.readsBefore()).isEmpty();
+        assertThat(((ClientWrite) overtaking.origin()).readsBefore()).isEmpty();
     }
 
     @Test

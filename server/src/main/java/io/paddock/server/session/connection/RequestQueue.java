@@ -8,6 +8,7 @@ import io.paddock.server.read.DeferredRead;
 import io.paddock.server.replica.Answer;
 import io.paddock.server.txn.Outcome;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -137,7 +138,7 @@ public final class RequestQueue {
         if (uncarried.isEmpty() || write.type() == OpCode.SYNC) { // A sync changes nothing that a read could see.
             return List.of();
         }
-        List<DeferredRead> overtaken = List.copyOf(uncarried);
+        List<DeferredRead> overtaken = new ArrayList<>(uncarried);
         uncarried.clear();
         return overtaken;
     }

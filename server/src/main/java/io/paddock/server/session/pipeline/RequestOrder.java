@@ -245,7 +245,7 @@ public final class RequestOrder {
         return origin != null && !origin.readsBefore().isEmpty();
     }
 
-    /** Responds to the deferred reads that the answer's write has overtaken. Call once for each answer that {@link #hasReadsBefore}. */
+    /** Responds to the deferred reads that the answer's write has overtaken. Afterwards {@link #hasReadsBefore} is false for it. */
     public void onReadsBefore(Answer answer) {
         ClientWrite origin = submissions.originOf(answer);
         Connection connection = requestOf(origin).connection();
@@ -261,6 +261,11 @@ public final class RequestOrder {
                 listener.overtakenReadRefused();
             }
             close.accept(connection); // The read has missed its place in the history.
+        }
+        // The batch stays in memory until the slowest loop has passed it, and no limit counts these reads any more.
+        overtaken.clear();
+        if (!answer.readsBefore().isEmpty()) {
+            answer.readsBefore().clear();
         }
     }
 

@@ -24,7 +24,7 @@ public final class StreamCursor {
     public interface Listener {
         void onSessionOpened(SessionOpened session);
 
-        /** Returns true if the answer belongs to a write of this shard that has overtaken reads. */
+        /** Returns true if the answer belongs to a write of this shard that has overtaken reads, until {@link #onReadsBefore} is called for it. */
         boolean hasReadsBefore(Answer answer);
 
         /** All events before the answer's transaction are sent, and none of that transaction. */
@@ -55,9 +55,6 @@ public final class StreamCursor {
 
     private int changesDone;
     private int answersDone;
-
-    /** The reads before the next answer are delivered. */
-    private boolean readsDone;
 
     private boolean behind;
     private long behindSinceMs;
@@ -139,19 +136,17 @@ public final class StreamCursor {
         List<Answer> answers = batch.answers();
         while (answersDone < answers.size()) {
             Answer answer = answers.get(answersDone);
-            if (!readsDone && listener.hasReadsBefore(answer)) {
+            if (listener.hasReadsBefore(answer)) {
                 if (!tryFireUpTo(answer.zxid() - 1)) {
                     return false;
                 }
                 skipChangesBefore(answer.zxid());
                 listener.onReadsBefore(answer);
-                readsDone = true;
             }
             if (!tryFireUpTo(answer.zxid())) {
                 return false;
             }
             answersDone++;
-            readsDone = false;
             listener.onAnswer(answer);
         }
         return tryFireUpTo(Long.MAX_VALUE);
