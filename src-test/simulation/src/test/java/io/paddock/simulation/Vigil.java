@@ -31,6 +31,9 @@ final class Vigil {
 
     /** To be asked now and then. */
     void look() {
+        if (peer.isStandalone()) {
+            return; // No other server could take over, so it waits for its disk.
+        }
         long now = world.agenda().nowMs();
         if (!peer.serves() || peer.pauses() || peer.replicaRole() != role) {
             role = peer.isUp() ? peer.replicaRole() : null;
