@@ -27,7 +27,7 @@ public final class History {
 
     private final RecentTxns recent;
     private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
-    /** Of their payloads, as far as they have any: a server that is alone encodes late. */
+    /** Of their payloads. */
     private long outstandingBytes;
     /** Committed, and not in the tree yet: that changes at the end of a step only, this or a later one. */
     private final ArrayDeque<Proposal> unapplied = new ArrayDeque<>();

@@ -67,7 +67,7 @@ final class LeaderSilence {
         lookedMs = nowMs;
     }
 
-    /** A silence that every leader has between its PINGs, so that it need not be watched. */
+    /** The silence that every leader has between its PINGs. Up to this total, a pause of this server counts as silence. */
     private long usualMs() {
         return Math.min(options.pingMs() + options.pingMs() / 4, options.silenceMs() / 4);
     }

@@ -34,7 +34,7 @@ public record ZabOptions(
 
     private static final long PING_MS_MAX = 200;
 
-    /** Beyond its rest until the next PING a leader is not late for a tick, unless it stands still itself. */
+    /** If two ticks are further apart than a PING interval plus this, the leader itself has paused. */
     private static final long LATE_MS_MAX = 100;
 
     /** Sums of such limits are limits, too. */

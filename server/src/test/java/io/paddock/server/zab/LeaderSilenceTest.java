@@ -47,7 +47,7 @@ class LeaderSilenceTest {
         nowMs += 30_000; // It did not run.
         look();
         assertThat(world.take()).isEmpty();
-        pass(730); // It cannot tell the first 250 ms from a rest.
+        pass(730); // The first 250 ms of the pause count as silence.
         assertThat(left).isNull();
         pass(40);
         assertThat(left).isNotNull();
