@@ -3,8 +3,6 @@ package io.paddock.server.replica;
 /** Observes the phases of a {@link ReplicaDriver}'s step, for metrics. Must not block or change the replica. */
 public interface StepListener {
 
-    StepListener NONE = new StepListener() {};
-
     /** The driver took this batch from its inputs. */
     default void onTaken(ReplicaInput.Requests batch) {}
 

@@ -309,17 +309,12 @@ public final class Tree {
 
     /** The data may be null. */
     public void setData(int n, byte[] data, int version, long zxid, long timeMs) {
-        setData(n, path(n), data, version, zxid, timeMs);
+        setDataFrom(n, path(n), Slice.of(data), version, zxid, timeMs);
     }
 
-    /** The same, where the path of that znode is at hand. */
-    public void setData(int n, Path path, byte[] data, int version, long zxid, long timeMs) {
-        setDataFrom(n, path, Slice.of(data), version, zxid, timeMs);
-    }
-
-    /** The same, with data that is part of an array. */
+    /** The same, where the path is known and the data is part of an array. */
     public void setDataFrom(int n, Path path, Slice data, int version, long zxid, long timeMs) {
-        writer.setData(n, path, data, writer.digestOfSet(n, path, data, version, zxid, timeMs), version, zxid, timeMs);
+        writer.setData(n, path, data, version, zxid, timeMs);
     }
 
     /** The list as in {@link #create}. */

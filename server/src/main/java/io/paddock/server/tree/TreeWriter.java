@@ -141,7 +141,8 @@ final class TreeWriter {
         raisePzxid(parent, zxid);
     }
 
-    void setData(int n, Path path, Slice data, int nodeDigest, int version, long zxid, long timeMs) {
+    void setData(int n, Path path, Slice data, int version, long zxid, long timeMs) {
+        int nodeDigest = digestOfSet(n, path, data, version, zxid, timeMs);
         byte[] packed = znodes.packed(n);
         int oldLength = Znode.dataLength(packed);
         if (!znodes.mayOverwrite(n) || !Znode.tryOverwrite(packed, data, version, zxid, timeMs)) {
@@ -158,7 +159,7 @@ final class TreeWriter {
     }
 
     /** The digest that such a {@link #setData} gives a znode. */
-    int digestOfSet(int n, Path path, Slice data, int version, long zxid, long timeMs) {
+    private int digestOfSet(int n, Path path, Slice data, int version, long zxid, long timeMs) {
         byte[] packed = znodes.packed(n);
         if (Znode.isLeftOut(packed)) {
             return 0;

@@ -2,7 +2,6 @@ package io.paddock.server.txn;
 
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import java.util.Arrays;
 
 /**
  * A transaction as log records, proposals and DIFF packets carry it: header, body, and perhaps the digest of the tree
@@ -26,11 +25,6 @@ public record LoggedTxn(TxnHeader header, Txn txn, TxnDigest digest) {
         Txn txn = TxnReader.read(header.type(), payload, in);
         TxnDigest digest = in.remaining() == TxnDigest.BYTES ? TxnDigest.read(in) : null;
         return new LoggedTxn(header, txn, digest);
-    }
-
-    /** The same for a range, of which nothing is kept. */
-    public static LoggedTxn decode(byte[] bytes, int from, int to) {
-        return decode(Arrays.copyOfRange(bytes, from, to));
     }
 
     public byte[] encode() {

@@ -23,11 +23,7 @@ public record LearnerInfo(long sid, int protocolVersion, long configVersion, boo
 
     /** A learner of another make. */
     public LearnerInfo(long sid, int protocolVersion, long configVersion) {
-        this(sid, protocolVersion, configVersion, false);
-    }
-
-    public LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours) {
-        this(sid, protocolVersion, configVersion, ours, UNTOLD);
+        this(sid, protocolVersion, configVersion, false, UNTOLD);
     }
 
     /** Throws {@link io.paddock.common.wire.MalformedRecord}, also for the short forms of releases before 3.4. */

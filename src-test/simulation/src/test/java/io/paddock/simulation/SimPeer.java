@@ -224,7 +224,8 @@ final class SimPeer implements Party {
                 world.recentBytesMost(),
                 RecoveryOptions.RECORD_BYTES_MAX,
                 luck.next(),
-                SnapshotOptions.DEFAULTS);
+                SnapshotOptions.DEFAULTS,
+                false);
         RecoveredState state = storage.recover(options);
         if (state.lastZxid() == -1 && !wiped) {
             // Perhaps only what nobody acknowledged is missing, but who can tell (hazard H42).

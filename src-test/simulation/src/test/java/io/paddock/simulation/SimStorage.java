@@ -341,7 +341,7 @@ final class SimStorage {
             cutting = false;
             force();
             log.close();
-            boolean done = new HistoryFiles(disk, DIRECTORY, DIRECTORY).truncate(zxid);
+            boolean done = new HistoryFiles(disk, DIRECTORY, DIRECTORY, false).truncate(zxid);
             cutsAhead--;
             if (!done) {
                 openLog(log.lastZxid());
@@ -391,7 +391,8 @@ final class SimStorage {
                             RecoveryOptions.RECORD_BYTES_MAX)
                     .tree();
             try (TreeCapture capture = tree.capture()) {
-                new HistoryFiles(disk, DIRECTORY, DIRECTORY).replace(capture, SnapshotOptions.DEFAULTS, () -> {});
+                new HistoryFiles(disk, DIRECTORY, DIRECTORY, false)
+                        .replace(capture, null, SnapshotOptions.DEFAULTS, () -> {});
             }
             cutsAhead--;
             openLog(zxid);
@@ -433,7 +434,8 @@ final class SimStorage {
                 world.recentBytesMost(),
                 RecoveryOptions.RECORD_BYTES_MAX,
                 luck.next(),
-                SnapshotOptions.DEFAULTS);
+                SnapshotOptions.DEFAULTS,
+                false);
         return new Recovery(disk, DIRECTORY, DIRECTORY, options).run().tree();
     }
 

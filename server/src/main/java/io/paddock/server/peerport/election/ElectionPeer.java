@@ -91,10 +91,6 @@ final class ElectionPeer {
         return sid;
     }
 
-    boolean connected() {
-        return connection != null;
-    }
-
     /** Whether it has spoken from that address a moment ago, on a connection that still stands. */
     boolean isHeardAt(InetAddress address) {
         return connection != null

@@ -207,13 +207,9 @@ public final class HistoryKeeper {
     /**
      * Puts that tree in the place of everything. To be called by its owner.
      *
+     * @param draft the file that {@link #intake} may have written for this tree
      * @param moved called now and then while it is written
      */
-    public void replace(Tree received, Runnable moved, long zxid, Runnable answer) {
-        replace(received, ReceivedSnapshot.NO_DRAFT, moved, zxid, answer);
-    }
-
-    /** The same, where {@link #intake} may have left a draft of its file. */
     public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
         logThread.runLater(log -> {

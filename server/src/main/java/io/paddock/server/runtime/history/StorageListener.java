@@ -4,7 +4,6 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.recovery.DirectoryLock;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,7 @@ final class StorageListener implements TxnLogListener {
 
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
-    public void slowForce(Path file, long tookMs, long fileBytes) {
+    public void slowForce(long tookMs, long fileBytes) {
         slowForces = slowForces + 1;
         LOG.warn(
                 "fsync-ing the write ahead log in {} took {}ms which will adversely effect operation latency."

@@ -113,7 +113,7 @@ public final class TxnLog implements Closeable {
         unforcedRecords = 0;
         long tookMs = tookNanos / 1_000_000;
         if (tookMs > options.slowForceMs()) {
-            listener.slowForce(path, tookMs, writer.fileBytes());
+            listener.slowForce(tookMs, writer.fileBytes());
         }
         if (options.forceSync() && writer.writtenBytes() - markedBytes >= ForcedMark.STRIDE_BYTES) {
             markedBytes = writer.writtenBytes();

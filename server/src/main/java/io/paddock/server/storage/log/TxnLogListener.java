@@ -1,7 +1,5 @@
 package io.paddock.server.storage.log;
 
-import java.nio.file.Path;
-
 /** Hears what the transaction log does, on the thread that owns it. */
 public interface TxnLogListener {
 
@@ -14,5 +12,5 @@ public interface TxnLogListener {
     default void forced(long records, long tookNanos) {}
 
     /** A force took longer than the threshold. */
-    default void slowForce(Path file, long tookMs, long fileBytes) {}
+    default void slowForce(long tookMs, long fileBytes) {}
 }

@@ -21,13 +21,8 @@ public record TxnLogOptions(
 
     public static final TxnLogOptions DEFAULTS = new TxnLogOptions(64L << 20, true, 1000, -1);
 
+    /** Allows direct I/O, however slow the disk is. */
     public TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
-        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true);
-    }
-
-    /** However slow the disk is. */
-    public TxnLogOptions(
-            long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes, boolean uncached) {
-        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, uncached, Long.MAX_VALUE);
+        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true, Long.MAX_VALUE);
     }
 }

@@ -38,11 +38,6 @@ public final class HistoryFiles {
     private final Path logDirectory;
     private final boolean keepReplaced;
 
-    /** What is replaced is removed. */
-    public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory) {
-        this(disk, snapDirectory, logDirectory, false);
-    }
-
     /** @param keepReplaced {@link #replace} moves the former files into a folder beside them, instead of removing them */
     public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory, boolean keepReplaced) {
         this.disk = disk;
@@ -96,13 +91,9 @@ public final class HistoryFiles {
      * log can go on behind the snapshot with transactions that the leader never had (hazard H7). A snapshot of the same name
      * is there until the new one is whole and takes its place; one that is packed in another way goes with the newer ones.
      *
+     * @param draft a file that already holds this tree and saves writing it; may be null
      * @param moved called now and then while the snapshot is written
      */
-    public void replace(TreeCapture received, SnapshotOptions options, Runnable moved) throws IOException {
-        replace(received, null, options, moved);
-    }
-
-    /** The same, without writing if the draft of that tree is there. It may be null. */
     public void replace(TreeCapture received, Path draft, SnapshotOptions options, Runnable moved) throws IOException {
         SnapshotWriter writer = new SnapshotWriter(disk, snapDirectory, options);
         Path adopted = draft == null ? null : writer.tryAdopt(draft, received.zxid());

@@ -31,44 +31,9 @@ public record RecoveryOptions(
     /** What servers of release 3.9 read at most, unless told otherwise. */
     public static final long RECORD_BYTES_MAX = 2_097_150;
 
-    /** More than a server with the usual heap should keep for others. */
-    public static final long COMMIT_LOG_BYTES_MOST = 64L << 20;
-
-    /** That refuse a snapshot which has lost lists. */
-    public RecoveryOptions(
-            boolean trustEmptySnapshot,
-            boolean createEmpty,
-            boolean compareDigests,
-            boolean removeDeadEphemerals,
-            int commitLogCount,
-            long commitLogBytesMost,
-            long recordBytesMax,
-            long hashSeed,
-            SnapshotOptions snapshots) {
-        this(
-                trustEmptySnapshot,
-                createEmpty,
-                compareDigests,
-                removeDeadEphemerals,
-                commitLogCount,
-                commitLogBytesMost,
-                recordBytesMax,
-                hashSeed,
-                snapshots,
-                false);
-    }
-
     /** The defaults of a standalone server. */
     public static RecoveryOptions defaults(long hashSeed) {
         return new RecoveryOptions(
-                false,
-                true,
-                true,
-                true,
-                500,
-                COMMIT_LOG_BYTES_MOST,
-                RECORD_BYTES_MAX,
-                hashSeed,
-                SnapshotOptions.DEFAULTS);
+                false, true, true, true, 500, 64L << 20, RECORD_BYTES_MAX, hashSeed, SnapshotOptions.DEFAULTS, false);
     }
 }

@@ -54,12 +54,11 @@ public enum Compression {
         };
     }
 
-    /** Closing the stream writes what is left and closes the file. */
-    OutputStream packing(OutputStream file) throws IOException {
-        return packing(file, () -> false);
-    }
-
-    /** @param hurries whether what is written now is to be out soon rather than small */
+    /**
+     * Closing the stream writes what is left and closes the file.
+     *
+     * @param hurries whether what is written now is to be out soon rather than small
+     */
     OutputStream packing(OutputStream file, BooleanSupplier hurries) throws IOException {
         return switch (this) {
             case NONE -> file;

@@ -41,6 +41,7 @@ class LogThreadTest {
     private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
 
     private final Metrics metrics = new Metrics();
+    private SnapshotSchedule schedule;
 
     private LogThread thread(int snapCount) {
         return thread(snapCount, TxnLogListener.NONE);
@@ -49,8 +50,7 @@ class LogThreadTest {
     private LogThread thread(int snapCount, TxnLogListener listener) {
         disk.createDirectories(LOGS);
         TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(4096, true, 1000, -1), listener);
-        SnapshotSchedule schedule =
-                new SnapshotSchedule(snapCount, 0, 1, new Random(1), () -> snapshots.incrementAndGet() > 0);
+        schedule = new SnapshotSchedule(snapCount, 0, 1, new Random(1), () -> snapshots.incrementAndGet() > 0);
         schedule.onAgreed();
         return new LogThread(
                 log, schedule, 1000, synced::add, (name, cause) -> fatal.complete(cause), metrics.newCounters());
@@ -99,43 +99,38 @@ class LogThreadTest {
     }
 
     @Test
-    void manyRecordsShareAForce() throws Exception {
+    void aTaskRunsAfterEarlierBatchesAreReportedAndBeforeLaterOnes() throws Exception {
         LogThread thread = thread(Integer.MAX_VALUE);
-        for (long zxid = 1; zxid <= 500; zxid++) {
+        thread.limitBatches(3);
+        for (long zxid = 1; zxid <= 7; zxid++) {
             thread.append(proposals(zxid, zxid));
         }
+        thread.runLater(log -> {
+            synced.add(-log.forcedZxid());
+            return log;
+        });
+        thread.append(proposals(8, 8));
         thread.start();
-        reportsUpTo(500);
+
+        assertThat(reportsUpTo(8)).containsExactly(3L, 6L, 7L, -7L, 8L);
         thread.stop();
-        assertThat(disk.forces()).isLessThan(20);
     }
 
     @Test
-    void aCrowdOfLongRecordsIsReportedInParts() throws Exception {
-        LogThread thread = thread(Integer.MAX_VALUE);
-        byte[] data = new byte[256 << 10];
-        for (long zxid = 1; zxid <= 10; zxid++) {
-            Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, data, 1);
+    void largeRecordsFillBatchesAndSwitchSnapshotsToDirectIo() throws Exception {
+        LogThread thread = thread(20);
+        Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, new byte[256 << 10], 1);
+        for (long zxid = 1; zxid <= 30; zxid++) {
             thread.append(List.of(
                     Proposal.of(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
         }
         thread.start();
-        assertThat(reportsUpTo(10)).startsWith(4L);
+        assertThat(reportsUpTo(30)).startsWith(4L);
         thread.stop();
-        assertThat(onDisk()).hasSize(10);
-    }
 
-    @Test
-    void aBacklogShowsProgressHoweverSlowTheDiskIs() throws Exception {
-        LogThread thread = thread(Integer.MAX_VALUE);
-        Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, new byte[16 << 20], 1);
-        for (long zxid = 1; zxid <= 4; zxid++) {
-            thread.append(List.of(
-                    Proposal.of(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, set.type()), set, null), null)));
-        }
-        thread.start();
-        assertThat(reportsUpTo(4)).hasSizeGreaterThan(2);
-        thread.stop();
+        assertThat(schedule.logIsUncached()).isTrue();
+        disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
+        assertThat(onDisk()).hasSize(30);
     }
 
     @Test

@@ -2,23 +2,22 @@ package io.paddock.server.runtime.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.PeerPort;
-import io.paddock.server.peerport.transport.PeerEvents;
+import io.paddock.server.peerport.Told;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.peerport.transport.PeerPortOptions;
 import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
-import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.zab.QuorumPacket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +45,7 @@ class DrivenReplicaThreadTest {
         port = new PeerPort(
                 new PeerPortOptions(SID, ensemble, 2_000, 10, 5, 0, false, false, 2 << 20, 0, 3, 64 << 20, 0, 0, null),
                 loop,
-                new Deaf(),
+                new Told(),
                 null,
                 wire -> {});
         rig.replicaThread.prepare();
@@ -159,6 +158,8 @@ class DrivenReplicaThreadTest {
             while (!rig.replicaThread.ask(Replica::hasNews).get()) {
                 expectServed();
             }
+            // This query runs after the step that took the commit has deferred it.
+            assertThat(rig.replicaThread.ask(Replica::hasNews).get()).isTrue();
             expectServed();
             assertThat(rig.tree.sessions()).hasSize(1);
         } finally {
@@ -168,6 +169,9 @@ class DrivenReplicaThreadTest {
         applied.acquire();
         assertThat(rig.tree.sessions()).hasSize(2);
         rig.stop();
+        Map<String, Number> metrics = new HashMap<>();
+        rig.metrics.forEach(metrics::put);
+        assertThat(metrics.get("cnt_apply_deferred_time_ms").longValue()).isPositive();
     }
 
     /** Who greets as a server that cannot be gets its connection closed, by the loop. */
@@ -183,26 +187,5 @@ class DrivenReplicaThreadTest {
         try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return probe.getLocalPort();
         }
-    }
-
-    /** It is told nothing here. */
-    private static final class Deaf implements PeerEvents {
-        @Override
-        public void onNotification(long from, Notification notification) {}
-
-        @Override
-        public void onReachable(long sid, boolean reachable) {}
-
-        @Override
-        public void onLinked(long link, long dialled) {}
-
-        @Override
-        public void onDialFailed() {}
-
-        @Override
-        public void onUnlinked(long link, String why) {}
-
-        @Override
-        public void onPacket(long link, QuorumPacket packet, ReceivedSnapshot snapshot) {}
     }
 }

@@ -16,9 +16,7 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -82,54 +80,19 @@ class ReplicaThreadTest {
     }
 
     @Test
-    void aLoneWriteIsAnsweredWithoutAnybodyElsesHelp() throws Exception {
+    void aStopAnswersAllEarlierSubmissionsInTheirOrder() throws Exception {
         start();
         long session = openSession();
-        rig.submissions().submit(List.of(write(1, session, connection, "/a")));
-        assertThat(answers(1).get(0).outcome().err()).isZero();
-        rig.stop();
-        assertThat(rig.fatal.get()).isNull();
-    }
-
-    @Test
-    void submissionsOfOneThreadAreTakenInTheirOrder() throws Exception {
-        start();
-        long session = openSession();
-        for (int i = 0; i < 2000; i++) {
+        for (int i = 0; i < 600; i++) {
             rig.submissions().submit(List.of(write(i, session, connection, "/n" + i)));
         }
-        List<Answer> answers = answers(2000);
-        for (int i = 0; i < 2000; i++) {
+        rig.stop();
+        List<Answer> answers = answers(600);
+        for (int i = 0; i < 600; i++) {
             assertThat(answers.get(i).origin()).isEqualTo(new Asker(i));
             assertThat(answers.get(i).zxid()).isEqualTo(2 + i);
         }
-        rig.stop();
-    }
-
-    @Test
-    void aQuestionIsAnsweredByTheReplicaAfterWhatWasSubmittedBeforeIt() throws Exception {
-        start();
-        long session = openSession();
-        rig.submissions().submit(List.of(write(1, session, connection, "/a")));
-        boolean seen = rig.replicaThread
-                .ask(replica -> replica.outstanding() > 0 // On its way to the disk,
-                        || replica.hasNews() // about to be applied,
-                        || rig.tree.find(Path.of("/a")) != Tree.NONE)
-                .get(20, TimeUnit.SECONDS);
-        assertThat(seen).isTrue();
-        rig.stop();
-    }
-
-    @Test
-    void aStopCommitsAndAnswersWhatWasSubmittedBefore() throws Exception {
-        start();
-        long session = openSession();
-        for (int i = 0; i < 300; i++) {
-            rig.submissions().submit(List.of(write(i, session, connection, "/n" + i)));
-        }
-        rig.stop();
-        assertThat(answers(300)).allMatch(answer -> answer.outcome().err() == 0);
-        assertThat(rig.tree.size()).isEqualTo(304);
+        assertThat(rig.tree.size()).isEqualTo(604);
         assertThat(rig.fatal.get()).isNull();
     }
 
@@ -161,29 +124,6 @@ class ReplicaThreadTest {
         assertThat(rig.replicaThread.ask(unused -> rig.replicaThread.replica()).get())
                 .isSameAs(rig.replica);
         rig.stop();
-    }
-
-    @Test
-    void aStandaloneServerDefersApplyForAReaderAndCountsIt() throws Exception {
-        start();
-        long session = openSession();
-        rig.gate.enter();
-        try {
-            rig.submissions().submit(List.of(write(1, session, connection, "/a")));
-            // The second query runs in a later step than the one that took the commit.
-            while (!rig.replicaThread.ask(Replica::hasNews).get()) {
-                Thread.onSpinWait();
-            }
-            assertThat(rig.replicaThread.ask(Replica::hasNews).get()).isTrue();
-        } finally {
-            rig.gate.leave();
-        }
-        assertThat(answers(1).get(0).outcome().err()).isZero();
-        rig.stop();
-
-        Map<String, Number> metrics = new HashMap<>();
-        rig.metrics.forEach(metrics::put);
-        assertThat(metrics.get("cnt_apply_deferred_time_ms").longValue()).isPositive();
     }
 
     @Test

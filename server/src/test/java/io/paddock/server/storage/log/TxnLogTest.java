@@ -202,7 +202,7 @@ class TxnLogTest {
         List<Long> slow = new ArrayList<>();
         TxnLogListener listener = new TxnLogListener() {
             @Override
-            public void slowForce(Path file, long tookMs, long fileBytes) {
+            public void slowForce(long tookMs, long fileBytes) {
                 slow.add(tookMs);
             }
         };

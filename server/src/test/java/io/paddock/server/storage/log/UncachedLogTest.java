@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A log of large batches, which go past the cache. */
 class UncachedLogTest {
-    private static final TxnLogOptions CACHED = new TxnLogOptions(64L << 20, true, 1000, -1, false);
+    private static final TxnLogOptions CACHED = new TxnLogOptions(64L << 20, true, 1000, -1, false, Long.MAX_VALUE);
 
     private final SimDisk disk = Records.disk();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class HistoryFilesTest {
 
     private final SimDisk disk = Records.disk();
-    private final HistoryFiles files = new HistoryFiles(disk, Records.LOGS, Records.LOGS);
+    private final HistoryFiles files = new HistoryFiles(disk, Records.LOGS, Records.LOGS, false);
 
     @Test
     void aCutRemovesLaterFilesTheRestOfItsOwnAndSnapshotsBeyondIt() throws Exception {
@@ -84,7 +84,7 @@ class HistoryFilesTest {
         Tree received = new Tree(1);
         received.lastZxid(2);
         try (TreeCapture capture = received.capture()) {
-            files.replace(capture, SnapshotOptions.DEFAULTS, () -> {});
+            files.replace(capture, null, SnapshotOptions.DEFAULTS, () -> {});
         }
         disk.crash(Loss.NOTHING_SURVIVES);
         assertThat(disk.list(Records.LOGS)).containsExactly("snapshot.0", "snapshot.2");
@@ -99,7 +99,7 @@ class HistoryFilesTest {
         received.lastZxid(2);
         HistoryFiles keeping = new HistoryFiles(disk, Records.LOGS, Records.LOGS, true);
         try (TreeCapture capture = received.capture()) {
-            keeping.replace(capture, SnapshotOptions.DEFAULTS, () -> {});
+            keeping.replace(capture, null, SnapshotOptions.DEFAULTS, () -> {});
         }
         disk.crash(Loss.NOTHING_SURVIVES);
         assertThat(disk.list(Records.LOGS)).containsExactly("replaced-1", "replaced-2", "snapshot.0", "snapshot.2");
@@ -119,6 +119,7 @@ class HistoryFilesTest {
         try (TreeCapture capture = received.capture()) {
             files.replace(
                     capture,
+                    null,
                     SnapshotOptions.DEFAULTS,
                     () -> there.add(disk.exists(Records.LOGS.resolve("snapshot.3"))));
         }

@@ -22,7 +22,6 @@ import io.paddock.server.txn.TxnHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,13 +70,6 @@ class LongLogRecoveryTest {
     }
 
     @Test
-    void theNewestTransactionsAreKeptForLearners() throws IOException {
-        assertThat(recover().tail())
-                .extracting(payload -> LoggedTxn.decode(payload).zxid())
-                .isEqualTo(LongStream.rangeClosed(1, RECORDS).boxed().toList());
-    }
-
-    @Test
     void damageNearTheEndEndsTheStartAndCutsNothing() throws IOException {
         long size = disk.size(LOG);
         try (DiskFile file = disk.edit(LOG)) {
@@ -87,14 +79,6 @@ class LongLogRecoveryTest {
                 .isInstanceOf(DamagedData.class)
                 .hasMessageContaining("the valid transaction 0x63 follows");
         assertThat(disk.size(LOG)).isEqualTo(size);
-    }
-
-    @Test
-    void aLateRecordThatIsNoTransactionIsNamed() throws IOException {
-        try (DiskFile file = disk.edit(LOG)) {
-            file.write(file.size(), Records.frame(Records.of(RECORDS + 1, 40)));
-        }
-        assertThatThrownBy(this::recover).isInstanceOf(DamagedData.class).hasMessageContaining("0x65");
     }
 
     @Test

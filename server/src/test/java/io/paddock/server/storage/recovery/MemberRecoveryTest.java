@@ -119,8 +119,8 @@ class MemberRecoveryTest {
 
     @Test
     void aMemberThatBeginsWithoutDataIsMarkedUntilItHasEverything() throws Exception {
-        RecoveryOptions options =
-                new RecoveryOptions(false, false, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions options = new RecoveryOptions(
+                false, false, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         RecoveredState state = new MemberRecovery(disk, Records.LOGS, Records.LOGS, options, true, true).run();
         assertThat(state.lastZxid()).isEqualTo(-1);
         assertThat(quarantine.reason()).isNotNull();
@@ -195,8 +195,8 @@ class MemberRecoveryTest {
     }
 
     private RecoveredState run(boolean othersRestore, boolean digests) throws IOException {
-        RecoveryOptions options =
-                new RecoveryOptions(false, true, digests, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions options = new RecoveryOptions(
+                false, true, digests, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         return new MemberRecovery(disk, Records.LOGS, Records.LOGS, options, othersRestore, true).run();
     }
 

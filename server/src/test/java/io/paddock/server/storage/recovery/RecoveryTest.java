@@ -60,8 +60,8 @@ class RecoveryTest {
 
     @Test
     void anEmptyDirectoryMayBeALossIfTheOperatorSaysSo() throws IOException {
-        RecoveryOptions careful =
-                new RecoveryOptions(false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions careful = new RecoveryOptions(
+                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         RecoveredState state = new Recovery(disk, FILES, FILES, careful).run();
         assertThat(state.lastZxid()).isEqualTo(-1);
         assertThat(disk.list(FILES)).isEmpty();
@@ -77,8 +77,8 @@ class RecoveryTest {
         java.nio.file.Path logs = java.nio.file.Path.of("/logs/version-2");
         disk.createDirectories(logs);
         java.nio.file.Path second = logs.resolveSibling("initialize");
-        RecoveryOptions careful =
-                new RecoveryOptions(false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions careful = new RecoveryOptions(
+                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         for (java.nio.file.Path marker : List.of(MARKER, second)) {
             disk.create(marker).close();
             assertThat(new Recovery(disk, FILES, logs, careful).run().lastZxid())
@@ -124,13 +124,13 @@ class RecoveryTest {
         server.log.close();
         int bytes = recover(disk).tail().get(49).length;
         RecoveryOptions tight = new RecoveryOptions(
-                false, true, true, false, 500, 3L * bytes + bytes / 2, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+                false, true, true, false, 500, 3L * bytes + bytes / 2, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         RecoveredState state = new Recovery(disk, FILES, FILES, tight).run();
         assertThat(state.tail())
                 .extracting(payload -> LoggedTxn.decode(payload).zxid())
                 .containsExactly(48L, 49L, 50L);
         assertThat(state.tailBase()).isEqualTo(47);
-        tight = new RecoveryOptions(false, true, true, false, 500, 1, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        tight = new RecoveryOptions(false, true, true, false, 500, 1, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         assertThat(new Recovery(disk, FILES, FILES, tight).run().tail()).hasSize(1);
     }
 
@@ -158,8 +158,8 @@ class RecoveryTest {
         server.create();
         server.log.close();
         assertThat(recover(disk).statistics().digestMismatches()).isEqualTo(1);
-        RecoveryOptions unchecked =
-                new RecoveryOptions(false, true, false, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions unchecked = new RecoveryOptions(
+                false, true, false, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         assertThat(new Recovery(disk, FILES, FILES, unchecked)
                         .run()
                         .statistics()
@@ -309,7 +309,7 @@ class RecoveryTest {
         disk.rename(FILES.resolve("snapshot.0"), FILES.resolve("snapshot.0.bak"));
         for (boolean trustEmpty : new boolean[] {false, true}) {
             RecoveryOptions options = new RecoveryOptions(
-                    trustEmpty, true, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+                    trustEmpty, true, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
             assertThatThrownBy(() -> new Recovery(disk, FILES, FILES, options).run())
                     .isInstanceOf(DamagedData.class)
                     .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
@@ -379,8 +379,8 @@ class RecoveryTest {
         server.write(new Txn.Create(OpCode.CREATE_TTL, Path.of("/brief"), null, Acl.OPEN, false, -1, 1000), 6);
         server.log.close();
         assertThat(recover(disk).removedEphemerals()).containsExactly(Path.of("/dead"));
-        RecoveryOptions follower =
-                new RecoveryOptions(false, true, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions follower = new RecoveryOptions(
+                false, true, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         RecoveredState state = new Recovery(disk, FILES, FILES, follower).run();
         assertThat(state.removedEphemerals()).isEmpty();
         assertThat(state.tree().find(Path.of("/dead"))).isNotEqualTo(Tree.NONE);

@@ -105,8 +105,8 @@ class LaterAclsTest {
         SimDisk disk = new SimDisk(1);
         java.nio.file.Path directory = java.nio.file.Path.of("/given");
         disk.createDirectories(directory);
-        RecoveryOptions options =
-                new RecoveryOptions(false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS);
+        RecoveryOptions options = new RecoveryOptions(
+                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
         try (TreeCapture capture = read().capture()) {
             java.nio.file.Path file = new SnapshotWriter(disk, directory, SnapshotOptions.DEFAULTS).write(capture);
             assertThatThrownBy(() -> GivenSnapshot.read(disk, file, options)).hasMessageContaining("the ACL of /set");

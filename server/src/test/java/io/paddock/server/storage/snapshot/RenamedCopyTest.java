@@ -95,12 +95,12 @@ class RenamedCopyTest {
         snapshot(5, Compression.GZ);
         snapshot(7, Compression.GZ);
         copy("snapshot.7.gz", "snapshot.20261222.gz");
-        HistoryFiles history = new HistoryFiles(disk, FILES, FILES);
+        HistoryFiles history = new HistoryFiles(disk, FILES, FILES, false);
 
         assertThat(history.truncate(5)).isTrue();
         assertThat(recover().lastZxid()).isEqualTo(5);
         try (TreeCapture received = Tree.empty(1).capture()) {
-            history.replace(received, new SnapshotOptions(Compression.NONE, true, true), () -> {});
+            history.replace(received, null, new SnapshotOptions(Compression.NONE, true, true), () -> {});
         }
 
         assertThat(disk.list(FILES)).containsExactlyInAnyOrder("snapshot.0", "snapshot.20261222.gz");

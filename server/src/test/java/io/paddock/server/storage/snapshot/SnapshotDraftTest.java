@@ -138,7 +138,7 @@ class SnapshotDraftTest {
         try (TreeCapture ofLeader = tree.capture();
                 TreeCapture capture = received.tree().capture()) {
             SnapshotWriter.stream(ofLeader, options, expected);
-            new HistoryFiles(disk, Records.LOGS, Records.LOGS)
+            new HistoryFiles(disk, Records.LOGS, Records.LOGS, false)
                     .replace(capture, received.draft().get(), options, () -> {});
         }
         disk.crash(Loss.NOTHING_SURVIVES);

@@ -104,9 +104,7 @@ final class Transactions implements State {
     private static List<LoggedTxn> decode(byte[] decided) {
         List<LoggedTxn> txns = new ArrayList<>();
         for (WireInput in = new WireInput(decided); in.remaining() > 0; ) {
-            int length = in.int32();
-            txns.add(LoggedTxn.decode(decided, in.position(), in.position() + length));
-            in.skip(length);
+            txns.add(LoggedTxn.decode(in.buffer()));
         }
         return txns;
     }
