@@ -180,6 +180,24 @@ class ClientScenarioTest {
         finish(RarePath.EVENT_AFTER_RECONNECT);
     }
 
+    /** Found by simulation: the server also sent NodeChildrenChanged for the watch that the deletion had triggered. */
+    @Test
+    void aReplayedDeletionUsesUpAChildWatch() {
+        start(ClientBudgets.AMPLE);
+        ClientSession client = connect(follower, 0);
+        client.send(new AddWatch(Path.ROOT, AddWatchMode.PERSISTENT_RECURSIVE));
+        for (int i = 0; i < 10; i++) { // A client asks for the replay at half of its reconnects.
+            client.send(new GetChildren(B, true));
+            settle();
+            client.disconnect();
+            writer.send(new Delete(B, -1));
+            writer.send(create(B));
+            settle();
+            client.connect(follower, 0);
+        }
+        finish(RarePath.EVENT_AFTER_RECONNECT);
+    }
+
     @Test
     void pingsAtAFollowerKeepASessionAlive() {
         start(ClientBudgets.AMPLE);

@@ -50,6 +50,10 @@ final class MissedEvents {
         if ((persistent.contains(change.path()) || isBelow(change.path())) && mayKnow(change.acl())) {
             Replies.event(out, change.type(), change.path(), change.zxid());
             told.add(change.path());
+            if (change.type() == WatchEventType.NODE_DELETED) {
+                // A deletion triggers a child watch too, even if the znode exists again.
+                toldOfChildren.add(change.path());
+            }
         }
         if (change.parent() != null && persistent.contains(change.parent()) && mayKnow(change.parentAcl())) {
             Replies.event(out, WatchEventType.NODE_CHILDREN_CHANGED, change.parent(), change.zxid());
