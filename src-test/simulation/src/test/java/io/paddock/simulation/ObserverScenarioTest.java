@@ -12,6 +12,7 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.ObserverOptions;
 import io.paddock.server.zab.Observing;
+import io.paddock.server.zab.Synchronizing;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,20 +48,28 @@ class ObserverScenarioTest {
         SimPeer leading = changing.leaderOf(1, 2, 3, 4);
         Probe admin = changing.session(leading);
         changing.pass(100);
-        changing.peer(4).kill("to miss a transaction");
-        changing.done(admin.create("/a"));
-        for (long voter = 1; voter <= 3; voter++) {
-            changing.peer(voter).storage().hangUntil(changing.nowMs() + 700);
-        }
+        changing.peer(4).kill("to synchronize again");
+        // The write commits while the observer writes its epochs. The change needs the slow server, and commits later.
+        long leaving = leading.sid() % 3 + 1;
+        long slow = leaving % 3 + 1;
+        leading.storage().hangUntil(changing.nowMs() + 200);
+        changing.peer(leaving).storage().hangUntil(changing.nowMs() + 200);
+        changing.peer(4).storage().hangUntil(changing.nowMs() + 400);
+        changing.peer(slow).storage().hangUntil(changing.nowMs() + 700);
+        admin.create("/a");
         Probe.Request change = admin.send(
                 OpCode.RECONFIG,
-                new Reconfig(Members.line(5, false), null, null, -1),
+                new Reconfig(null, Long.toString(leaving), null, -1),
                 List.of(new AuthId("super", "")));
         changing.pass(20);
         changing.boot(4);
+        SimPeer joining = changing.peer(4);
+        changing.await("the observer synchronizes", () -> joining.replicaRole() instanceof Synchronizing);
 
-        changing.done(change);
-        changing.await("the observer serves", changing.peer(4)::serves);
+        changing.await("the synchronization ends", () -> !(joining.replicaRole() instanceof Synchronizing));
+
+        assertThat(change.answered()).isTrue();
+        changing.await("the observer serves", joining::serves);
     }
 
     @Test
