@@ -57,6 +57,10 @@ final class Client extends MemoryLink {
 
     Connection connection;
     byte[] lastSentFrom;
+
+    /** Why the last frame closes the connection, or null. */
+    String problem;
+
     boolean closed;
     boolean read = true;
     boolean writable = true;
@@ -201,9 +205,15 @@ final class Client extends MemoryLink {
     String frame(byte[] bytes) {
         byte[] borrowed = new byte[bytes.length + 7];
         System.arraycopy(bytes, 0, borrowed, 3, bytes.length);
-        String problem = shard.onFrame(connection, borrowed, 3, 3 + bytes.length);
+        problem = shard.onFrame(connection, borrowed, 3, 3 + bytes.length);
         Arrays.fill(borrowed, (byte) 0x55);
         return problem;
+    }
+
+    /** Sends a request in a burst of its own. */
+    void call(int withXid, ClientRequest request) {
+        send(withXid, request);
+        endBurst();
     }
 
     void endBurst() {
@@ -254,6 +264,14 @@ final class Client extends MemoryLink {
             taken.add(frames.remove().toString());
         }
         return taken;
+    }
+
+    List<ReplyHeader> takeReplies() {
+        return takenFrames().stream().map(Frame::header).toList();
+    }
+
+    List<Integer> takeXids() {
+        return takeReplies().stream().map(ReplyHeader::xid).toList();
     }
 
     List<Frame> takenFrames() {

@@ -19,15 +19,15 @@ class EagerAclCheckTest {
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, AuthId.ANYONE));
     private static final List<Acl> NOT_WRITABLE = List.of(new Acl(Acl.ALL & ~Acl.WRITE, AuthId.ANYONE));
 
-    private final HandDrivenShard server = new HandDrivenShard(new ShardSettings().eagerAclCheck(true));
-    private final HandDrivenClient client = server.client();
+    private final ShardBench server = ShardBench.delivering(new ShardSettings().eagerAclCheck(true));
+    private final Client client = server.connected();
 
     @Test
     void aRefusalHasZxidZeroAndTakesNoTransaction() {
         client.call(1, create("/a", READ_ONLY));
-        server.sync();
+        server.syncAndPublish();
         client.takeReplies();
-        long zxid = server.lastAppended();
+        long zxid = server.lastZxid;
         client.call(2, new SetData(Path.of("/a"), null, -1));
         client.call(3, create("/a/b", Acl.OPEN));
         client.call(4, create("/b", List.of()));
@@ -36,19 +36,19 @@ class EagerAclCheckTest {
                         new ReplyHeader(2, 0, ErrorCode.NO_AUTH),
                         new ReplyHeader(3, 0, ErrorCode.NO_AUTH),
                         new ReplyHeader(4, 0, ErrorCode.INVALID_ACL));
-        assertThat(server.lastAppended()).isEqualTo(zxid);
+        assertThat(server.lastZxid).isEqualTo(zxid);
         assertThat(server.shard.flow().outstanding()).isZero();
     }
 
     @Test
     void behindAWriteOfItsConnectionTheReplicaDecidesBecauseTheTreeIsBehind() {
         client.call(1, create("/a", NOT_WRITABLE));
-        server.sync();
+        server.syncAndPublish();
         client.takeReplies();
         client.send(2, new SetAcl(Path.of("/a"), Acl.OPEN, -1));
         client.send(3, new SetData(Path.of("/a"), null, -1));
         server.shard.endOfBurst();
-        server.sync();
+        server.syncAndPublish();
         assertThat(client.takeReplies()).extracting(ReplyHeader::err).containsExactly(0, 0);
     }
 

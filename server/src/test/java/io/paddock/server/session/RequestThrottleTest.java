@@ -22,19 +22,19 @@ class RequestThrottleTest {
 
     @Test
     void aRequestBehindAFullPipelineEntersWhenOneIsAnswered() {
-        HandDrivenShard server = throttled(2, true, false, true, 0);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(2, true, false, true, 0);
+        Client client = server.connected();
         for (int xid = 1; xid <= 5; xid++) {
             client.send(xid, create("/n" + xid));
         }
         server.shard.endOfBurst();
         assertThat(server.shard.throttled()).isEqualTo(3);
         assertThat(client.takeXids()).isEmpty();
-        server.sync();
+        server.syncAndPublish();
         assertThat(client.takeXids()).containsExactly(1, 2);
         assertThat(server.shard.throttled()).isEqualTo(1);
-        server.sync();
-        server.sync();
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(client.takeXids()).containsExactly(3, 4, 5);
         assertThat(heard.count("waits")).isEqualTo(2);
         assertThat(server.shard.flow().outstanding()).isZero();
@@ -42,9 +42,9 @@ class RequestThrottleTest {
 
     @Test
     void readsAndWritesOfAConnectionStayInOrderAndNobodyIsForgotten() {
-        HandDrivenShard server = throttled(1, true, false, true, 0);
-        HandDrivenClient one = server.client();
-        HandDrivenClient other = server.client();
+        ShardBench server = throttled(1, true, false, true, 0);
+        Client one = server.connected();
+        Client other = server.connected();
         one.send(1, exists());
         one.send(2, create("/a"));
         other.send(1, create("/b"));
@@ -52,44 +52,44 @@ class RequestThrottleTest {
         other.send(2, new Ping());
         server.shard.endOfBurst();
         assertThat(one.takeXids()).containsExactly(1);
-        server.sync();
+        server.syncAndPublish();
         assertThat(one.takeXids()).containsExactly(2);
-        server.sync();
+        server.syncAndPublish();
         assertThat(other.takeXids()).containsExactly(1, -2);
         assertThat(one.takeXids()).containsExactly(3);
     }
 
     @Test
     void readsThatWritesHavePassedLeaveRoomForMore() {
-        HandDrivenShard server = throttled(4, true, false, true, 0);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(4, true, false, true, 0);
+        Client client = server.connected();
         for (int round = 0; round < 2; round++) {
-            long before = server.lastAppended();
+            long before = server.lastZxid;
             for (int xid = 1; xid <= 10; xid += 2) {
                 client.send(xid, create("/n" + round + xid));
                 client.send(xid + 1, exists());
             }
             server.shard.endOfBurst();
-            assertThat(server.lastAppended() - before)
+            assertThat(server.lastZxid - before)
                     .as("beside the read behind the last")
                     .isEqualTo(3);
-            server.sync();
-            server.sync();
+            server.syncAndPublish();
+            server.syncAndPublish();
             assertThat(client.takeXids()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
         }
     }
 
     @Test
     void whoWaitedTooLongIsAnsweredThrottledOpInOrderWithoutATransaction() {
-        HandDrivenShard server = throttled(1, true, false, true, 50);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(1, true, false, true, 50);
+        Client client = server.connected();
         client.send(1, create("/a"));
         client.send(2, create("/b"));
         client.send(3, exists());
         client.send(4, new Ping());
         server.shard.endOfBurst();
-        server.pass(51);
-        server.sync();
+        server.nowMs += 51;
+        server.syncAndPublish();
         long zxid = server.tree.lastZxid();
         assertThat(client.takeReplies())
                 .containsExactly(
@@ -97,7 +97,7 @@ class RequestThrottleTest {
                         new ReplyHeader(2, zxid, ErrorCode.THROTTLED_OP),
                         new ReplyHeader(3, zxid, ErrorCode.THROTTLED_OP),
                         new ReplyHeader(-2, zxid, 0));
-        assertThat(server.lastAppended()).isEqualTo(zxid);
+        assertThat(server.lastZxid).isEqualTo(zxid);
         assertThat(server.tree.find(Path.of("/b"))).isEqualTo(Tree.NONE);
         assertThat(heard.count("throttled")).isEqualTo(2);
         assertThat(heard.events).contains("entered after 51");
@@ -105,8 +105,8 @@ class RequestThrottleTest {
 
     @Test
     void itIsTurnedOnAndOffWhileRequestsAreOnTheirWay() {
-        HandDrivenShard server = throttled(0, true, false, true, 0);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(0, true, false, true, 0);
+        Client client = server.connected();
         client.send(1, create("/a"));
         client.send(2, create("/b"));
         server.shard.tune(withLimit(1));
@@ -115,12 +115,12 @@ class RequestThrottleTest {
         }
         server.shard.endOfBurst();
         assertThat(server.shard.throttled()).as("those of before count").isEqualTo(3);
-        server.sync();
+        server.syncAndPublish();
         assertThat(server.shard.throttled()).isEqualTo(2);
 
         server.shard.tune(withLimit(0));
         client.send(6, exists());
-        server.sync();
+        server.syncAndPublish();
         assertThat(client.takeXids()).containsExactly(1, 2, 3, 4, 5, 6);
     }
 
@@ -131,29 +131,29 @@ class RequestThrottleTest {
 
     @Test
     void closeSessionOutlivesAReadThatWasWaitingWhenItsClientHungUp() {
-        HandDrivenShard server = throttled(2, true, false, true, 0);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(2, true, false, true, 0);
+        Client client = server.connected();
         client.send(1, create("/a"));
         client.send(2, exists());
         client.send(3, new CloseSession());
         server.shard.endOfBurst();
         server.shard.onEndOfInput(client.connection);
         server.shard.onClosed(client.connection);
-        server.sync();
-        server.sync();
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(server.tree.sessions()).isEmpty();
     }
 
     @Test
     void closeSessionIsNeverThrottled() {
-        HandDrivenShard server = throttled(1, true, false, true, 50);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(1, true, false, true, 50);
+        Client client = server.connected();
         client.send(1, create("/a"));
         client.send(2, new CloseSession());
         server.shard.endOfBurst();
-        server.pass(5_000);
-        server.sync();
-        server.sync();
+        server.nowMs += 5_000;
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(client.takeReplies()).extracting(ReplyHeader::err).containsExactly(0, 0);
         assertThat(client.closed).isTrue();
         assertThat(server.tree.sessions()).isEmpty();
@@ -161,21 +161,21 @@ class RequestThrottleTest {
 
     @Test
     void whatAnEarlierCheckRefusedIsNotThrottled() {
-        HandDrivenShard server = throttled(1, true, false, true, 50);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(1, true, false, true, 50);
+        Client client = server.connected();
         client.send(1, create("/a"));
-        client.send(2, OpCode.CHECK, exists());
+        client.send(2, OpCode.CHECK.code(), new byte[0]);
         server.shard.endOfBurst();
-        server.pass(51);
-        server.sync();
+        server.nowMs += 51;
+        server.syncAndPublish();
         assertThat(client.takeReplies().get(1)).isEqualTo(new ReplyHeader(2, -1, ErrorCode.UNIMPLEMENTED));
     }
 
     @Test
     void whatAClientLeftBehindAtTheThrottleIsDropped() {
-        HandDrivenShard server = throttled(1, true, false, true, 0);
-        HandDrivenClient gone = server.client();
-        HandDrivenClient other = server.client();
+        ShardBench server = throttled(1, true, false, true, 0);
+        Client gone = server.connected();
+        Client other = server.connected();
         for (int xid = 1; xid <= 4; xid++) {
             gone.send(xid, create("/n" + xid));
         }
@@ -183,8 +183,8 @@ class RequestThrottleTest {
         other.send(1, create("/other"));
         server.shard.endOfBurst();
         gone.disconnect();
-        server.sync();
-        server.sync();
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(other.takeXids()).containsExactly(1);
         assertThat(server.tree.find(Path.of("/n1"))).isNotEqualTo(Tree.NONE);
         assertThat(server.tree.find(Path.of("/n2"))).isEqualTo(Tree.NONE);
@@ -196,45 +196,45 @@ class RequestThrottleTest {
 
     @Test
     void aCloseSessionThatAloneWasLeftBehindIsCarriedOut() {
-        HandDrivenShard server = throttled(1, true, false, true, 0);
-        HandDrivenClient gone = server.client();
+        ShardBench server = throttled(1, true, false, true, 0);
+        Client gone = server.connected();
         gone.send(1, create("/a"));
         gone.send(2, new CloseSession());
         server.shard.endOfBurst();
         gone.disconnect();
-        server.sync();
-        server.sync();
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(server.tree.sessions()).isEmpty();
     }
 
     @Test
     void withoutDroppingWhatWasLeftBehindIsCarriedOut() {
-        HandDrivenShard server = throttled(1, false, false, true, 0);
-        HandDrivenClient gone = server.client();
+        ShardBench server = throttled(1, false, false, true, 0);
+        Client gone = server.connected();
         gone.send(1, create("/a"));
         gone.send(2, create("/b"));
         gone.send(3, exists());
         server.shard.endOfBurst();
         gone.disconnect();
-        server.sync();
-        server.sync();
+        server.syncAndPublish();
+        server.syncAndPublish();
         assertThat(server.tree.find(Path.of("/b"))).isNotEqualTo(Tree.NONE);
         assertThat(heard.count("stale")).isEqualTo(2);
-        HandDrivenClient next = server.client();
+        Client next = server.connected();
         next.call(1, exists());
         assertThat(next.takeXids()).as("room is free again").containsExactly(1);
     }
 
     @Test
     void whatWaitsLongerThanItsSessionTimeoutCanCloseTheConnection() {
-        HandDrivenShard server = throttled(1, true, true, true, 0);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(1, true, true, true, 0);
+        Client client = server.connected();
         for (int xid = 1; xid <= 3; xid++) {
             client.send(xid, create("/n" + xid));
         }
         server.shard.endOfBurst();
-        server.pass(HandDrivenShard.TIMEOUT_MS + 1);
-        server.sync();
+        server.nowMs += 5000 + 1;
+        server.syncAndPublish();
         assertThat(client.takeXids()).containsExactly(1);
         assertThat(client.closed).isTrue();
         assertThat(server.shard.flow().outstanding()).isZero();
@@ -244,17 +244,17 @@ class RequestThrottleTest {
 
     @Test
     void aClientThatDoesNotTakeItsRepliesKeepsNobodyElseOut() {
-        HandDrivenShard server = throttled(2, true, false, true, 0);
-        HandDrivenClient slow = server.client();
-        HandDrivenClient other = server.client();
-        slow.takes = false;
+        ShardBench server = throttled(2, true, false, true, 0);
+        Client slow = server.connected();
+        Client other = server.connected();
+        slow.writable = false;
         for (int xid = 1; xid <= 5; xid++) {
             slow.send(xid, exists());
         }
         server.shard.endOfBurst();
         other.call(1, exists());
         assertThat(other.takeXids()).containsExactly(1);
-        slow.takes = true;
+        slow.writable = true;
         server.shard.onWritable(slow.connection);
         server.shard.endOfBurst();
         assertThat(slow.takeXids()).containsExactly(1, 2, 3, 4, 5);
@@ -263,10 +263,10 @@ class RequestThrottleTest {
 
     @Test
     void aClientThatLeavesWithoutTakingItsRepliesLeavesTheThrottleAsItWas() {
-        HandDrivenShard server = throttled(2, true, false, true, 0);
-        HandDrivenClient slow = server.client();
-        HandDrivenClient other = server.client();
-        slow.takes = false;
+        ShardBench server = throttled(2, true, false, true, 0);
+        Client slow = server.connected();
+        Client other = server.connected();
+        slow.writable = false;
         for (int xid = 1; xid <= 5; xid++) {
             slow.send(xid, exists());
         }
@@ -275,35 +275,35 @@ class RequestThrottleTest {
         assertNoMoreThanTwoEnter(server, other);
     }
 
-    private static void assertNoMoreThanTwoEnter(HandDrivenShard server, HandDrivenClient client) {
+    private static void assertNoMoreThanTwoEnter(ShardBench server, Client client) {
         client.send(11, create("/a"));
         client.send(12, create("/b"));
         client.send(13, create("/c"));
         server.shard.endOfBurst();
         assertThat(server.shard.throttled()).isEqualTo(1);
-        server.sync();
+        server.syncAndPublish();
         assertThat(client.takeXids()).containsExactly(11, 12);
     }
 
     @Test
     void withoutAMaximumNothingWaitsAndNothingIsThrottled() {
-        HandDrivenShard server = throttled(0, true, true, true, 1);
-        HandDrivenClient client = server.client();
+        ShardBench server = throttled(0, true, true, true, 1);
+        Client client = server.connected();
         for (int xid = 1; xid <= 50; xid++) {
             client.send(xid, create("/n" + xid));
         }
         server.shard.endOfBurst();
-        server.pass(100);
-        server.sync();
+        server.nowMs += 100;
+        server.syncAndPublish();
         assertThat(client.takeReplies()).hasSize(50).allMatch(reply -> reply.err() == 0);
         assertThat(heard.events).containsExactly("connect admitted, deficit 0");
     }
 
-    private HandDrivenShard throttled(
+    private ShardBench throttled(
             int requestsMax, boolean dropStale, boolean whenLate, boolean whenGone, long throttledAfterMs) {
         RequestThrottleOptions options =
                 new RequestThrottleOptions(requestsMax, dropStale, whenLate, whenGone, throttledAfterMs);
-        return new HandDrivenShard(new ShardSettings().throttle(options).listener(heard));
+        return ShardBench.delivering(new ShardSettings().throttle(options).listener(heard));
     }
 
     private static Create create(String path) {

@@ -136,7 +136,10 @@ final class ShardBench {
     Runnable onFlushed = () -> {};
     long nowMs = 10_000;
     long wallMs = 1_700_000_000_000L;
-    private long lastZxid;
+    /** Of the newest proposal. */
+    long lastZxid;
+
+    private boolean deliversAtOnce;
 
     ShardBench() {
         this(new ShardSettings(), AuthOptions.DEFAULT);
@@ -148,6 +151,13 @@ final class ShardBench {
 
     ShardBench(AuthOptions auth) {
         this(new ShardSettings(), auth);
+    }
+
+    /** A bench whose replica takes each submission at once, so a test only says when the log is on disk. */
+    static ShardBench delivering(ShardSettings options) {
+        ShardBench bench = new ShardBench(options);
+        bench.deliversAtOnce = true;
+        return bench;
     }
 
     private ShardBench(ShardSettings options, AuthOptions auth) {
@@ -190,6 +200,9 @@ final class ShardBench {
     private void submit(List<Submission> batch) {
         assertThat(gate.isEntered()).as("nothing is submitted behind the gate").isFalse();
         submitted.addAll(batch);
+        if (deliversAtOnce) {
+            deliver();
+        }
     }
 
     Client client() {
@@ -231,6 +244,11 @@ final class ShardBench {
     Applied sync() {
         replica.onLogSynced(lastZxid);
         return replica.applyCommitted();
+    }
+
+    void syncAndPublish() {
+        sync();
+        publish();
     }
 
     /** The shards look at the stream. */

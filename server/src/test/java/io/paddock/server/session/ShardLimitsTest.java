@@ -12,7 +12,10 @@ import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.SessionPassword;
 import io.paddock.common.protocol.SetData;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.Credit;
 import java.util.Collections;
 import java.util.List;
@@ -29,154 +32,154 @@ class ShardLimitsTest {
 
     @Test
     void aboveTheLimitAConnectionWithAnUnansweredRequestIsReadNoFurther() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
-        HandDrivenClient busy = server.client();
-        HandDrivenClient quiet = server.client();
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(3));
+        Client busy = server.connected();
+        Client quiet = server.connected();
         for (int xid = 1; xid <= 3; xid++) {
             busy.call(xid, create("/n" + xid, 0));
         }
-        assertThat(busy.isRead).isTrue();
+        assertThat(busy.read).isTrue();
         busy.call(4, create("/n4", 0));
-        assertThat(busy.isRead).isFalse();
-        assertThat(quiet.isRead).as("each connection has one request in").isTrue();
+        assertThat(busy.read).isFalse();
+        assertThat(quiet.read).as("each connection has one request in").isTrue();
         quiet.call(1, create("/q", 0));
-        assertThat(quiet.isRead).isFalse();
-        assertThat(quiet.frames).isEmpty();
-        server.sync();
+        assertThat(quiet.read).isFalse();
+        assertThat(quiet.taken()).isEmpty();
+        server.syncAndPublish();
         assertThat(quiet.takeXids()).containsExactly(1);
-        assertThat(quiet.isRead).isTrue();
-        assertThat(busy.isRead).isTrue();
+        assertThat(quiet.read).isTrue();
+        assertThat(busy.read).isTrue();
     }
 
     @Test
     void aLongRequestCountsAsSeveral() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
-        HandDrivenClient client = server.client();
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(3));
+        Client client = server.connected();
         client.call(1, create("/a", 2 * Credit.BYTES_PER_WEIGHT));
-        assertThat(client.isRead).isTrue();
+        assertThat(client.read).isTrue();
         client.call(2, create("/b", 0));
-        assertThat(client.isRead).isFalse();
+        assertThat(client.read).isFalse();
         assertThat(server.shard.flow().outstanding()).isEqualTo(2);
-        server.sync();
+        server.syncAndPublish();
         client.call(3, create("/c", 2 * Credit.BYTES_PER_WEIGHT));
-        assertThat(client.isRead).isTrue();
+        assertThat(client.read).isTrue();
     }
 
     @Test
     void onlyRequestsWithAPositiveXidCountAgainstTheLimit() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1));
-        HandDrivenClient client = server.client();
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(1));
+        Client client = server.connected();
         client.call(1, create("/a", 0));
         for (int i = 0; i < 9; i++) {
             client.call(-2, new Ping());
             client.call(0, create("/zero" + i, 0));
         }
-        assertThat(client.isRead).isTrue();
+        assertThat(client.read).isTrue();
         assertThat(server.shard.flow().outstanding()).isEqualTo(19);
         client.call(2, create("/b", 0));
-        assertThat(client.isRead).isFalse();
+        assertThat(client.read).isFalse();
     }
 
     @Test
     void requestsThatWaitForTheirClientCountAgainstNoOtherUntilItTakesAgain() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
-        HandDrivenClient slow = server.client();
-        HandDrivenClient other = server.client();
-        slow.takes = false;
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(3));
+        Client slow = server.connected();
+        Client other = server.connected();
+        slow.writable = false;
         slow.call(1, new GetData(Path.ROOT, false));
         for (int xid = 2; xid <= 5; xid++) {
             slow.call(xid, create("/slow" + xid, 0));
         }
         other.call(1, create("/a", 0));
         other.call(2, create("/b", 0));
-        assertThat(slow.isRead).isFalse();
-        assertThat(other.isRead).isTrue();
+        assertThat(slow.read).isFalse();
+        assertThat(other.read).isTrue();
 
-        slow.takes = true;
+        slow.writable = true;
         server.shard.onWritable(slow.connection);
         other.call(3, create("/c", 0));
-        assertThat(other.isRead).isFalse();
+        assertThat(other.read).isFalse();
 
-        server.sync();
+        server.syncAndPublish();
         assertThat(slow.takeXids()).containsExactly(1, 2, 3, 4, 5);
-        assertThat(slow.isRead).isTrue();
-        assertThat(other.isRead).isTrue();
+        assertThat(slow.read).isTrue();
+        assertThat(other.read).isTrue();
     }
 
     @Test
     void clientsThatTakeNothingShareOneLimit() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(3));
-        HandDrivenClient first = server.client();
-        HandDrivenClient second = server.client();
-        first.takes = false;
-        second.takes = false;
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(3));
+        Client first = server.connected();
+        Client second = server.connected();
+        first.writable = false;
+        second.writable = false;
         for (int xid = 1; xid <= 2; xid++) {
             first.call(xid, new GetData(Path.ROOT, false));
             second.call(xid, new GetData(Path.ROOT, false));
         }
-        assertThat(second.isRead).isFalse();
+        assertThat(second.read).isFalse();
 
         first.disconnect();
         server.shard.endOfBurst();
-        assertThat(second.isRead).isTrue();
+        assertThat(second.read).isTrue();
     }
 
     @Test
     void readsWaitForAClientThatDoesNotTakeTheirReplies() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1000));
-        HandDrivenClient slow = server.client();
-        HandDrivenClient other = server.client();
-        slow.takes = false;
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(1000));
+        Client slow = server.connected();
+        Client other = server.connected();
+        slow.writable = false;
         slow.call(1, new GetData(Path.ROOT, false));
         slow.call(2, create("/a", 0));
         other.call(1, new GetData(Path.ROOT, false));
         assertThat(other.takeXids()).containsExactly(1);
-        assertThat(slow.frames).isEmpty();
-        assertThat(server.lastAppended())
+        assertThat(slow.taken()).isEmpty();
+        assertThat(server.lastZxid)
                 .as("the second session: a write behind a read waits with it")
                 .isEqualTo(2);
-        slow.takes = true;
+        slow.writable = true;
         server.shard.onWritable(slow.connection);
         server.shard.endOfBurst();
         assertThat(slow.takeXids()).containsExactly(1);
-        server.sync();
+        server.syncAndPublish();
         assertThat(slow.takeXids()).containsExactly(2);
     }
 
     @Test
     void aMultiReadThatAsksForTooMuchEndsItsConnection() {
-        HandDrivenShard server = new HandDrivenShard(limits().multiReadBytesMax(1_000));
-        HandDrivenClient client = server.client();
+        ShardBench server = ShardBench.delivering(limits().multiReadBytesMax(1_000));
+        Client client = server.connected();
         ClientRequest part = new GetData(Path.ROOT, false);
         client.call(1, new MultiRead(Collections.nCopies(10, part)));
         assertThat(client.takeXids()).containsExactly(1);
         client.send(2, new MultiRead(Collections.nCopies(20, part)));
         client.call(3, part);
-        assertThat(client.frames).isEmpty();
+        assertThat(client.taken()).isEmpty();
         assertThat(client.closed).isTrue();
     }
 
     @Test
     void aClientThatLeavesMakesRoomForTheOthers() {
-        HandDrivenShard server = new HandDrivenShard(new ShardSettings().outstandingMax(1));
-        HandDrivenClient leaver = server.client();
-        HandDrivenClient other = server.client();
+        ShardBench server = ShardBench.delivering(new ShardSettings().outstandingMax(1));
+        Client leaver = server.connected();
+        Client other = server.connected();
         leaver.call(1, create("/a", 0));
         other.call(1, create("/b", 0));
-        assertThat(other.isRead).isFalse();
+        assertThat(other.read).isFalse();
         leaver.disconnect();
         server.shard.endOfBurst();
-        assertThat(other.isRead).isTrue();
+        assertThat(other.read).isTrue();
     }
 
     // Large requests
 
     @Test
     void largeRequestsInWorkAreSummedOverConnectionsUntilTheyAreAnswered() {
-        HandDrivenShard server = new HandDrivenShard(limits().largeRequests(500, 2_500));
-        HandDrivenClient one = server.client();
-        HandDrivenClient two = server.client();
-        HandDrivenClient three = server.client();
+        ShardBench server = ShardBench.delivering(limits().largeRequests(500, 2_500));
+        Client one = server.connected();
+        Client two = server.connected();
+        Client three = server.connected();
         one.call(1, create("/a", 1_000));
         two.call(1, create("/b", 1_000));
         three.call(1, create("/small", 100));
@@ -184,8 +187,8 @@ class ShardLimitsTest {
         three.call(2, create("/c", 1_000));
         assertThat(three.problem).contains("largeRequestMaxBytes");
         assertThat(heard.count("large request refused")).isEqualTo(1);
-        server.sync();
-        HandDrivenClient four = server.client();
+        server.syncAndPublish();
+        Client four = server.connected();
         four.call(1, create("/d", 1_000));
         four.call(2, create("/e", 1_000));
         assertThat(four.problem).isNull();
@@ -193,14 +196,14 @@ class ShardLimitsTest {
 
     @Test
     void aClientThatLeavesTakesItsLargeRequestsOutOfTheSum() {
-        HandDrivenShard server = new HandDrivenShard(limits().largeRequests(500, 1_500));
-        HandDrivenClient leaver = server.client();
-        HandDrivenClient other = server.client();
+        ShardBench server = ShardBench.delivering(limits().largeRequests(500, 1_500));
+        Client leaver = server.connected();
+        Client other = server.connected();
         leaver.call(1, create("/a", 1_000));
         leaver.disconnect();
         other.call(1, create("/b", 1_000));
         assertThat(other.problem).isNull();
-        server.sync();
+        server.syncAndPublish();
         other.call(2, create("/c", 1_000));
         assertThat(other.problem)
                 .as("the answer to the first did not take it out twice")
@@ -213,31 +216,33 @@ class ShardLimitsTest {
 
     @Test
     void aReplyThatIsLongerThanAFrameMayBeIsSentWholeAndReported() {
-        HandDrivenShard server = new HandDrivenShard(limits());
-        HandDrivenClient client = server.client();
+        ShardBench server = ShardBench.delivering(limits());
+        Client client = server.connected();
         client.call(1, create("/parent", 0));
         for (int i = 0; i < 200; i++) {
             client.call(10 + i, create("/parent/child-with-a-rather-long-name-" + i + "-".repeat(30), 0));
         }
-        server.sync();
+        server.syncAndPublish();
         client.takeReplies();
         client.call(2, new GetChildren(Path.of("/parent"), false));
-        int bytes = client.frames.get(0).length;
+        WireOutput body = new WireOutput();
+        client.next().body().write(body);
+        int bytes = ReplyHeader.BYTES + body.size();
         assertThat(bytes).isGreaterThan(FRAME_BYTES_MAX);
         assertThat(heard.events).contains("long reply GET_CHILDREN /parent " + bytes);
     }
 
     @Test
     void dataThatItsReadersMayBeUnableToReadBackIsReported() {
-        HandDrivenShard server = new HandDrivenShard(limits());
-        HandDrivenClient client = server.client();
+        ShardBench server = ShardBench.delivering(limits());
+        Client client = server.connected();
         int near = FRAME_BYTES_MAX - 128;
         client.call(1, create("/a", near - 1));
         client.call(2, create("/b", near));
         client.call(3, new SetData(Path.of("/a"), new byte[near], -1));
         client.call(4, new Multi(List.of(create("/c", near))));
         client.call(5, new SetData(Path.of("/missing"), new byte[near], -1));
-        server.sync();
+        server.syncAndPublish();
         assertThat(heard.events.stream().filter(event -> event.startsWith("long data")))
                 .containsExactly("long data /b " + near, "long data /a " + near, "long data /c " + near);
         client.takeReplies();
@@ -252,16 +257,16 @@ class ShardLimitsTest {
     @Test
     void aConnectRequestThatIsNotAdmittedIsClosedWithoutAReply() {
         Admission onlyResumed = resumes -> resumes ? 7 : Admission.REFUSED;
-        HandDrivenShard server = new HandDrivenShard(limits().admission(onlyResumed));
-        HandDrivenClient refused = server.knockless();
-        server.knock(refused, 0);
+        ShardBench server = ShardBench.delivering(limits().admission(onlyResumed));
+        Client refused = server.client();
+        refused.knock(0, 5000, 0, new byte[16]).endBurst();
         assertThat(refused.closed).isTrue();
-        assertThat(refused.frames).isEmpty();
-        assertThat(server.lastAppended()).as("no session was opened").isZero();
-        HandDrivenClient resumed = server.knockless();
-        server.knock(resumed, 0x1234);
-        server.sync();
-        assertThat(resumed.frames).hasSize(1);
+        assertThat(refused.hasResponse()).isFalse();
+        assertThat(server.lastZxid).as("no session was opened").isZero();
+        Client resumed = server.client();
+        resumed.knock(0, 5000, 0x1234, SessionPassword.of(0x1234)).endBurst();
+        server.syncAndPublish();
+        assertThat(resumed.hasResponse()).isTrue();
         assertThat(heard.events).containsExactly("connect refused", "connect admitted, deficit 7");
     }
 
