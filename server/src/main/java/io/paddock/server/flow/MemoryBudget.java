@@ -57,7 +57,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     /** Cached lists of children, for each event loop. At the limit the cache drops the least recently used list. */
     public int listingCacheBytes() {
-        return Math.max(1, longResponseBytes() / eventLoops);
+        // The minimum holds a list of 1 MB, the most that clients accept by default, from a heap of 256 MB on.
+        return (int) Math.max(Math.min(4 * MIB, heapBytes / 256), longResponseBytes() / eventLoops);
     }
 
     /** Responses that event loops borrow together, so that writes can pass reads. At the limit writes wait. Less than one client's outbound share. */

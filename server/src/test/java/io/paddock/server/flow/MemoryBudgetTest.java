@@ -97,8 +97,8 @@ class MemoryBudgetTest {
             64     | 64    | 32            | 32             | 2         | 8        | 0
             256    | 2     | 64            | 64             | 16        | 32       | 140
             1024   | 4     | 128           | 256            | 64        | 128      | 588
-            1024   | 16    | 128           | 256            | 35        | 128      | 532
-            65536  | 64    | 8192          | 16384          | 256       | 8192     | 44328
+            1024   | 16    | 128           | 256            | 32        | 128      | 487
+            65536  | 64    | 8192          | 16384          | 256       | 8192     | 44088
             """)
     void theSharesInMebibytes(
             long heap, int loops, long learner, long catchUp, long multiRead, long outbound, long tree) {
