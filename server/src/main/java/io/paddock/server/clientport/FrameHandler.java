@@ -118,8 +118,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         }
         buffered = DirectMemory.toWait(buffered);
         if (buffered.refCnt() == 1) {
-            buffered.discardSomeReadBytes(); // The cumulator only appends, and a busy client may never end a read at a
-            // frame boundary.
+            // The cumulator only appends, and a busy client may never end a read at a frame boundary.
+            buffered.discardSomeReadBytes();
         }
     }
 

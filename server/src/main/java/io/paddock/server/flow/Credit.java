@@ -4,6 +4,12 @@ package io.paddock.server.flow;
  * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class switches the
  * reading of the connection on and off.
  *
+ * <ul>
+ *   <li><em>Paused:</em> not read, because too many requests are outstanding.
+ *   <li><em>Suspended:</em> not read, because the session is opening, authenticating or closing.
+ *   <li><em>Blocked:</em> its reads wait for its client or for outbound memory. A blocked connection is still read until it is paused.
+ * </ul>
+ *
  * <p>Owned by the event loop.
  */
 public final class Credit {

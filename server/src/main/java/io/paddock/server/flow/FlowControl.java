@@ -10,9 +10,8 @@ import java.util.function.LongSupplier;
  * Decides for the connections of one event loop whether they are read or paused (server semantics, section 12; decision 0032). It keeps the loop's
  * totals; each connection's part is in its {@link Credit}.
  *
- * <p>A connection is <em>blocked</em> while its reads wait for its client, and <em>paused</em> while it is not read because of the limit on outstanding
- * requests. Requests of blocked connections count only against blocked connections. Otherwise one stuck client would leave every other client a
- * single request at a time.
+ * <p>Requests of blocked connections count only against blocked connections. Otherwise one stuck client would leave every other client a single
+ * request at a time.
  *
  * <p>Owned by the event loop.
  */

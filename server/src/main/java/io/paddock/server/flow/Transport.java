@@ -15,12 +15,12 @@ public interface Transport {
     /** Returns true if the client has received some of the output that was queued at the previous call. */
     boolean madeProgress();
 
-    /** Starts or stops reading. The transport may still deliver frames that have already arrived. */
+    /** Starts or stops reading. A socket then asks {@link Credit#wantsBytes}, and may still deliver frames that have already arrived. */
     void wantFrames(boolean wanted);
 
     /** Asks for a call of {@link Credit#tryResumeReading} after the event loop has polled its sockets. */
     void readLater();
 
-    /** Discards the queued output and closes the socket. The transport must not call the shard before this method returns. */
+    /** Closes the socket soon, without waiting for the queued output. The transport must not call the shard before this method returns. */
     void abort(String reason);
 }

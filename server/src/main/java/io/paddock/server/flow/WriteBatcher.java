@@ -85,6 +85,11 @@ public final class WriteBatcher {
         return waiting;
     }
 
+    /** The caller has submitted its writes, possibly without asking. */
+    public void onSubmitted() {
+        waiting = false;
+    }
+
     public boolean isWaiting() {
         return waiting;
     }

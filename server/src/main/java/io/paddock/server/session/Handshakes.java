@@ -35,6 +35,7 @@ final class Handshakes {
     private final ShardServices services;
     private final Map<ClientConnection, Handshake> unfinished = new LinkedHashMap<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
+    private final boolean readOnly;
     private ShardOptions options;
 
     Handshakes(
@@ -46,6 +47,7 @@ final class Handshakes {
             ShardServices services) {
         this.tree = tree;
         this.options = options;
+        this.readOnly = options.mode() == ServingMode.READ_ONLY;
         this.outbox = outbox;
         this.submissions = submissions;
         this.wakeFilter = wakeFilter;
@@ -83,7 +85,7 @@ final class Handshakes {
     void check(Connection connection) {
         ConnectRequest request = unfinished.get(connection.id()).request;
         int timeoutMs = options.negotiate(request.timeoutMs());
-        if (request.lastZxidSeen() > tree.lastZxid() || (isReadOnly() && !request.readOnly())) {
+        if (request.lastZxidSeen() > tree.lastZxid() || (readOnly && !request.readOnly())) {
             close(connection); // The client needs a server that is further ahead, or one that accepts writes.
         } else if (request.sessionId() == 0) {
             connection.moveTo(Connection.Phase.OPENING);
@@ -121,7 +123,7 @@ final class Handshakes {
         long id = session.sessionId();
         respond(
                 connection,
-                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), isReadOnly()));
+                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), readOnly));
         long nowMs = services.clock().nowMs();
         connection.onSessionOpened(id, session.timeoutMs(), nowMs);
         int cxid = request.sessionId() == 0 ? 0 : -1; // As in ZooKeeper's output of cons.
@@ -161,7 +163,7 @@ final class Handshakes {
 
     /** Tells the client that its session has expired. */
     private void refuse(Connection connection, ConnectRequest request) {
-        respond(connection, ConnectResponse.refused(request, isReadOnly()));
+        respond(connection, ConnectResponse.refused(request, readOnly));
         close(connection);
     }
 
@@ -178,9 +180,5 @@ final class Handshakes {
         response.write(out);
         Replies.end(out, start);
         services.meter().sent();
-    }
-
-    private boolean isReadOnly() {
-        return options.mode() == ServingMode.READ_ONLY;
     }
 }

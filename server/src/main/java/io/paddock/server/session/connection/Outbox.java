@@ -63,8 +63,8 @@ public final class Outbox {
     private void send(Connection connection) {
         Output output = connection.output();
         if (!output.listed) {
-            return; // An earlier flush sent this and then failed. The server is stopping and must still close its
-            // connections.
+            // An earlier flush sent this and then failed. The server is stopping and must still close its connections.
+            return;
         }
         output.listed = false;
         ClientLink link = connection.link();

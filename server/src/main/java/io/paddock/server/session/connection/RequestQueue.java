@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  *   <li><em>In flight:</em> a write that the replica has, or a deferred read between two such writes. Other reads skip this stage.
  * </ol>
  *
- * <p>Only the oldest request can leave the queue, so responses are in request order. Owned by the event loop.
+ * <p>Only the oldest request can get a response, so responses are in request order. Owned by the event loop.
  */
 public final class RequestQueue {
 

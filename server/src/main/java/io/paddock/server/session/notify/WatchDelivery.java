@@ -98,8 +98,8 @@ public final class WatchDelivery {
      * the connections that get most of it are closed after it.
      */
     public void disconnectBusiest() {
-        departures.removeAll(); // Otherwise the events of closed connections would fill the flush, and others would be
-        // blamed.
+        // Otherwise the events of closed connections would fill the flush, and others would be blamed.
+        departures.removeAll();
         if (bytesByWatcher == null) {
             bytesByWatcher = new LinkedHashMap<>();
         }

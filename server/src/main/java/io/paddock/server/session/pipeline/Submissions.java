@@ -98,6 +98,7 @@ public final class Submissions {
         List<Submission> full = batch;
         batch = new ArrayList<>();
         urgent = false;
+        batcher.onSubmitted();
         replica.submit(full);
     }
 
