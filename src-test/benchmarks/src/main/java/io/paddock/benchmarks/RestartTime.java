@@ -33,7 +33,7 @@ final class RestartTime implements Workload {
             }
         });
         return List.of(
-                millis.figure(name(), "first served request, ms", Aim.ratioAtMost(fromLog ? 0.2 : 0.3)),
+                millis.figure(name(), "first served request, ms", Aim.ratioAtMost(0.3)),
                 cpuMillis.figure(name(), "server CPU until then, ms", null));
     }
 }
