@@ -94,9 +94,10 @@ find_config() {
 }
 
 # start-foreground avoids the extra JVM and lets the server create the data directories. That is too late for a JVM log,
-# which may be in one of them.
+# which may be in one of them. And a missing log or PID directory may be in one, which would get the usual mode as its parent.
 needs_config_values() {
   [ "$action" != start-foreground ] || [ -n "$ZOO_DATADIR_AUTOCREATE_DISABLE" ] \
+    || [ ! -d "$ZOO_LOG_DIR" ] || { [ -n "$ZOOPIDFILE" ] && [ ! -d "$(dirname "$ZOOPIDFILE")" ]; } \
     || [[ "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" == *-Xlog* ]]
 }
 

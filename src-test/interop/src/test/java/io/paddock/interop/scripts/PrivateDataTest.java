@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,22 @@ class PrivateDataTest extends WithOneServer {
         assertThat(mode(split.data())).isEqualTo(PRIVATE);
         assertThat(mode(logs)).isEqualTo(PRIVATE);
         assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));
+    }
+
+    @Test
+    void aLogDirectoryOrPidFileInsideTheDataDirectoryLeavesItPrivate() throws IOException {
+        for (String variable : List.of("ZOO_LOG_DIR", "ZOOPIDFILE")) {
+            // The server refuses this file, and exits.
+            Configured refused = paddock.configured(variable, "tickTime=never");
+            Map<String, String> inside =
+                    Map.of(variable, refused.data().resolve("inside").toString());
+            paddock.run(
+                    inside,
+                    paddock.script("zkServer.sh"),
+                    "start-foreground",
+                    refused.file().toString());
+            assertThat(mode(refused.data())).as(variable).isEqualTo(PRIVATE);
+        }
     }
 
     @Test
