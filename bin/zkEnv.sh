@@ -204,7 +204,12 @@ read_config() {
   if ! output=$(
     # Options that are meant for the server, such as an agent with a port, could keep this JVM from starting.
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
-    exec "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" \
+    # In the C locale, as under cron, Java could not open myid or a dynamic file whose path is not ASCII.
+    locale=()
+    case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+      C | POSIX) locale=(env LC_ALL=C.UTF-8) ;;
+    esac
+    exec "${locale[@]}" "$JAVA" -Xmx32m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp "$jars" \
       io.paddock.server.runtime.scripts.ConfigQuery 2>&1 <"$1"
   ); then
     explain_java_failure "${output:-Error: $JAVA could not read $1.}"

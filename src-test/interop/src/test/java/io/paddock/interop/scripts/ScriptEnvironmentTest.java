@@ -254,4 +254,28 @@ class ScriptEnvironmentTest extends WithOneServer {
         }
         throw new AssertionError("no " + tool + " in PATH");
     }
+
+    @Test
+    void statusInTheCLocaleFindsMyidInADirectoryWithANonAsciiName() throws IOException {
+        int port = FreePorts.one();
+        Path file = paddock.base().resolve("accent.cfg");
+        Files.writeString(
+                file, "dataDir=" + paddock.base() + "/\\u00e9\nserver.1=127.0.0.1:2888:3888;127.0.0.1:" + port + "\n");
+        Outcome initialized = paddock.run(
+                Map.of("LC_ALL", "C"), paddock.script("zkServer-initialize.sh"), "--configfile=" + file, "--myid=1");
+        try {
+            assertThat(initialized.exitCode()).isZero();
+            assertThat(paddock.run(Map.of("LC_ALL", "C"), paddock.script("zkServer.sh"), "status", file.toString())
+                            .out())
+                    .contains("Client port found: " + port);
+        } finally {
+            // This JVM's locale may be unable to encode the name.
+            paddock.run(
+                    Map.of(),
+                    Path.of("/bin/sh"),
+                    "-c",
+                    "rm -r \"$0\"/\"$(printf '\\303\\251')\"",
+                    paddock.base().toString());
+        }
+    }
 }
