@@ -74,6 +74,9 @@ if [ ! -f "$data/myid" ]; then
   member >"$data/myid"
 fi
 
+# The server reports a faulty zoo.cfg itself.
+[[ $* != *zkServer.sh* ]] || "$(dirname "$(readlink -f "$0")")/probe.sh" cache-port >/dev/null 2>&1 </dev/null || true
+
 # The AdminServer answers at the container's address, without the commands that download or replace all znodes. Keys in
 # zoo.cfg and later flags override these defaults.
 defaults="-Dzookeeper.admin.serverAddress=0.0.0.0 -Dzookeeper.admin.snapshot.enabled=false -Dzookeeper.admin.restore.enabled=false"

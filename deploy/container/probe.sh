@@ -2,12 +2,26 @@
 # probe.sh alive|serving: checks the server in this container, at the client port of its zoo.cfg or at ZOO_PROBE_PORT.
 #   alive    for liveness probes: the process answers. A server that waits for a quorum is alive.
 #   serving  for readiness probes: the server accepts sessions.
-# Starts Java to read zoo.cfg, unless ZOO_PROBE_PORT is set, and to ask a TLS-only server whether it is serving.
+# Starts Java only to read a changed zoo.cfg, and to ask a TLS-only server whether it is serving. entrypoint.sh passes
+# cache-port, so that the first probe needs no Java either.
 state=${1-}
-if [ "$state" != alive ] && [ "$state" != serving ]; then
+if [ "$state" != alive ] && [ "$state" != serving ] && [ "$state" != cache-port ]; then
   echo "Usage: $0 alive|serving" >&2
   exit 2
 fi
+
+# Sets port, address and ssl. A JVM can take longer than a probe's timeout under a CPU limit, so a file caches the result.
+find_cached_port() {
+  local cache=${TMPDIR:-/tmp}/paddock-probe-$UID sum cached_sum new
+  # A reconfiguration rewrites zoo.cfg, and the pattern also covers its dynamic files.
+  sum=$(cksum "$ZOOCFG"* "${ZOO_DATA_DIR:-/data}/myid" 2>/dev/null | cksum)
+  if [ -O "$cache" ] && IFS='|' read -r cached_sum ssl port address <"$cache" && [ "$cached_sum" = "$sum" ]; then
+    return
+  fi
+  find_data
+  find_client_port >/dev/null
+  { new=$(mktemp "$cache.XXXXXX") && echo "$sum|$ssl|$port|$address" >"$new" && mv -f "$new" "$cache"; } 2>/dev/null
+}
 
 address=127.0.0.1
 port=${ZOO_PROBE_PORT:-2181}
@@ -18,11 +32,11 @@ if [ -z "${ZOO_PROBE_PORT-}" ]; then
     ZOOBINDIR=$(dirname "${BASH_SOURCE[0]}")/../../bin
     # shellcheck source=/dev/null
     . "$ZOOBINDIR/zkEnv.sh"
-    find_data
-    find_client_port >/dev/null
+    find_cached_port
     break
   done
 fi
+[ "$state" != cache-port ] || exit 0
 
 connect() {
   exec 3<>"/dev/tcp/${address//[][]/}/$port"

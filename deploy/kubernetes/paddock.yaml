@@ -76,6 +76,8 @@ spec:
                 server.1=paddock-0.paddock:2888:3888;2181
                 server.2=paddock-1.paddock:2888:3888;2181
                 server.3=paddock-2.paddock:2888:3888;2181
+            # The client port above. The probes then need not read zoo.cfg.
+            - {name: ZOO_PROBE_PORT, value: "2181"}
             - {name: ZOO_DATA_LOG_DIR, value: /data}
             - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true}
             - {name: ZOO_AUTOPURGE_PURGEINTERVAL, value: "24"}

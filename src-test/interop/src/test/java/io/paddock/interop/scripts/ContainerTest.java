@@ -8,6 +8,7 @@ import io.paddock.testsupport.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -34,6 +35,7 @@ class ContainerTest extends WithOneServer {
     void giveVolumes() throws IOException {
         conf = Files.createDirectories(paddock.base().resolve("conf"));
         environment.put("PATH", paddock.home().resolve("bin") + ":" + System.getenv("PATH"));
+        environment.put("TMPDIR", paddock.base().toString());
         environment.put("ZOO_CONF_DIR", conf.toString());
         environment.put("ZOO_DATA_DIR", paddock.base().resolve("data").toString());
         environment.put("ZOO_DATA_LOG_DIR", paddock.base().resolve("datalog").toString());
@@ -158,6 +160,24 @@ class ContainerTest extends WithOneServer {
         }
         assertThat(paddock.run(environment, step("probe.sh"), "alive").exitCode())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aProbeNeedsJavaOnlyAfterTheConfigurationHasChanged() throws IOException {
+        int port = FreePorts.one();
+        environment.put("ZOO_SERVERS", "server.1=127.0.0.1:2888:3888;127.0.0.1:" + port);
+        assertThat(paddock.run(environment, step("entrypoint.sh"), "env", "zkServer.sh", "print-cmd")
+                        .exitCode())
+                .isZero();
+        Path java =
+                Files.createDirectories(paddock.base().resolve("broken/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho Java was started\nexit 1\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        environment.put("JAVA_HOME", paddock.base().resolve("broken").toString());
+
+        assertThat(paddock.run(environment, step("probe.sh"), "alive").err()).contains("/127.0.0.1/" + port);
+        Files.writeString(conf.resolve("zoo.cfg"), "snapCount=7\n", StandardOpenOption.APPEND);
+        assertThat(paddock.run(environment, step("probe.sh"), "alive").err()).contains("Java was started");
     }
 
     @Test
