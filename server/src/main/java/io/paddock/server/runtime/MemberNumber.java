@@ -20,9 +20,11 @@ final class MemberNumber extends LogbackMDCAdapter {
         values = Map.of(KEY, Long.toString(serverId));
     }
 
-    /** {@code loggers} must be Logback's. */
+    /** Does nothing if an operator has replaced Logback with another library. */
     static void show(long serverId, ILoggerFactory loggers) {
-        ((LoggerContext) loggers).setMDCAdapter(new MemberNumber(serverId));
+        if (loggers instanceof LoggerContext logback) {
+            logback.setMDCAdapter(new MemberNumber(serverId));
+        }
     }
 
     @Override
