@@ -234,7 +234,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/paddock/server/storage/io/SimDisk*</include>
+                <include>io/paddock/server/storage/SimDisk*</include>
               </includes>
             </configuration>
           </execution>

@@ -99,11 +99,12 @@ class RoomsTest {
             """);
 
     private static final Map<String, Set<String>> STORAGE_PACKAGES = arrows("""
-            storage.io       ->
-            storage.log      -> storage.io
-            storage.snapshot -> storage.io, tree, buffers, flow
-            storage.recovery -> storage.io, storage.log, storage.snapshot, tree, txn
-            storage.transfer -> storage.io, storage.log, storage.snapshot, storage.recovery, tree, zab
+            storage          ->
+            storage.io       -> storage
+            storage.log      -> storage, storage.io
+            storage.snapshot -> storage, storage.io, tree, buffers, flow
+            storage.recovery -> storage, storage.io, storage.log, storage.snapshot, tree, txn
+            storage.transfer -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, tree, zab
             """);
 
     private static final Map<String, Set<String>> SHELL_ROOMS = arrows("""

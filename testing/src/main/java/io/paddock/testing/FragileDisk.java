@@ -1,7 +1,7 @@
 package io.paddock.testing;
 
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

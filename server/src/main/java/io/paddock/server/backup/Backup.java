@@ -1,7 +1,7 @@
 package io.paddock.server.backup;
 
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.FileDisk;
 import io.paddock.server.storage.log.LogCopy;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.SnapshotFile;

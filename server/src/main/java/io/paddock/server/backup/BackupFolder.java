@@ -119,7 +119,7 @@ final class BackupFolder {
         }
         Path target = folder.resolve(name);
         Files.move(unfinished, target);
-        new io.paddock.server.storage.io.FileDisk().forceDirectory(folder);
+        new io.paddock.server.storage.FileDisk().forceDirectory(folder);
         return target;
     }
 

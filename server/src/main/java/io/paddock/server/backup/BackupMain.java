@@ -2,7 +2,7 @@ package io.paddock.server.backup;
 
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;

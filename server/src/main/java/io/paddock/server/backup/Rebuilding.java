@@ -2,8 +2,8 @@ package io.paddock.server.backup;
 
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.tree.Tree;

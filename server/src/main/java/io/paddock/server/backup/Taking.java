@@ -2,10 +2,10 @@ package io.paddock.server.backup;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.backup.Manifest.Point;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.Disk;
 import io.paddock.server.storage.io.DiskOutputStream;
-import io.paddock.server.storage.io.FileDisk;
 import io.paddock.server.storage.log.LogCopy;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.recovery.DataDirs;

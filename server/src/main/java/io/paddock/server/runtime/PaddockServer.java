@@ -24,7 +24,7 @@ import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.recovery.RecoveredState;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime;
 
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.InspectedLog;
 import io.paddock.server.storage.log.InspectedLog.Flaw;
 import io.paddock.server.storage.log.LogCopy;

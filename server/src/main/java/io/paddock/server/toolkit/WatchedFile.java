@@ -1,6 +1,6 @@
 package io.paddock.server.toolkit;
 
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

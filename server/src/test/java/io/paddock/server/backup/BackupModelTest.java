@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.Recovery;

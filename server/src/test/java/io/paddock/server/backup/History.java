@@ -4,7 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.LogCopy;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.RecoveredState;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.server.runtime.machine.Machine;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Files;

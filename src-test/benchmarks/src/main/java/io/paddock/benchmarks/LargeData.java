@@ -3,7 +3,7 @@ package io.paddock.benchmarks;
 import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
 import io.paddock.server.runtime.machine.Machine;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.testing.FragileDisk;
 import io.paddock.testing.FragileDisk.Change;

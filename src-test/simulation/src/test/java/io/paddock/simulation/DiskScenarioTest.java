@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;

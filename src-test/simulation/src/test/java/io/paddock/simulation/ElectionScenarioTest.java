@@ -7,7 +7,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Reconfig;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;
 import java.util.stream.LongStream;

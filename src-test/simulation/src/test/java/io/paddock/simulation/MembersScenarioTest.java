@@ -6,7 +6,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Reconfig;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.Discovering;
 import java.util.List;
 import org.junit.jupiter.api.Test;

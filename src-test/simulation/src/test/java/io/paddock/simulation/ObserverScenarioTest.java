@@ -6,7 +6,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.Reconfig;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;

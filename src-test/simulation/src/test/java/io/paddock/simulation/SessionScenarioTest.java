@@ -12,7 +12,7 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.ForwardedRequest;
 import io.paddock.server.zab.Leading;

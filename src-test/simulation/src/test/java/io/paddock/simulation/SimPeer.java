@@ -7,7 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaInput;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;

@@ -2,8 +2,8 @@ package io.paddock.simulation;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.replica.ReplicaInput;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Path;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.ZabOptions;
 import java.util.List;

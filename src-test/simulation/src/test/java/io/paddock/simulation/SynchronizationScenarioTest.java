@@ -3,7 +3,7 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;

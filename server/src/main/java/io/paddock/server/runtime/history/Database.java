@@ -7,7 +7,7 @@ import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;

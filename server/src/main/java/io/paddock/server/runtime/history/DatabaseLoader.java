@@ -3,7 +3,7 @@ package io.paddock.server.runtime.history;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.runtime.settings.StorageSettings;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.recovery.Damage;
 import io.paddock.server.storage.recovery.DataDirs;

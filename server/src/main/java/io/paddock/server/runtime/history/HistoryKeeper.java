@@ -2,7 +2,7 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.settings.StorageSettings;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;

@@ -1,8 +1,8 @@
 package io.paddock.server.runtime.machine;
 
 import io.netty.channel.Channel;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
 import java.util.function.Consumer;
 
 /**

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.io;
 
+import io.paddock.server.storage.UncachedFile;
 import java.nio.ByteBuffer;
 
 /** Memory from which an {@link UncachedFile} is written. */

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.io;
 
+import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

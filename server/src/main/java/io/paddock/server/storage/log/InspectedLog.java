@@ -1,6 +1,6 @@
 package io.paddock.server.storage.log;
 
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.log;
 
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.paddock.server.storage.log;
 
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.UncachedFile;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.UncachedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

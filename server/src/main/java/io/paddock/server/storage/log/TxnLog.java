@@ -1,7 +1,7 @@
 package io.paddock.server.storage.log;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;

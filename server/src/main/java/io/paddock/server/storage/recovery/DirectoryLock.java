@@ -1,6 +1,6 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
 import java.io.Closeable;

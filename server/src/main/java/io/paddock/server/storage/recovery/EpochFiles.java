@@ -1,8 +1,8 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

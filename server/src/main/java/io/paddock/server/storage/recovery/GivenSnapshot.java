@@ -1,7 +1,7 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.DamagedSnapshot;
 import io.paddock.server.storage.snapshot.LostAcls;

@@ -1,7 +1,7 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.RenamedCopy;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.snapshot;
 
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

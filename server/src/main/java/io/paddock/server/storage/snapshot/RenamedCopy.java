@@ -1,7 +1,7 @@
 package io.paddock.server.storage.snapshot;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.paddock.server.storage.snapshot;
 
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.io.TrailingWork;
 import io.paddock.server.storage.io.WritePace;

@@ -4,7 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.buffers.JvmMemory;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.transfer;
 
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Proposal;

@@ -1,7 +1,7 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.recovery.RecoveryOptions;

@@ -1,6 +1,6 @@
 package io.paddock.server.storage.transfer;
 
-import io.paddock.server.storage.io.Disk;
+import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotDraft;
 import io.paddock.server.storage.snapshot.SnapshotOptions;

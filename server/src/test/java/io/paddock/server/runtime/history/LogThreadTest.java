@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;

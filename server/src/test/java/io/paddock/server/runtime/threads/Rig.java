@@ -21,7 +21,7 @@ import io.paddock.server.session.ShardSettings;
 import io.paddock.server.session.SilentMeter;
 import io.paddock.server.session.Term;
 import io.paddock.server.session.connection.ShardMeter;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;

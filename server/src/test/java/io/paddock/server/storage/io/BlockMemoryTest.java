@@ -1,7 +1,7 @@
 package io.paddock.server.storage.io;
 
+import static io.paddock.server.storage.UncachedFile.BLOCK_BYTES;
 import static io.paddock.server.storage.io.BlockMemory.HUGE_PAGE_BYTES;
-import static io.paddock.server.storage.io.UncachedFile.BLOCK_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package io.paddock.server.storage.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.Records;
 import java.io.IOException;
 import java.io.InputStream;

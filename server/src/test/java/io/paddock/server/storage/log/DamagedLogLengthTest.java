@@ -3,7 +3,7 @@ package io.paddock.server.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.storage.io.DiskFile;
+import io.paddock.server.storage.DiskFile;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.paddock.server.storage.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.Fixture;
 import io.paddock.server.storage.snapshot.FixtureFilesTest;
 import io.paddock.server.storage.snapshot.FixtureFilesTest.Named;

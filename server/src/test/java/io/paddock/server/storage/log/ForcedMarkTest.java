@@ -3,7 +3,7 @@ package io.paddock.server.storage.log;
 import static io.paddock.server.storage.log.Records.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

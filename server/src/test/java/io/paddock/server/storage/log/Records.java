@@ -1,7 +1,7 @@
 package io.paddock.server.storage.log;
 
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.SimDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.paddock.server.storage.log;
 import static io.paddock.server.storage.log.Records.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import java.util.List;
 import java.util.Random;

@@ -4,9 +4,9 @@ import static io.paddock.server.storage.log.Records.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.runtime.LogLines;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.FileDisk;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;

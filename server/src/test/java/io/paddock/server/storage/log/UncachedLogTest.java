@@ -4,13 +4,13 @@ import static io.paddock.server.storage.log.Records.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.UncachedFile;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.FileDisk;
-import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
-import io.paddock.server.storage.io.UncachedFile;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.paddock.server.storage.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;

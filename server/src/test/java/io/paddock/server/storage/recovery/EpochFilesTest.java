@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.EpochFiles.Epochs;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.runtime.LogLines;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
-import io.paddock.server.storage.io.SimDisk.Loss;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;

@@ -3,7 +3,7 @@ package io.paddock.server.storage.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;

@@ -10,7 +10,7 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.RecoveryOptions;

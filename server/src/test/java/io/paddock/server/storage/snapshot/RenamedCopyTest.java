@@ -3,9 +3,9 @@ package io.paddock.server.storage.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.DamagedData;
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.HistoryFiles;

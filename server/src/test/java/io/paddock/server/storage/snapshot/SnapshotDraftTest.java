@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
-import io.paddock.server.storage.io.Disk;
-import io.paddock.server.storage.io.SharedDisk;
-import io.paddock.server.storage.io.SimDisk;
-import io.paddock.server.storage.io.SimDisk.Loss;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.SharedDisk;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.HistoryFiles;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;

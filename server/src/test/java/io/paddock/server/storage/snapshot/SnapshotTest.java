@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.FileName;
-import io.paddock.server.storage.io.SimDisk;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.recovery.Fixture;
 import io.paddock.server.tree.StatPersisted;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.paddock.common.Acl;
-import io.paddock.server.storage.io.FileDisk;
-import io.paddock.server.storage.io.SimDisk;
-import io.paddock.server.storage.io.UncachedFile;
+import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.UncachedFile;
 import io.paddock.server.storage.io.WritePace;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.tree.Tree;

@@ -8,7 +8,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.Records;
 import io.paddock.server.storage.log.TxnLog;

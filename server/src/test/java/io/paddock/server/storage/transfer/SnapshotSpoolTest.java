@@ -3,8 +3,8 @@ package io.paddock.server.storage.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.server.storage.io.DiskFile;
-import io.paddock.server.storage.io.SimDisk;
+import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;

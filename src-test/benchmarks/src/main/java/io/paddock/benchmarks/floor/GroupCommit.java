@@ -1,6 +1,6 @@
 package io.paddock.benchmarks.floor;
 
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;

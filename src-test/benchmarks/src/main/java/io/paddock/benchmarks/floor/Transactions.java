@@ -6,7 +6,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.storage.io.FileDisk;
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;

@@ -1,4 +1,4 @@
-package io.paddock.server.storage.io;
+package io.paddock.server.storage;
 
 import io.paddock.common.PrivateFiles;
 import java.io.File;

@@ -1,4 +1,4 @@
-package io.paddock.server.storage.io;
+package io.paddock.server.storage;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

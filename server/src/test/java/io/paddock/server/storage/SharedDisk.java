@@ -1,4 +1,4 @@
-package io.paddock.server.storage.io;
+package io.paddock.server.storage;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;

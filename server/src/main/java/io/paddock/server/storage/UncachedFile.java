@@ -1,4 +1,4 @@
-package io.paddock.server.storage.io;
+package io.paddock.server.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -87,7 +87,7 @@ public final class UncachedFile implements DiskFile {
     }
 
     /** Whether all goes through the cache after all. */
-    boolean isRefused() {
+    public boolean isRefused() {
         return refused;
     }
 

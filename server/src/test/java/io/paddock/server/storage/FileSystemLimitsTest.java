@@ -1,4 +1,4 @@
-package io.paddock.server.storage.io;
+package io.paddock.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
