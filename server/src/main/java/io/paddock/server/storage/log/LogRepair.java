@@ -52,6 +52,13 @@ public final class LogRepair {
         if (reader.newestWithRecords() != null) {
             writeAgain(disk, reader.newestWithRecords(), rewritten, Long.MAX_VALUE, newChunk());
         }
+        Path newest = reader.newestFile();
+        if (newest != null
+                && !newest.equals(reader.newestWithRecords())
+                && !repairs.unused().contains(newest)) {
+            // Its header may not be durable. Once a newer log exists, a file of zeros counts as corruption.
+            writeAgain(disk, newest, 0, Long.MAX_VALUE, newChunk());
+        }
         disk.forceDirectory(directory);
         return done;
     }

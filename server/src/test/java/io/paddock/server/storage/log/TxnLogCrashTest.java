@@ -2,7 +2,9 @@ package io.paddock.server.storage.log;
 
 import static io.paddock.server.storage.log.Records.LOGS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.StorageFailure;
@@ -78,6 +80,30 @@ class TxnLogCrashTest {
             assertThat(last).as("seed %d, life %d, %s", seed, life, loss).isBetween(acknowledged, next - 1);
         }
         return 0;
+    }
+
+    /** Found by simulation: the header looked written at the restart, and was gone after a later power failure. */
+    @Test
+    void aLogWithoutRecordsIsMadeDurableBeforeANewerOneIsCreated() throws Exception {
+        long nextEpoch = Zxid.of(2, 1);
+        for (long seed = 1; seed <= 20; seed++) {
+            SimDisk disk = new SimDisk(seed);
+            disk.createDirectories(LOGS);
+            Records.write(disk, Records.small(), 1);
+            disk.failForceAfter(0);
+            assertThatThrownBy(() -> Records.write(disk, Records.small(), 2)).isInstanceOf(StorageFailure.class);
+            disk.kill();
+            try (TxnLogReader reader = TxnLogReader.recovering(disk, LOGS, 0, Records.ANY_LENGTH)) {
+                assertThat(reader.next()).isTrue();
+                assertThat(reader.next()).isFalse();
+                LogRepair.apply(disk, LOGS, reader, 0);
+            }
+            Records.write(disk, Records.small(), nextEpoch);
+
+            disk.crash(SimDisk.Loss.ANY_SECTORS_SURVIVE);
+
+            assertThat(Records.recover(disk, 0)).as("seed %d", seed).containsExactly(1L, nextEpoch);
+        }
     }
 
     @Test
