@@ -78,7 +78,6 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
 
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
         link = new SocketLink(loop, context, remote, desk, tls);
-        loop.entered();
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addBefore(context.name(), null, new FourLetterHandler(loop, link));
         pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options.frameBytesMax(), tls == null));
@@ -128,7 +127,6 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
         if (link != null) {
             link.onClosed();
             limits.leave(link.peer().getAddress());
-            loop.left();
         }
     }
 

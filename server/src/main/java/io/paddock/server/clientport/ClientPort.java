@@ -295,7 +295,7 @@ public final class ClientPort {
         return client;
     }
 
-    /** The stream has been extended: every loop that has a connection looks at it soon. */
+    /** The stream has been extended: every loop looks at it soon. */
     public void onApplied() {
         onApplied(filter -> true);
     }

@@ -68,7 +68,6 @@ public final class InnerClient implements Located {
             listener.onEnd(refusal);
             return;
         }
-        loop.entered();
         shard = loop.shard();
         if (shard == null) {
             end("This server does not serve clients now");
@@ -115,7 +114,6 @@ public final class InnerClient implements Located {
             ended = true;
             waiting.clear();
             loop.limits().leave(peer.getAddress());
-            loop.left();
             listener.onEnd(reason);
         }
     }

@@ -30,13 +30,12 @@ final class LoopServices {
     /** Null while the server is not serving. */
     private SessionShard shard;
 
-    /** Null while there is no shard or no connection. Written by the loop, read by the replica thread. */
+    /** Null while there is no shard. Written by the loop, read by the replica thread. */
     private volatile WakeFilter wakeFilter;
 
     private byte[] scratch = new byte[1024];
     private boolean burstOpen;
     private int burstFrames;
-    private int connections;
     private boolean deadlineScheduled;
 
     LoopServices(
@@ -79,20 +78,7 @@ final class LoopServices {
             shard.closeAll();
         }
         shard = next;
-        addConnections(0);
-    }
-
-    void entered() {
-        addConnections(1);
-    }
-
-    void left() {
-        addConnections(-1);
-    }
-
-    private void addConnections(int count) {
-        connections += count;
-        wakeFilter = shard == null || connections == 0 ? null : shard.wakeFilter();
+        wakeFilter = next == null ? null : next.wakeFilter();
     }
 
     void onConnectionRefused() {

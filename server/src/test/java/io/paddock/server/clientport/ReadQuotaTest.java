@@ -77,6 +77,9 @@ class ReadQuotaTest {
                         submission -> ((Submission.Write) submission).request().type())
                 .hasSize(writes + 1)
                 .endsWith(OpCode.CLOSE_SESSION);
+        assertThat(port.loop.wakeFilter())
+                .as("writes at the throttle would wait for the answers to these")
+                .isNotNull();
     }
 
     @Test
