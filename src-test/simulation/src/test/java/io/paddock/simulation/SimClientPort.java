@@ -179,6 +179,10 @@ final class SimClientPort {
         loops.forEach(SimEventLoop::resetConnections);
     }
 
+    boolean hasWritesLeft() {
+        return loops.stream().anyMatch(SimEventLoop::hasWritesLeft);
+    }
+
     /** Without connections, every budget must be complete again (C9). */
     void requireBudgetsReturned() {
         if (term == null) {

@@ -158,9 +158,7 @@ final class SimEventLoop {
 
     /** @param link null to wake the shard in any case */
     void onApplied(Applied link) {
-        boolean concerned = shard != null
-                && !channels.isEmpty()
-                && (link == null || shard.wakeFilter().matches(link));
+        boolean concerned = shard != null && (link == null || shard.wakeFilter().matches(link));
         if (!concerned && ++skippedLinks < SKIPPED_LINKS_MAX) {
             return;
         }
@@ -202,6 +200,11 @@ final class SimEventLoop {
 
     void resetConnections() {
         channels.forEach(channel -> channel.socket.resetByServer());
+    }
+
+    /** A client that has left may still have writes at the throttle or at the replica. */
+    boolean hasWritesLeft() {
+        return shard != null && shard.throttled() + shard.flow().admitted() > 0;
     }
 
     void requireEmpty() {

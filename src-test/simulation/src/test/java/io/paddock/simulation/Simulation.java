@@ -457,6 +457,11 @@ final class Simulation {
             session.disconnect();
         }
         run(DELIVERY_MS);
+        runUntil(
+                DRAIN_MS,
+                () -> peers.values().stream()
+                        .filter(SimPeer::serves)
+                        .noneMatch(peer -> peer.process().clientPort().hasWritesLeft()));
         world.workload().committed().catchUp();
         peers.values().stream()
                 .filter(SimPeer::serves)
