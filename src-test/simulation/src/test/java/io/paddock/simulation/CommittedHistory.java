@@ -125,7 +125,8 @@ final class CommittedHistory {
         Write previous = write.previous;
         boolean gap = previous != null
                 && (previous.committed == null || errorOf(previous.committed.txn()) == ErrorCode.SESSION_MOVED.code());
-        if (gap && errorOf(txn.txn()) == 0) {
+        // As in ZooKeeper, a connection that has lost its session to another one may still close it.
+        if (gap && errorOf(txn.txn()) == 0 && header.type() != OpCode.CLOSE_SESSION) {
             throw new Broken(
                     "C2",
                     which + " takes effect at " + Zxid.toHex(header.zxid()) + " without the earlier write "
