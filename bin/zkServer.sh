@@ -98,8 +98,23 @@ find_config() {
 needs_config_values() {
   [ "$action" != start-foreground ] || [ -n "$ZOO_DATADIR_AUTOCREATE_DISABLE" ] \
     || [ ! -d "$ZOO_LOG_DIR" ] || { [ -n "$ZOOPIDFILE" ] && [ ! -d "$(dirname "$ZOOPIDFILE")" ]; } \
-    || [[ "$SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" == *-Xlog* ]]
+    || jvm_log_folder_may_be_missing
 }
+
+# Reads -Xloggc:PATH and -Xlog:WHAT:[file=]PATH[:...]. A quoted path may contain spaces, so it counts as missing.
+jvm_log_folder_may_be_missing() (
+  set -f
+  for flag in $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS; do
+    case $flag in
+      *-Xlog*[\"\']* | [\"\']-Xlog*) exit 0 ;;
+      -Xloggc:*/*) path=${flag#-Xloggc:} ;;
+      -Xlog:*:*/*) path=${flag#-Xlog:*:} path=${path#file=} path=${path%%:*} ;;
+      *) continue ;;
+    esac
+    [ -d "${path%/*}/" ] || exit 0
+  done
+  exit 1
+)
 
 fail_without_java() {
   case $action in
