@@ -133,6 +133,9 @@ final class ClientSession {
 
     void onDisconnected() {
         world.trace().line(socket.peer().sid(), () -> this + " is disconnected, without responses to " + unanswered);
+        if (!established) {
+            unanswered.forEach(request -> world.witness().abandonedBeforeHandshake(id, request.xid));
+        }
         socket = null;
         established = false;
         lastWrite = null;

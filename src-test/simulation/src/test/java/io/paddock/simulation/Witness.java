@@ -12,7 +12,9 @@ import io.paddock.server.zab.Proposal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -35,6 +37,11 @@ final class Witness {
 
     /** Whose requests transactions carry out, by zxid: a client that comes back must know what became of them. */
     private final TreeMap<Long, TxnHeader> requests = new TreeMap<>();
+
+    private record RequestId(long sessionId, int cxid) {}
+
+    private final Set<RequestId> unordered = new HashSet<>();
+
     /** How clients last came back to their sessions, by session. */
     private final TreeMap<Long, Return> returns = new TreeMap<>();
 
@@ -151,16 +158,28 @@ final class Witness {
         returns.put(sessionId, back);
         for (GhostNode node = committed; node.zxid > shownZxid; node = node.previous) {
             TxnHeader request = requests.get(node.zxid);
-            if (request != null && request.sessionId() == sessionId) {
+            if (isJudged(request) && request.sessionId() == sessionId) {
                 back.judge(request);
             }
         }
     }
 
+    /**
+     * The client has abandoned the connection of this request before its connect response. No server can tell that this connect request is older than
+     * the next one, so it may arrive later and take the session back. The protocol cannot prevent that, and S10 excepts it.
+     */
+    void abandonedBeforeHandshake(long sessionId, int cxid) {
+        unordered.add(new RequestId(sessionId, cxid));
+    }
+
+    private boolean isJudged(TxnHeader request) {
+        return request != null && !unordered.contains(new RequestId(request.sessionId(), request.cxid()));
+    }
+
     private void judgeRequests(GhostNode from, GhostNode to) {
         for (GhostNode node = to; node != from; node = node.previous) {
             TxnHeader request = requests.get(node.zxid);
-            Return back = request == null ? null : returns.get(request.sessionId());
+            Return back = !isJudged(request) ? null : returns.get(request.sessionId());
             if (back != null) {
                 back.judge(request);
             }
