@@ -55,11 +55,12 @@ class RoomsTest {
             ensemble ->
             election -> ensemble
             tree     ->
-            txn      -> tree
-            zab      -> ensemble, txn
+            space    ->
+            txn      -> tree, space
+            zab      -> ensemble, txn, space
             watch    ->
             read     -> tree
-            replica  -> ensemble, election, zab, txn, tree, watch, read
+            replica  -> ensemble, election, zab, txn, tree, space, watch, read
             session  -> flow, txn, tree, watch, read, replica
             """);
 
@@ -233,7 +234,12 @@ class RoomsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"keys, config config.parse config.members", "parse, config config.members", "members, config"})
+    @CsvSource({
+        "keys, config config.parse config.members",
+        "parse, config config.members",
+        "members, config",
+        "limits, config"
+    })
     void aSubpackageOfConfigUsesOnlyThoseBelowIt(String subpackage, String above) {
         String[] closed = Stream.of(above.split(" ")).map(SERVER::concat).toArray(String[]::new);
         noClasses()

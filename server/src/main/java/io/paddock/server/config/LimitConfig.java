@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.config.parse.Settings;
 
 /**
@@ -23,7 +24,8 @@ public record LimitConfig(
         int outstandingRequestsMax,
         int largeRequestBytes,
         long largeRequestsBytesMax,
-        int sessionlessMsMax) {
+        int sessionlessMsMax,
+        SpaceConfig space) {
 
     static LimitConfig read(Settings settings) {
         int recordBytesMax = settings.int32(Keys.JUTE_MAXBUFFER);
@@ -35,7 +37,8 @@ public record LimitConfig(
                 settings.int32(Keys.OUTSTANDING_LIMIT),
                 largeRequestBytes(settings),
                 largeRequestsBytesMax(settings),
-                sessionlessMsMax(settings));
+                sessionlessMsMax(settings),
+                SpaceConfig.read(settings));
     }
 
     private static int connectionsMax(Settings settings) {

@@ -6,9 +6,8 @@ import java.util.Map;
 /**
  * Divides the server's memory into shares. A share is a limit that its user enforces; nothing is allocated in advance.
  *
- * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. Three shares are not reserved and use heap
- * that the tree leaves free: {@link #diskBacklogBytes}, {@link #logDiffBytes} and {@link #watchListBytes}. Sessions, watches, requests in flight,
- * decoded copies of transactions and the JVM's own objects have no share.
+ * <p>{@link #treeBytes} is the heap that remains when all reserved shares are full at the same time. The other shares are not reserved: they use heap
+ * that the tree and the reserved shares leave free.
  *
  * @param heapBytes the JVM's heap limit
  * @param directBytes the JVM's direct memory limit; a value above the heap limit counts as the heap limit
@@ -21,15 +20,18 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
+    /** The JVM's and the server's own objects. */
+    private static final long BASE_BYTES = 8 * MIB;
+
     public MemoryBudget {
         directBytes = Math.min(directBytes, heapBytes);
     }
 
     // Heap, reserved.
 
-    /** Transactions queued for a learner. At the limit the leader disconnects the learner. Small heaps keep half for other uses. */
+    /** Transactions queued for a learner. At the limit the leader disconnects the learner. */
     public long learnerQueueBytes() {
-        return Math.max(Math.min(64 * MIB, heapBytes / 2), heapBytes / 8);
+        return Math.max(Math.min(64 * MIB, heapBytes / 4), heapBytes / 8);
     }
 
     /**
@@ -48,6 +50,21 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     /** The part of {@link #commitLogBytes} that may hold more than {@code commitLogCount} transactions. A DIFF of 64 MiB takes about 1 s. */
     public long extendedCommitLogBytes() {
         return Math.min(64 * MIB, heapBytes / 32);
+    }
+
+    /** Proposals that wait for a quorum, which are part of each learner queue. At the limit the leader delays writes. 16 MiB pass 160 MB/s if a commit takes 100 ms. */
+    public long uncommittedBytes() {
+        return Math.min(16 * MIB, heapBytes / 16);
+    }
+
+    /** Requests of this server's clients that have no response yet. At the limit busy connections are paused. */
+    public long requestBytes() {
+        return Math.min(16 * MIB, heapBytes / 32);
+    }
+
+    /** Watches and connections may always use this much, and more while the tree leaves it free; see {@link #clientStateBytes(long)}. */
+    public long clientStateBytes() {
+        return heapBytes / 16;
     }
 
     /** Replaced znodes that a running snapshot may always keep. Without this share, a server with a full heap would finish no snapshot. */
@@ -71,36 +88,48 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * One multiRead response. At the limit the server closes the connection. Every event loop may build such a response at the same time, so the
-     * limit falls when they would not fit together. It stays above the 1 MB that clients accept by default.
+     * The default limit on the tree. At the limit the leader refuses requests that grow it. A further 1/32 of the limit is the reserve for ephemeral
+     * znodes. Event loops count with 1/16 of the heap at most, because many loops seldom have all their buffers full at once.
      */
-    public int multiReadBytes() {
-        long fitting = (heapBytes - reservedWithoutMultiRead()) / eventLoops;
-        return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, fitting));
-    }
-
-    private long reservedWithoutMultiRead() {
-        return catchUpQueueBytes()
-                + snapshotCopyBytes()
-                + deferredReadBytes()
-                + eventLoops * (listingCacheBytes() + EVENT_LOOP_BYTES);
-    }
-
-    /** The heap beside the reserved shares, with one multiRead response among them; 0 if they exceed the heap. This is not an enforced limit. */
     public long treeBytes() {
-        return Math.max(0, heapBytes - reservedWithoutMultiRead() - multiReadBytes());
+        long loopBytes = deferredReadBytes() + eventLoops * (listingCacheBytes() + EVENT_LOOP_BYTES);
+        long reserved = BASE_BYTES
+                + catchUpQueueBytes()
+                + snapshotCopyBytes()
+                + requestBytes()
+                + clientStateBytes()
+                + Math.min(loopBytes, heapBytes / 16);
+        return Math.max(MIB, (heapBytes - reserved) / 33 * 32);
     }
 
     // Heap that the tree leaves free.
 
+    /** The default limit on the ephemerals of one session. They are deleted by one transaction, which takes about 700 bytes of heap for each. */
+    public long ephemeralsPerSession() {
+        return treeBytes() / 2048;
+    }
+
+    /** Watches and connections beside a tree of that size. */
+    public long clientStateBytes(long usedTreeBytes) {
+        return clientStateBytes() + Math.max(0, treeBytes() - usedTreeBytes) / 4 * 3;
+    }
+
+    /**
+     * One multiRead response. At the limit the server closes the connection. Every event loop may build such a response at the same time, so the limit falls
+     * when there are many loops. It stays above the 1 MB that clients accept by default.
+     */
+    public int multiReadBytes() {
+        return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, heapBytes / 2 / eventLoops));
+    }
+
     /**
      * Committed transactions that wait for the disk (decision 0031). At the limit a learner leaves the quorum; a leader delays writes from half of
-     * it. The minimum holds one burst of a leader, 16 MiB, whose large transactions count up to twice.
+     * it. The minimum holds one burst of a leader, whose large transactions count up to twice.
      *
      * @param usedBytes of all trees and their snapshot copies
      */
     public long diskBacklogBytes(long usedBytes) {
-        return Math.max(Math.min(48 * MIB, heapBytes / 2), (heapBytes - usedBytes) / 2);
+        return Math.max(3 * uncommittedBytes(), (heapBytes - usedBytes) / 2);
     }
 
     /**
@@ -118,7 +147,12 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     /** The tree plus the replaced znodes that a snapshot keeps. Above the limit, and above {@link #snapshotCopyBytes}, the snapshot is abandoned. */
     public long treeAndSnapshotBytes() {
-        return heapBytes - heapBytes / 8;
+        return heapBytes / 4 * 3;
+    }
+
+    /** The same for a snapshot that is sent to a learner, whose {@linkplain #catchUpQueueBytes queue} holds the new values meanwhile. */
+    public long treeAndTransferBytes() {
+        return heapBytes / 8 * 5;
     }
 
     /** A snapshot that keeps more replaced znodes than this stops yielding to client requests. */
@@ -126,9 +160,9 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 32;
     }
 
-    /** With a larger tree, a learner spools the leader's snapshot to disk: a second tree and the new proposals might not fit. */
+    /** With a larger tree, a learner spools the leader's snapshot to disk: a full tree and the new proposals might not fit beside it. */
     public long secondTreeBytes() {
-        return heapBytes / 8 * 3;
+        return heapBytes / 16 * 3;
     }
 
     /** One record of a snapshot or log file. A reader treats a greater length as corruption. */
@@ -166,6 +200,9 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         shares.put("catch_up_queue", catchUpQueueBytes());
         shares.put("learner_queue", learnerQueueBytes());
         shares.put("commit_log", commitLogBytes());
+        shares.put("uncommitted", uncommittedBytes());
+        shares.put("requests", requestBytes());
+        shares.put("client_state", clientStateBytes());
         shares.put("snapshot_copy", snapshotCopyBytes());
         shares.put("multi_read", (long) multiReadBytes());
         shares.put("deferred_reads", (long) deferredReadBytes());

@@ -6,6 +6,8 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Multi;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.tree.Footprint;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
 
@@ -48,6 +50,12 @@ final class LocalSessions {
 
     int count() {
         return table.count();
+    }
+
+    /** Local sessions may use the space that the tree leaves free, and a share of their own when it is full. */
+    boolean hasSpaceForAnother(Capacity capacity, long treeBytes) {
+        long bytes = (long) count() * Footprint.SESSION_BYTES;
+        return bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
     }
 
     void open(long id, int timeoutMs, ClientConnection connection) {

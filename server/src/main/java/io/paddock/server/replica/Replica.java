@@ -10,6 +10,9 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.read.DeferredRead;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
@@ -27,6 +30,7 @@ import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
+import io.paddock.server.zab.OwnCapacity;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.QuorumPacket;
@@ -82,6 +86,7 @@ public final class Replica {
     private Serving serving = Serving.NOBODY;
 
     private final History history;
+    private final OwnCapacity capacity;
     private final AppliedStream stream;
     private final TreeCheck check;
     private final LocalSessions locals;
@@ -130,6 +135,9 @@ public final class Replica {
         this.random = beginning.random();
         this.newestTimeMs = beginning.newestTxnMs();
         this.history = self.history();
+        this.capacity = self.capacity();
+        capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
+        history.limitOutstanding(prepareOptions.space().uncommittedBytes());
         this.participation =
                 new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
         this.check = new TreeCheck(world::diverged);
@@ -308,7 +316,16 @@ public final class Replica {
         serving.onStopping();
     }
 
+    public SpaceUsage space() {
+        return new SpaceUsage(tree.heapBytes(), capacity.get(), role().capacity());
+    }
+
     // Of the disk.
+
+    /** Sets the level of this server's own disk. It takes effect with the next tick. */
+    public void onDiskLevel(DiskLevel level) {
+        capacity.set(new Capacity(capacity.get().treeBytes(), level));
+    }
 
     /** The snapshot that is being saved: some more of it has been written. */
     public void onDiskMoved() {
@@ -418,7 +435,7 @@ public final class Replica {
 
     /** A client wants a new session. Answered by {@link SessionOpened}. */
     public void onOpenSession(ClientConnection connection, int timeoutMs) {
-        if (hold.isActive()) {
+        if (hold.isActive() || !locals.hasSpaceForAnother(capacity.get(), tree.heapBytes())) {
             stream.opened(SessionOpened.elsewhere(connection, 0));
             return;
         } else if (!knowsSessions) {
@@ -629,7 +646,10 @@ public final class Replica {
 
     private void answer(PendingRequest pending, long zxid, Outcome outcome, List<DeferredRead.Result> readsBefore) {
         WriteRequest request = pending.request();
-        if (pending.createsSession() && pending.attachment().isRevoked()) {
+        if (pending.createsSession() && outcome.err() == ErrorCode.QUOTA_EXCEEDED.code()) {
+            attachments.turnAway(pending.attachment());
+            stream.closed(request.sessionId());
+        } else if (pending.createsSession() && pending.attachment().isRevoked()) {
             attachments.turnAway(pending.attachment());
         } else if (pending.createsSession()) {
             int timeoutMs = outcome.err() == 0 ? tree.sessions().getOrDefault(request.sessionId(), 0) : 0;

@@ -135,9 +135,12 @@ final class Sequencer {
      * @param owner the connection, or the learner, that it comes by
      */
     void openSession(long id, int timeoutMs, SessionOwner owner) {
+        prepare.limitTo(leading.capacity());
         LoggedTxn txn;
         if (sessions.contains(id)) {
             txn = failure(id, 0, ErrorCode.SESSION_EXPIRED);
+        } else if (!prepare.admitsSession(id)) {
+            txn = failure(id, 0, ErrorCode.QUOTA_EXCEEDED);
         } else {
             sessions.add(id, timeoutMs, owner, time.nowMs());
             txn = prepare.createSession(id, timeoutMs, leading.nextZxid(), txnTimeMs());
@@ -175,6 +178,7 @@ final class Sequencer {
         if (!leading.accepts()) {
             return; // Clients wait for the next epoch elsewhere. What the server itself wants it will want again.
         }
+        prepare.limitTo(leading.capacity());
         LoggedTxn txn = prepare.prepare(request, leading.nextZxid(), txnTimeMs());
         if (request.type() == OpCode.CLOSE_SESSION) {
             sessions.markClosing(request.sessionId());

@@ -109,7 +109,8 @@ public final class SessionShard {
                 new DeferredReads(nodes, flow, work, limits, listener),
                 submissions,
                 new Responder(tree, nodes, watchRequests, outbox, work, services, limits.frameBytesMax()),
-                options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null);
+                options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
+                options.deletesOnly());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
         decoder = new RequestDecoder(services.authenticator(), options.mode(), clock, listener, this::onRequest);

@@ -4,6 +4,7 @@ import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings of a shard. An operator can change the session timeouts and the throttle of a running server.
@@ -11,6 +12,7 @@ import io.paddock.server.session.pipeline.ServingMode;
  * @param localSessions sessions opened here may be known only to this server
  * @param batchesWrites writes may wait briefly for those of other clients
  * @param eagerAclCheck the shard refuses a write that the tree's ACLs forbid, without a transaction
+ * @param deletesOnly whether the ensemble's disks allow only deletes; the shard then refuses other writes without a transaction
  */
 public record ShardOptions(
         int sessionTimeoutMsMin,
@@ -19,6 +21,7 @@ public record ShardOptions(
         boolean localSessions,
         boolean batchesWrites,
         boolean eagerAclCheck,
+        BooleanSupplier deletesOnly,
         Admission admission,
         RequestThrottleOptions throttle,
         FlowLimits flow,

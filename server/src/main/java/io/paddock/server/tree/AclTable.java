@@ -19,9 +19,6 @@ final class AclTable {
 
     static final int OPEN = -1;
 
-    /** An entry, and its places in the map and the array. */
-    private static final int HEAP_BYTES_BESIDE_LIST = 68;
-
     private static final class Entry {
 
         final int id;
@@ -52,15 +49,17 @@ final class AclTable {
         if (list == null || list == Acl.OPEN) {
             return OPEN;
         }
-        Entry entry = latest != null && latest.uses > 0 && (latest.list == list || latest.list.equals(list))
-                ? latest
-                : byList.get(list);
+        Entry entry = isLatest(list) ? latest : byList.get(list);
         if (entry == null) {
             entry = add(List.copyOf(list));
         }
         latest = entry;
         entry.uses++;
         return entry.id;
+    }
+
+    private boolean isLatest(List<Acl> list) {
+        return latest != null && latest.uses > 0 && (latest.list == list || latest.list.equals(list));
     }
 
     void release(int id) {
@@ -77,7 +76,7 @@ final class AclTable {
     }
 
     boolean contains(List<Acl> list) {
-        return byList.containsKey(list);
+        return isLatest(list) || byList.containsKey(list);
     }
 
     List<Acl> list(int id) {
@@ -102,7 +101,7 @@ final class AclTable {
 
     /** The table as it is now. */
     Frozen frozen() {
-        return new Frozen(Arrays.copyOf(byId, idMax + 1), heapBytes);
+        return new Frozen(Arrays.copyOf(byId, idMax + 1));
     }
 
     private Entry add(List<Acl> list) {
@@ -118,7 +117,7 @@ final class AclTable {
     }
 
     private void count(List<Acl> list, int sign) {
-        heapBytes += sign * (HEAP_BYTES_BESIDE_LIST + AclSizes.heap(list));
+        heapBytes += sign * Footprint.ofAcl(list);
         snapshotBytes += sign * (Long.BYTES + AclSizes.encoded(list));
     }
 
@@ -126,15 +125,9 @@ final class AclTable {
     static final class Frozen {
 
         private final Entry[] byId;
-        private final long heapBytes;
 
-        private Frozen(Entry[] byId, long heapBytes) {
+        private Frozen(Entry[] byId) {
             this.byId = byId;
-            this.heapBytes = heapBytes;
-        }
-
-        long heapBytes() {
-            return heapBytes;
         }
 
         Map<Long, List<Acl>> toMap() {

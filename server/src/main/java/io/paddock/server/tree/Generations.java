@@ -44,7 +44,7 @@ final class Generations {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
-    void onDisplaced(int bytes) {
+    void onDisplaced(long bytes) {
         displacedBytes += bytes;
     }
 

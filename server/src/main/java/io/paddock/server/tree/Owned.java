@@ -59,6 +59,10 @@ final class Owned {
         return ephemerals;
     }
 
+    int containerCount() {
+        return containers.size();
+    }
+
     int[] containers() {
         return containers.toArray();
     }

@@ -74,7 +74,7 @@ final class Slabs {
     /** The chunk that is empty and is kept, for a tree that grows and shrinks across a border; -1 = none. */
     private int spare = -1;
 
-    /** Of all blobs. */
+    /** The heap that all blobs take. */
     private long blobBytes;
 
     Slabs(Generations generations, boolean withBlobs) {
@@ -146,7 +146,7 @@ final class Slabs {
     void blob(int n, byte[] blob) {
         Chunk chunk = writable(n);
         giveUp(chunk, n);
-        blobBytes += blob.length;
+        blobBytes += Footprint.ofArray(blob.length);
         chunk.blobs[n & MASK] = blob;
         chunk.inherited[(n & MASK) / Long.SIZE] &= ~(1L << n);
     }
@@ -154,9 +154,9 @@ final class Slabs {
     private void giveUp(Chunk chunk, int n) {
         byte[] former = chunk.blobs[n & MASK];
         if (former != null) {
-            blobBytes -= former.length;
+            blobBytes -= Footprint.ofArray(former.length);
             if (!ownsBlob(n)) {
-                generations.onDisplaced(former.length);
+                generations.onDisplaced(Footprint.ofArray(former.length));
             }
         }
     }

@@ -34,9 +34,6 @@ public final class Tree {
 
     private static final Path CONFIGURATION = Path.of("/zookeeper/config");
 
-    /** The head of its array, the reference to that, its columns, and its slot in the index. */
-    private static final long HEAP_BYTES_BESIDE_PACKED = 48;
-
     private static final byte[] NO_DATA = {};
     private static final StatPersisted UNTOUCHED = new StatPersisted(0, 0, 0, 0, 0, 0, 0, 0, 0);
 
@@ -450,6 +447,10 @@ public final class Tree {
         return owned.sessions();
     }
 
+    public int containerCount() {
+        return owned.containerCount();
+    }
+
     public int ephemeralCount() {
         return owned.ephemeralCount();
     }
@@ -515,12 +516,18 @@ public final class Tree {
                 size(),
                 lastZxid,
                 digest(),
-                znodes.packedBytes());
+                znodes.packedBytes(),
+                heapBytes());
     }
 
-    /** What the znodes and their ACLs take in the heap, about, and rather less than more. */
+    /** The estimated heap of the znodes, ACLs and sessions; see {@link Footprint}. */
     public long heapBytes() {
-        return heapBytes(size(), znodes.packedBytes()) + acls.heapBytes();
+        return znodes.heapBytes() + acls.heapBytes() + (long) sessions.size() * Footprint.SESSION_BYTES;
+    }
+
+    /** Whether a znode has that ACL, so that a further znode would share it. */
+    public boolean hasAcl(List<Acl> acl) {
+        return acls.contains(acl);
     }
 
     /** What captures keep in the heap besides, of znodes that have changed since; about. */
@@ -531,10 +538,6 @@ public final class Tree {
     /** What the ACLs take in a snapshot. */
     public long aclBytes() {
         return acls.snapshotBytes();
-    }
-
-    static long heapBytes(int size, long packedBytes) {
-        return packedBytes + size * HEAP_BYTES_BESIDE_PACKED;
     }
 
     /**

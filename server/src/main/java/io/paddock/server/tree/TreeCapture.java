@@ -41,6 +41,7 @@ public final class TreeCapture implements AutoCloseable {
     private final long zxid;
     private final long digest;
     private final long packedBytes;
+    private final long heapBytes;
 
     // Of the one reader, behind readOnce.
 
@@ -56,8 +57,10 @@ public final class TreeCapture implements AutoCloseable {
             int size,
             long zxid,
             long digest,
-            long packedBytes) {
+            long packedBytes,
+            long heapBytes) {
         this.packedBytes = packedBytes;
+        this.heapBytes = heapBytes;
         this.image = image;
         this.znodes = znodes;
         this.acls = acls;
@@ -106,7 +109,7 @@ public final class TreeCapture implements AutoCloseable {
      * with {@link Outgrown} rather than let the tree and this image exceed {@code bytesMax}. The image may always keep {@code keptBytesMin}.
      */
     public void readOnce(long bytesMax, long keptBytesMin) {
-        long freeBytes = bytesMax - Tree.heapBytes(size, packedBytes) - acls.heapBytes();
+        long freeBytes = bytesMax - heapBytes;
         keptBytesMax = Math.max(freeBytes, keptBytesMin);
         forgets = packedBytes / size >= FORGOTTEN_BYTES_MIN || packedBytes > keptBytesMax;
         if (forgets) {
@@ -171,7 +174,7 @@ public final class TreeCapture implements AutoCloseable {
 
     private void leave(int n) {
         if (forgets) {
-            image.onForgotten(znodes.packed(n).length);
+            image.onForgotten(Footprint.ofArray(znodes.packed(n).length));
             znodes.forget(n);
         }
         requireRoom();

@@ -40,6 +40,9 @@ final class Znodes {
     /** The same for the bytes of the names of its children, unsigned. */
     private int[] nameBytes = new int[16];
 
+    /** See {@link Footprint}. A frozen instance has none. */
+    private long heapBytes;
+
     Znodes(Generations generations) {
         this(new Slabs(generations, true), new Slabs(generations, false));
     }
@@ -56,6 +59,14 @@ final class Znodes {
     /** Of all packed forms. Not of a frozen one. */
     long packedBytes() {
         return nodes.blobBytes();
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private static long footprint(byte[] packed) {
+        return Footprint.ofZnode(Znode.nameLength(packed), Znode.dataLength(packed), Znode.owner(packed) != 0);
     }
 
     /** See {@link Slabs#allowForgetting}. */
@@ -275,6 +286,7 @@ final class Znodes {
         row[at + DIGEST] = digest;
         nodes.blob(n, packed);
         countInAncestors(n, 1);
+        heapBytes += footprint(packed);
         return n;
     }
 
@@ -295,7 +307,9 @@ final class Znodes {
         int family = nodes.get(n, FAMILY);
         if (family != NONE) {
             families.free(family);
+            heapBytes -= Footprint.PARENT_BYTES;
         }
+        heapBytes -= footprint(packed(n));
         nodes.free(n);
     }
 
@@ -305,6 +319,7 @@ final class Znodes {
     }
 
     void replace(int n, byte[] packed) {
+        heapBytes += footprint(packed) - footprint(packed(n));
         nodes.blob(n, packed);
     }
 
@@ -334,6 +349,7 @@ final class Znodes {
     private int newFamily(int n) {
         long czxid = Znode.czxid(packed(n));
         int family = families.allocate();
+        heapBytes += Footprint.PARENT_BYTES;
         if (family == descendants.length) {
             descendants = Arrays.copyOf(descendants, family + family / 2);
             nameBytes = Arrays.copyOf(nameBytes, descendants.length);

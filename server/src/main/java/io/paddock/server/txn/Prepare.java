@@ -14,6 +14,8 @@ import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.AclSizes;
 import io.paddock.server.tree.EphemeralOwner;
@@ -50,7 +52,9 @@ public final class Prepare {
     private final PrepareOptions options;
     private final Quotas quotas;
     private final QuotaListener listener;
-    private final EphemeralBytes ephemeralBytes;
+    private final SessionEphemerals ephemerals;
+    private final SpaceAccount space;
+    private Capacity capacity;
 
     private WriteRequest request;
     private long zxid;
@@ -76,7 +80,24 @@ public final class Prepare {
         this.options = options;
         this.listener = quotaListener;
         this.quotas = new Quotas(tree, quotaListener);
-        this.ephemeralBytes = new EphemeralBytes(proposed);
+        this.ephemerals = new SessionEphemerals(proposed);
+        this.space = new SpaceAccount(tree);
+        this.capacity = new Capacity(options.space().treeBytes(), DiskLevel.NORMAL);
+    }
+
+    /** Later requests must fit into this capacity. */
+    public void limitTo(Capacity ofEnsemble) {
+        capacity = ofEnsemble;
+    }
+
+    /** Returns false, and tells the listener, if the tree is full and has its share of sessions already. */
+    public boolean admitsSession(long sessionId) {
+        boolean fits = space.hasSpaceForSession(capacity);
+        if (!fits) {
+            listener.spaceRefused(
+                    new SpaceRefusal(SpaceRefusal.Limit.SESSIONS, sessionId, null, capacity.sessionBytes()));
+        }
+        return fits;
     }
 
     /** The transaction for this request; the proposed tree shows its changes when this returns. */
@@ -95,7 +116,8 @@ public final class Prepare {
         LoggedTxn logged = logged(txn);
         proposed.seal();
         quotas.seal(zxid);
-        ephemeralBytes.seal();
+        ephemerals.seal();
+        space.seal(zxid);
         return logged;
     }
 
@@ -109,13 +131,19 @@ public final class Prepare {
     public void applied(long upTo) {
         proposed.applied(upTo);
         quotas.applied(upTo);
+        space.applied(upTo);
     }
 
     private Txn undone(ErrorCode code) {
+        undo();
+        return new Txn.Failure(code);
+    }
+
+    private void undo() {
         proposed.undo();
         quotas.undo();
-        ephemeralBytes.undo();
-        return new Txn.Failure(code);
+        ephemerals.undo();
+        space.undo();
     }
 
     private LoggedTxn logged(Txn txn) {
@@ -149,7 +177,9 @@ public final class Prepare {
         if (body instanceof Reconfig change) {
             return reconfig(change);
         }
-        return single(body);
+        Txn txn = single(body);
+        checkSpace();
+        return txn;
     }
 
     private Txn reconfig(Reconfig change) {
@@ -163,6 +193,7 @@ public final class Prepare {
     }
 
     private Txn single(ClientRequest body) {
+        checkDisk(body);
         if (body instanceof Create create) {
             return create(create, create.op());
         } else if (body instanceof SetData set) {
@@ -182,21 +213,29 @@ public final class Prepare {
         List<ClientRequest> ops = multi.ops();
         List<Txn> parts = new ArrayList<>(ops.size());
         long bytes = RECORD_OVERHEAD_BYTES;
+        int firstGrowing = 0;
         for (ClientRequest op : ops) {
             try {
                 Txn part = part(op);
                 bytes += 8 + bytesOf(part);
                 checkRecord(OpCode.MULTI, bytes);
                 parts.add(part);
+                firstGrowing = space.firstGrown() == null ? parts.size() : firstGrowing;
             } catch (Refusal refusal) {
                 return failedMulti(ops.size(), parts.size(), refusal.code());
             }
+        }
+        try {
+            checkSpace();
+        } catch (Refusal refusal) {
+            return failedMulti(ops.size(), firstGrowing, refusal.code());
         }
         return new Txn.Multi(List.copyOf(parts));
     }
 
     private Txn part(ClientRequest op) {
         if (op instanceof Create create) {
+            checkDisk(op);
             return create(create, typeInMulti(create));
         }
         return single(op);
@@ -213,9 +252,7 @@ public final class Prepare {
     }
 
     private Txn failedMulti(int size, int failedAt, ErrorCode code) {
-        proposed.undo();
-        quotas.undo();
-        ephemeralBytes.undo();
+        undo();
         List<Txn> parts = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             ErrorCode part = i < failedAt ? ErrorCode.OK : i == failedAt ? code : ErrorCode.RUNTIME_INCONSISTENCY;
@@ -262,8 +299,11 @@ public final class Prepare {
         }
         int bytes = create.data() == null ? 0 : create.data().length;
         charge(path, 1, bytes);
-        if (ephemeral) {
-            checkEphemeralBytes(path);
+        if (parent.children >= options.space().childrenPerZnode()) {
+            throw noSpace(
+                    SpaceRefusal.Limit.CHILDREN_PER_ZNODE, path, options.space().childrenPerZnode());
+        } else if (ephemeral) {
+            countEphemeral(path);
         }
         return created(create, type, path, parentPath, parent, acl, ephemeral);
     }
@@ -290,8 +330,10 @@ public final class Prepare {
         };
         Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
         checkRecord(txn.type(), bytesOf(txn) + RECORD_OVERHEAD_BYTES);
+        ProposedZnode node = ProposedZnode.created(path, create.data(), acl, owner, zxid, timeMs);
+        space.onCreate(path, node, parent, ephemeralsOfOwner(node));
         proposed.put(parentPath, parent, parent.withChildCreated(zxid), zxid);
-        proposed.put(path, null, ProposedZnode.created(path, create.data(), acl, owner, zxid, timeMs), zxid);
+        proposed.put(path, null, node, zxid);
         return txn;
     }
 
@@ -351,13 +393,14 @@ public final class Prepare {
         }
         quotas.add(path, -1, -node.dataLength);
         if (EphemeralOwner.isSession(node.owner)) {
-            ephemeralBytes.remove(node.owner, path);
+            ephemerals.remove(node.owner, path);
         }
         remove(path, node, parentPath, parent);
         return new Txn.Delete(type, path);
     }
 
     private void remove(Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
+        space.onDelete(path, node);
         proposed.put(parentPath, parent, parent.withChildDeleted(zxid), zxid);
         proposed.put(path, node, ProposedZnode.deleted(), zxid);
     }
@@ -371,6 +414,9 @@ public final class Prepare {
         charge(path, 0, length - node.dataLength);
         checkVersion(set.version(), node.version);
         ProposedZnode changed = node.withData(path, set.data(), zxid, timeMs);
+        if (length != node.dataLength) {
+            space.onSetData(path, node, changed, ephemeralsOfOwner(node));
+        }
         proposed.put(path, node, changed, zxid);
         return new Txn.SetData(OpCode.SET_DATA, path, set.data(), changed.version);
     }
@@ -388,6 +434,7 @@ public final class Prepare {
         ProposedZnode changed = node.withAcl(acl);
         Txn txn = new Txn.SetAcl(path, acl, changed.aversion);
         checkRecord(txn.type(), bytesOf(txn) + RECORD_OVERHEAD_BYTES);
+        space.onSetAcl(path, acl);
         proposed.put(path, node, changed, zxid);
         return txn;
     }
@@ -409,9 +456,9 @@ public final class Prepare {
             Path parentPath = path.parent();
             quotas.add(path, -1, -node.dataLength);
             remove(path, node, parentPath, proposed.find(parentPath));
-            bytes += EphemeralBytes.of(path);
+            bytes += SessionEphemerals.bytesOf(path);
         }
-        ephemeralBytes.forget(request.sessionId());
+        ephemerals.forget(request.sessionId());
         boolean readable = bytes <= options.recordBytesMax();
         return new Txn.CloseSession(options.listEphemerals() && readable ? List.copyOf(paths) : null);
     }
@@ -424,12 +471,40 @@ public final class Prepare {
     }
 
     /** A session whose closing would make an unreadable record gets no further ephemerals (hazard H46). */
-    private void checkEphemeralBytes(Path path) {
-        if (!options.listEphemerals()) {
-            return;
+    private void countEphemeral(Path path) {
+        SessionEphemerals.Total total = ephemerals.add(request.sessionId(), path);
+        if (options.listEphemerals()) {
+            checkRecord(OpCode.CLOSE_SESSION, total.pathBytes() + RECORD_OVERHEAD_BYTES);
         }
-        long bytes = ephemeralBytes.add(request.sessionId(), path);
-        checkRecord(OpCode.CLOSE_SESSION, bytes + RECORD_OVERHEAD_BYTES);
+        if (total.count() > options.space().ephemeralsPerSession()) {
+            throw noSpace(
+                    SpaceRefusal.Limit.EPHEMERALS_PER_SESSION,
+                    path,
+                    options.space().ephemeralsPerSession());
+        }
+    }
+
+    private int ephemeralsOfOwner(ProposedZnode node) {
+        return EphemeralOwner.isSession(node.owner) ? ephemerals.of(node.owner).count() : 0;
+    }
+
+    /** The last check of a request, so that a client still learns that a znode exists or has another version. */
+    private void checkSpace() {
+        SpaceRefusal.Limit exceeded = space.exceededLimit(capacity);
+        if (exceeded != null) {
+            throw noSpace(exceeded, space.firstGrown(), exceeded == SpaceRefusal.Limit.TREE ? capacity.treeBytes() : 0);
+        }
+    }
+
+    private void checkDisk(ClientRequest op) {
+        if (capacity.disk() == DiskLevel.DELETES_ONLY && Deletes.excludes(op)) {
+            throw noSpace(SpaceRefusal.Limit.DISK, null, 0);
+        }
+    }
+
+    private Refusal noSpace(SpaceRefusal.Limit kind, Path path, long limit) {
+        listener.spaceRefused(new SpaceRefusal(kind, request.sessionId(), path, limit));
+        return new Refusal(ErrorCode.QUOTA_EXCEEDED);
     }
 
     private void checkRecord(OpCode type, long bytes) {

@@ -1,5 +1,7 @@
 package io.paddock.server.txn;
 
+import io.paddock.server.space.SpaceOptions;
+
 /**
  * What the configuration says about requests.
  *
@@ -16,7 +18,31 @@ public record PrepareOptions(
         boolean reconfigEnabled,
         boolean listEphemerals,
         boolean digest,
-        int recordBytesMax) {
+        int recordBytesMax,
+        SpaceOptions space) {
+
+    /** Without space limits. */
+    public PrepareOptions(
+            boolean extendedTypes,
+            boolean enforceQuota,
+            boolean reconfigEnabled,
+            boolean listEphemerals,
+            boolean digest,
+            int recordBytesMax) {
+        this(
+                extendedTypes,
+                enforceQuota,
+                reconfigEnabled,
+                listEphemerals,
+                digest,
+                recordBytesMax,
+                SpaceOptions.UNLIMITED);
+    }
 
     public static final PrepareOptions DEFAULT = new PrepareOptions(false, false, false, true, true, 2_097_150);
+
+    public PrepareOptions with(SpaceOptions limits) {
+        return new PrepareOptions(
+                extendedTypes, enforceQuota, reconfigEnabled, listEphemerals, digest, recordBytesMax, limits);
+    }
 }

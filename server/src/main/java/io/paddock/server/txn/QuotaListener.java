@@ -23,4 +23,6 @@ public interface QuotaListener {
 
     /** A request is refused since a record of the log, that of the given operation, would become longer than any may be. */
     default void recordTooLong(long sessionId, OpCode record, int bytesMax) {}
+
+    default void spaceRefused(SpaceRefusal refusal) {}
 }

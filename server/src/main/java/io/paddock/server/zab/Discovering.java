@@ -81,7 +81,8 @@ public final class Discovering implements EnsembleRole {
                 self.configuration().ownVersion(),
                 true,
                 self.history().committed(),
-                true);
+                true,
+                self.capacity().get());
         effects.send(
                 link,
                 QuorumPacket.of(

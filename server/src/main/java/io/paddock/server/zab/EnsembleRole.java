@@ -1,5 +1,6 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.space.Capacity;
 import java.util.Set;
 
 /**
@@ -106,6 +107,11 @@ public sealed interface EnsembleRole
     /** Whether this learner hears its leader, but has had no confirmation for the leader timeout. The link may work in one direction only. */
     default boolean areReportsOverdue() {
         return false;
+    }
+
+    /** What the leader enforces. Null without a leader, and under a leader that does not announce it. */
+    default Capacity capacity() {
+        return null;
     }
 
     /** Whether clients may be served. */

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.space.Capacity;
 
 /**
  * The leader of a learner in sync, with a vote or without: how long it has been silent, what it is told of sessions, and what it
@@ -32,6 +33,12 @@ final class FollowedLeader {
     /** The last that it had proposed when it sent its last PING. */
     private long lastZxid;
 
+    /** The ensemble's; null until the leader announces it. */
+    private Capacity capacity;
+
+    /** This server's, as it was last sent; null before the first. */
+    private Capacity reported;
+
     FollowedLeader(Self self, Master master, long link, long epoch, LeaderInfo info, long nowMs) {
         this.self = self;
         this.history = self.history();
@@ -60,6 +67,10 @@ final class FollowedLeader {
 
     boolean areReportsOverdue() {
         return reportsOverdue;
+    }
+
+    Capacity capacity() {
+        return capacity;
     }
 
     long confirmedMs() {
@@ -98,6 +109,10 @@ final class FollowedLeader {
             effects.unlink(link, why);
             return new Looking(why, true);
         }
+        if (capacity != null && !self.capacity().get().equals(reported)) {
+            reported = self.capacity().get();
+            effects.send(link, CapacityPacket.of(reported));
+        }
         return silence.onTick(nowMs, effects);
     }
 
@@ -115,6 +130,7 @@ final class FollowedLeader {
     void onPacket(QuorumPacket packet, EnsembleEffects effects) {
         switch (packet.type()) {
             case SYNC, REVALIDATE, REQUEST -> clients.onAnswered(packet);
+            case CAPACITY -> capacity = CapacityPacket.read(packet);
             case LEADER_INFO, NEW_LEADER, UP_TO_DATE -> onNextEpoch(packet, effects);
             case DIFF, TRUNC, SNAP -> throw ProtocolViolation.unexpected(packet, "for a server in sync");
             default -> {} // Specification, quorum protocol 7.2: what is not known is passed over.

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.space.SpaceOptions;
 import java.util.ArrayDeque;
 
 /**
@@ -27,8 +28,11 @@ public final class History {
 
     private final RecentTxns recent;
     private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
-    /** Of their payloads. */
+    /** See {@link Proposal#weight}. */
     private long outstandingBytes;
+
+    private long outstandingBytesMax = SpaceOptions.UNLIMITED.uncommittedBytes();
+
     /** Committed, and not in the tree yet: that changes at the end of a step only, this or a later one. */
     private final ArrayDeque<Proposal> unapplied = new ArrayDeque<>();
 
@@ -154,8 +158,13 @@ public final class History {
         return outstanding.size();
     }
 
-    long outstandingBytes() {
-        return outstandingBytes;
+    /** See {@link SpaceOptions#uncommittedBytes}. */
+    public void limitOutstanding(long bytes) {
+        outstandingBytesMax = bytes;
+    }
+
+    boolean hasTooMuchOutstanding() {
+        return outstandingBytes >= outstandingBytesMax;
     }
 
     /** Wall clock of the newest transaction that is still known; 0 without one. */
@@ -199,7 +208,7 @@ public final class History {
         }
         end = proposal.zxid();
         outstanding.add(proposal);
-        outstandingBytes += proposal.bytes();
+        outstandingBytes += proposal.weight();
         if (!skipsLog) {
             effects.append(proposal);
         }
@@ -207,7 +216,7 @@ public final class History {
 
     void commitOldest() {
         Proposal proposal = outstanding.remove();
-        outstandingBytes -= proposal.bytes();
+        outstandingBytes -= proposal.weight();
         committed = proposal.zxid();
         recent.add(proposal);
         unapplied.add(proposal);
@@ -239,7 +248,7 @@ public final class History {
         skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
 
         while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
-            outstandingBytes -= outstanding.removeLast().bytes();
+            outstandingBytes -= outstanding.removeLast().weight();
         }
         end = zxid;
         if (zxid < committed) {

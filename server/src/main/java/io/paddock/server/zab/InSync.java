@@ -1,5 +1,7 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.space.Capacity;
+
 /** A learner that has all that its leader had established: it follows, with a vote or without, and serves clients. */
 public sealed interface InSync extends EnsembleRole permits Following, Observing {
 
@@ -94,6 +96,11 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     @Override
     default boolean areReportsOverdue() {
         return leader().areReportsOverdue();
+    }
+
+    @Override
+    default Capacity capacity() {
+        return leader().capacity();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.space.Capacity;
 import io.paddock.server.txn.WriteRequest;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,9 +21,6 @@ import java.util.TreeMap;
  * ({@link LeaderDisk}). And it gives way to a voter that has promised a later epoch.
  */
 public final class Leading implements EnsembleRole {
-
-    /** A quarter of what a link holds at least. It lets 160 MB a second pass where a commit takes 100 ms. */
-    public static final long OUTSTANDING_BYTES_MAX = 16 << 20;
 
     private static final long NEVER = -1;
 
@@ -53,6 +51,12 @@ public final class Leading implements EnsembleRole {
     /** Null unless a transfer is in progress. */
     private LeaderTransfer transfer;
 
+    /** As of the last tick. */
+    private Capacity capacity;
+
+    /** No transfer because of a full disk starts before this time, so a transfer that keeps failing delays few writes. */
+    private long nextDiskTransferMs;
+
     Leading(Self self, long epoch, Learners learners, long nowMs, EnsembleEffects effects) {
         this(self, epoch, Zxid.of(epoch, 0), learners, nowMs);
         // Its quorum, of these too, has agreed to all that there was.
@@ -72,6 +76,8 @@ public final class Leading implements EnsembleRole {
         this.lastZxid = lastZxid;
         this.disk = new LeaderDisk(self, nowMs);
         this.nextPingMs = nowMs;
+        this.capacity = learners.capacity().decide();
+        this.nextDiskTransferMs = nowMs;
     }
 
     /**
@@ -124,8 +130,7 @@ public final class Leading implements EnsembleRole {
      * may these run too far ahead of its own disk.
      */
     public boolean hasRoom() {
-        return history.outstandingBytes() < OUTSTANDING_BYTES_MAX
-                && !history.lag().holdsWritesBack();
+        return !history.hasTooMuchOutstanding() && !history.lag().holdsWritesBack();
     }
 
     public int waitingSyncs() {
@@ -302,6 +307,7 @@ public final class Leading implements EnsembleRole {
                 }
             }
             case REQUEST, REVALIDATE -> clients.onRequested(learner.link(), packet);
+            case CAPACITY -> learners.capacity().onReport(learner.sid(), CapacityPacket.read(packet));
             default -> {} // Specification, quorum protocol 17: what is not known is passed over.
         }
         return this;
@@ -440,6 +446,7 @@ public final class Leading implements EnsembleRole {
                 return handOver(successor, effects);
             }
         }
+        updateCapacity(nowMs, effects);
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + self.options().pingMs();
             if (leadership() != null) {
@@ -450,6 +457,25 @@ public final class Leading implements EnsembleRole {
             syncs.onPinged();
         }
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
+    }
+
+    private void updateCapacity(long nowMs, EnsembleEffects effects) {
+        Learner better = nowMs < nextDiskTransferMs || !accepts()
+                ? null
+                : learners.capacity().betterLeader();
+        if (better != null) {
+            nextDiskTransferMs = nowMs + self.options().initLimitMs();
+            transferTo(better.sid(), nowMs, effects);
+        }
+        if (transfer == null) { // Writes wait during a transfer, and the successor may have space for them.
+            capacity = learners.capacity().decide();
+        }
+        learners.announceCapacity(capacity, effects);
+    }
+
+    @Override
+    public Capacity capacity() {
+        return capacity;
     }
 
     /** No event says that the oracle agrees now: what waits for a follower that is gone is looked at again. */

@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.space.Capacity;
 
 /**
  * What the leader knows of one learner. It belongs to one link and ends with it: what an older link of the same peer still
@@ -32,6 +33,10 @@ final class Learner {
     private long applied = LearnerInfo.UNTOLD;
 
     private boolean understandsTransfer;
+    private boolean understandsCapacity;
+    /** The ensemble's capacity as it was last sent; null before the first. */
+    private Capacity announced;
+
     private long acceptedEpoch;
     /** Whether its promise was given to this leader, and counts. */
     private boolean promiseCounts;
@@ -71,6 +76,7 @@ final class Learner {
         ours = info.ours();
         applied = info.applied();
         understandsTransfer = info.understandsTransfer();
+        understandsCapacity = info.capacity() != null;
         follower = follows;
         acceptedEpoch = accepted;
         phase = Phase.WAITING;
@@ -141,6 +147,13 @@ final class Learner {
 
     long silentMs() {
         return silentMs;
+    }
+
+    /** Returns true if the learner is to be sent that capacity now. */
+    boolean tryAnnounce(Capacity capacity) {
+        boolean isNews = understandsCapacity && phase == Phase.SERVING && !capacity.equals(announced);
+        announced = isNews ? capacity : announced;
+        return isNews;
     }
 
     void pinged() {

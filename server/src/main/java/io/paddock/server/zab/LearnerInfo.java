@@ -2,18 +2,26 @@ package io.paddock.server.zab;
 
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.space.Capacity;
 
 /**
  * Who a learner is: sid int64, protocolVersion int32, configVersion int64 (of its current configuration). Ours add int32 {@value
  * #OURS}, which leaders of other makes pass over: such a learner follows into the next epoch by the link that it has ({@link NextEpoch}).
- * Behind that may stand applied int64, and then int32 flags.
+ * Behind that may stand applied int64, then int32 flags, and then its capacity.
  *
  * @param applied the end of what its tree shows; it is sent TRUNC for what it has too much behind that. Who tells it also commits by {@link
  *     LeaderAcks}. {@link #UNTOLD} of other makes, and of releases of ours that do neither
  * @param understandsTransfer the flag {@value #TRANSFER}: the learner acts on the packet of a {@link LeaderTransfer}
+ * @param capacity null if the learner sends none
  */
 public record LearnerInfo(
-        long sid, int protocolVersion, long configVersion, boolean ours, long applied, boolean understandsTransfer) {
+        long sid,
+        int protocolVersion,
+        long configVersion,
+        boolean ours,
+        long applied,
+        boolean understandsTransfer,
+        Capacity capacity) {
 
     /** The only version in use since release 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
@@ -22,11 +30,11 @@ public record LearnerInfo(
 
     private static final int OURS = 0x5041_4431;
     private static final int TRANSFER = 1;
-    private static final int BYTES = 36;
+    private static final int BYTES = 36 + Capacity.BYTES;
 
     /** A learner that sends no flags. */
     public LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours, long applied) {
-        this(sid, protocolVersion, configVersion, ours, applied, false);
+        this(sid, protocolVersion, configVersion, ours, applied, false, null);
     }
 
     /** A learner of another make. */
@@ -43,7 +51,8 @@ public record LearnerInfo(
         boolean ours = in.remaining() >= Integer.BYTES && in.int32() == OURS;
         long applied = ours && in.remaining() >= Long.BYTES ? in.int64() : UNTOLD;
         int flags = applied != UNTOLD && in.remaining() >= Integer.BYTES ? in.int32() : 0;
-        return new LearnerInfo(sid, protocolVersion, configVersion, ours, applied, (flags & TRANSFER) != 0);
+        Capacity capacity = applied != UNTOLD && in.remaining() >= Capacity.BYTES ? Capacity.read(in) : null;
+        return new LearnerInfo(sid, protocolVersion, configVersion, ours, applied, (flags & TRANSFER) != 0, capacity);
     }
 
     public byte[] toBytes() {
@@ -54,8 +63,11 @@ public record LearnerInfo(
         }
         if (ours && applied != UNTOLD) {
             out.int64(applied);
-            if (understandsTransfer) {
-                out.int32(TRANSFER);
+            if (understandsTransfer || capacity != null) {
+                out.int32(understandsTransfer ? TRANSFER : 0);
+            }
+            if (capacity != null) {
+                capacity.write(out);
             }
         }
         return out.toByteArray();

@@ -3,6 +3,7 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.space.Capacity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,8 +38,24 @@ final class Learners {
     /** Null if the leader writes no session markers. */
     private Leadership leadership;
 
+    private final EnsembleCapacity capacity;
+
     Learners(Self self) {
         this.self = self;
+        this.capacity = new EnsembleCapacity(self, this);
+    }
+
+    EnsembleCapacity capacity() {
+        return capacity;
+    }
+
+    /** Sends the ensemble's capacity to the learners that do not have it yet. */
+    void announceCapacity(Capacity ofEnsemble, EnsembleEffects effects) {
+        for (Learner learner : byLink.values()) {
+            if (learner.tryAnnounce(ofEnsemble)) {
+                effects.send(learner.link(), CapacityPacket.of(ofEnsemble));
+            }
+        }
     }
 
     /** Sets what LEADERINFO says. It may be null. */
@@ -193,6 +210,7 @@ final class Learners {
             }
         }
         learner.identify(info, follows, accepted);
+        capacity.onReport(info.sid(), info.capacity());
     }
 
     void ask(Learner learner, long epoch, EnsembleEffects effects) {

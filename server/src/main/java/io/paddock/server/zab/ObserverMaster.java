@@ -148,6 +148,9 @@ public final class ObserverMaster {
         for (Learner observer : observers.all()) {
             advance(observer, nowMs, effects);
         }
+        if (leader.capacity() != null) {
+            observers.announceCapacity(leader.capacity(), effects);
+        }
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + options.pingMs();
             observers.ping(history.committed(), leader.confirmedMs(), effects);

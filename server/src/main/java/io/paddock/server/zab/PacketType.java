@@ -34,9 +34,11 @@ public enum PacketType {
     /** Only among ours: up to this zxid everything is on the disk of the leader, which is a quorum with this follower ({@link LeaderAcks}). */
     LEADER_ACK(100),
     /** Only between Paddock servers: the leader resigns and names its successor ({@link LeaderTransfer}). */
-    TRANSFER(110);
+    TRANSFER(110),
+    /** Only between Paddock servers: what a learner, or the ensemble, can store ({@link CapacityPacket}). */
+    CAPACITY(120);
 
-    private static final PacketType[] BY_CODE = new PacketType[TRANSFER.code + 1];
+    private static final PacketType[] BY_CODE = new PacketType[CAPACITY.code + 1];
 
     static {
         for (PacketType type : values()) {

@@ -3,6 +3,7 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 
 /**
@@ -12,6 +13,9 @@ import io.paddock.server.txn.TxnHeader;
  * @param payload the transaction, encoded once for the log and for all peers; must not be changed.
  */
 public record Proposal(LoggedTxn txn, byte[] payload) {
+
+    /** The objects that a leader keeps for one changed znode of a multi or a closeSession, until it is applied. */
+    private static final int CHANGE_BYTES = 512;
 
     public static Proposal of(LoggedTxn txn) {
         return new Proposal(txn, txn.encode());
@@ -42,6 +46,17 @@ public record Proposal(LoggedTxn txn, byte[] payload) {
     /** The length of the payload. */
     public int bytes() {
         return payload.length;
+    }
+
+    /** The payload plus the objects of its parts. A multi of small creates takes ten times its payload while it is outstanding. */
+    long weight() {
+        Txn body = txn.txn();
+        int changes = body instanceof Txn.Multi multi
+                ? multi.parts().size()
+                : body instanceof Txn.CloseSession close && close.paths() != null
+                        ? close.paths().size()
+                        : 0;
+        return payload.length + (long) changes * CHANGE_BYTES;
     }
 
     public long zxid() {

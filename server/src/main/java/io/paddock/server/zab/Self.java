@@ -10,15 +10,16 @@ public record Self(
         ZabOptions options,
         History history,
         ObserverOptions observers,
-        Oracle oracle) {
+        Oracle oracle,
+        OwnCapacity capacity) {
 
     /** One without observer masters and without an oracle. */
     public Self(long sid, Configuration configuration, ZabOptions options, History history) {
-        this(sid, configuration, options, history, ObserverOptions.DEFAULTS, Oracle.NONE);
+        this(sid, configuration, options, history, ObserverOptions.DEFAULTS, Oracle.NONE, new OwnCapacity());
     }
 
     public Self with(ObserverOptions otherObservers, Oracle otherOracle) {
-        return new Self(sid, configuration, options, history, otherObservers, otherOracle);
+        return new Self(sid, configuration, options, history, otherObservers, otherOracle, capacity);
     }
 
     /** In force now. */

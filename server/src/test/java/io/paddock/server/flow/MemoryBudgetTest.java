@@ -2,10 +2,10 @@ package io.paddock.server.flow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.zab.Leading;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,41 +26,42 @@ class MemoryBudgetTest {
         return budgets;
     }
 
-    private static long reservedHeap(MemoryBudget budget, int multiReads) {
-        Map<String, Long> shares = budget.shares();
-        return shares.get("catch_up_queue")
-                + shares.get("snapshot_copy")
-                + shares.get("deferred_reads")
-                + shares.get("listing_cache")
-                + shares.get("event_loop_buffers")
-                + multiReads * shares.get("multi_read");
+    @Test
+    void theReservedSharesFitBesideAFullTreeAndItsReserve() {
+        assertThat(budgets()).allSatisfy(budget -> {
+            long tree = budget.treeBytes() + new Capacity(budget.treeBytes(), DiskLevel.NORMAL).reserveBytes();
+            long others = budget.catchUpQueueBytes()
+                    + budget.snapshotCopyBytes()
+                    + budget.requestBytes()
+                    + budget.clientStateBytes();
+            assertThat(tree + others).isLessThan(budget.heapBytes() - 8 * MIB);
+        });
     }
 
     @Test
-    void theReservedSharesFitWithAMultiReadOnEveryLoopIfEachLoopHas24MegabytesOfHeap() {
+    void theTreeGetsAtLeastHalfOfTheDefaultHeapAndOfAnyLargerOne() {
+        assertThat(new MemoryBudget(1000 * MIB, 1000 * MIB, 64).treeBytes()).isGreaterThan(500 * MIB);
         assertThat(budgets())
-                .filteredOn(budget -> budget.heapBytes() >= 24 * MIB * budget.eventLoops())
-                .isNotEmpty()
-                .allSatisfy(budget -> {
-                    assertThat(reservedHeap(budget, budget.eventLoops())).isLessThanOrEqualTo(budget.heapBytes());
-                    assertThat(budget.treeBytes()).isPositive();
-                });
+                .filteredOn(budget -> budget.heapBytes() >= 1024 * MIB)
+                .allSatisfy(budget -> assertThat(budget.treeBytes()).isGreaterThan(budget.heapBytes() / 2));
     }
 
     @Test
-    void theTreeGetsWhatTheReservedSharesLeave() {
+    void aLearnerCanReceiveAFullTreeBesideTheOneThatItKeepsInTheHeap() {
         assertThat(budgets())
-                .allSatisfy(budget -> assertThat(budget.treeBytes())
-                        .isEqualTo(Math.max(0, budget.heapBytes() - reservedHeap(budget, 1))));
+                .allSatisfy(budget -> assertThat(budget.secondTreeBytes()
+                                + budget.treeBytes()
+                                + budget.diskBacklogBytes(budget.heapBytes()))
+                        .isLessThan(budget.heapBytes()));
     }
 
     @Test
     void everyLimitOnTheNewestTransactionsIsWithinTheOneThatIsReserved() {
         assertThat(budgets()).allSatisfy(budget -> {
             assertThat(budget.extendedCommitLogBytes()).isLessThanOrEqualTo(budget.commitLogBytes());
-            assertThat(budget.commitLogBytes() + Leading.OUTSTANDING_BYTES_MAX).isLessThan(budget.learnerQueueBytes());
+            assertThat(budget.commitLogBytes() + budget.uncommittedBytes()).isLessThan(budget.learnerQueueBytes());
             assertThat(budget.diskBacklogBytes(budget.heapBytes()))
-                    .isBetween(2 * Leading.OUTSTANDING_BYTES_MAX, budget.learnerQueueBytes());
+                    .isBetween(2 * budget.uncommittedBytes(), budget.learnerQueueBytes());
             assertThat(budget.learnerQueueBytes()).isLessThanOrEqualTo(budget.catchUpQueueBytes());
         });
     }
@@ -93,12 +94,12 @@ class MemoryBudgetTest {
     @ParameterizedTest(name = "{0} MiB, {1} event loops")
     @CsvSource(delimiter = '|', textBlock = """
             # heap | loops | learner queue | catch-up queue | multiRead | outbound | tree
-            64     | 1     | 32            | 32             | 4         | 8        | 15
-            64     | 64    | 32            | 32             | 2         | 8        | 0
-            256    | 2     | 64            | 64             | 16        | 32       | 140
-            1024   | 4     | 128           | 256            | 64        | 128      | 588
-            1024   | 16    | 128           | 256            | 32        | 128      | 487
-            65536  | 64    | 8192          | 16384          | 256       | 8192     | 44088
+            64     | 1     | 16            | 16             | 4         | 8        | 25
+            64     | 64    | 16            | 16             | 2         | 8        | 25
+            256    | 2     | 64            | 64             | 16        | 32       | 124
+            1024   | 4     | 128           | 256            | 64        | 128      | 546
+            1024   | 16    | 128           | 256            | 32        | 128      | 535
+            65536  | 64    | 8192          | 16384          | 256       | 8192     | 39005
             """)
     void theSharesInMebibytes(
             long heap, int loops, long learner, long catchUp, long multiRead, long outbound, long tree) {

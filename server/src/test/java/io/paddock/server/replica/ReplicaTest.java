@@ -12,10 +12,10 @@ import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.ReplicaBench.Asker;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.WriteRequest;
-import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
         SetData large = new SetData(Path.of("/a"), new byte[512 << 10], -1);
-        for (int i = 0; i < Leading.OUTSTANDING_BYTES_MAX / large.data().length + 3; i++) {
+        for (int i = 0; i < SpaceOptions.UNLIMITED.uncommittedBytes() / large.data().length + 3; i++) {
             bench.write(ASKER, session, connection, large);
         }
         assertThat(bench.replica.heldRequests()).isEqualTo(3);

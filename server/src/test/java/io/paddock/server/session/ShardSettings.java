@@ -14,6 +14,7 @@ import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.session.pipeline.ShardServices;
 import io.paddock.server.tree.AclRules;
+import java.util.function.BooleanSupplier;
 
 /** Builds a shard for a test. By default it is standalone, and no limit but that on outstanding requests applies. */
 public final class ShardSettings {
@@ -26,6 +27,7 @@ public final class ShardSettings {
     private boolean localSessions;
     private boolean batchesWrites;
     private boolean eagerAclCheck;
+    private BooleanSupplier deletesOnly = () -> false;
     private Admission admission = Admission.OPEN;
     private RequestThrottleOptions throttle = RequestThrottleOptions.OFF;
     private SharedPool spareRequests = new SharedPool(0);
@@ -115,6 +117,11 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings deletesOnly(BooleanSupplier whether) {
+        deletesOnly = whether;
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -123,6 +130,7 @@ public final class ShardSettings {
                 localSessions,
                 batchesWrites,
                 eagerAclCheck,
+                deletesOnly,
                 admission,
                 throttle,
                 new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound),

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.paddock.common.Path;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.flow.MemoryBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -145,7 +144,6 @@ class ReadOnceTest {
     }
 
     static void readOnce(TreeCapture capture, long heapBytes) {
-        MemoryBudget memory = new MemoryBudget(heapBytes, heapBytes, 1);
-        capture.readOnce(memory.treeAndSnapshotBytes(), memory.snapshotCopyBytes());
+        capture.readOnce(heapBytes / 8 * 7, heapBytes / 16);
     }
 }

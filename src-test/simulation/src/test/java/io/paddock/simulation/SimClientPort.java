@@ -131,6 +131,7 @@ final class SimClientPort {
                 /* localSessions= */ false,
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
+                () -> false,
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),

@@ -135,6 +135,11 @@ public final class Keys {
     public static final Key ENFORCE_QUOTA = property(Form.FLAG, "enforceQuota", "false");
 
     // Section 3.2: clients and requests.
+    // Paddock's space limits.
+    public static final Key MAX_TREE_BYTES = property(Form.LONG, "maxTreeBytes", "0");
+    public static final Key MAX_EPHEMERALS = property(Form.LONG, "maxEphemeralsPerSession", "0");
+    public static final Key MAX_CHILDREN = property(Form.LONG, "maxChildrenPerZnode", "0");
+
     public static final Key MAX_CNXNS = property(Form.INT, "maxCnxns", "0");
     public static final Key OUTSTANDING_LIMIT = property(Form.INT, "globalOutstandingLimit", "1000");
     public static final Key WORDS_WHITELIST = property(Form.TEXT, "4lw.commands.whitelist", "");

@@ -16,6 +16,7 @@ import io.paddock.server.session.ShardOptions;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
+import io.paddock.server.space.SpaceUsage;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ final class ClientLimits {
 
     private final ServerConfig config;
     private final MemoryBudget memory;
+    private final Supplier<SpaceUsage> space;
     private final ConnectionThrottle connectionThrottle;
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
@@ -38,7 +40,8 @@ final class ClientLimits {
     /** Written by the thread that drains or stops the server, read by the event loops. */
     private volatile boolean drained;
 
-    ClientLimits(ServerConfig config, MemoryBudget memory) {
+    ClientLimits(ServerConfig config, MemoryBudget memory, Supplier<SpaceUsage> space) {
+        this.space = space;
         this.config = config;
         this.memory = memory;
         this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
@@ -102,6 +105,7 @@ final class ClientLimits {
                     hasLocalSessions(),
                     mode == ServingMode.ENSEMBLE,
                     config.access().eagerAclCheck(),
+                    () -> space.get().allowsOnlyDeletes(),
                     resumes -> drained ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),
                     flow,

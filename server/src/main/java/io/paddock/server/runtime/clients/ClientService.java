@@ -97,7 +97,7 @@ public final class ClientService {
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
         this.options = CoreSettings.clientPort(config);
-        this.limits = new ClientLimits(config, memory);
+        this.limits = new ClientLimits(config, memory, replicaThread::space);
         limits.register(metrics);
         this.access = access;
         this.clock = new ThreadClock(machine.clock());

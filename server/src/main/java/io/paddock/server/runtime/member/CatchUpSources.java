@@ -67,7 +67,7 @@ final class CatchUpSources {
             @Override
             public boolean tryWriteInstead(OutputStream out) throws IOException {
                 capture.readOnce(
-                        memory.treeAndSnapshotBytes(),
+                        memory.treeAndTransferBytes(),
                         memory.snapshotCopyBytes()); // From here on it knows how much room it may take.
                 LogDiff diff = tryFind(lack, limits, capture);
                 chosen.accept(diff != null);
@@ -120,7 +120,7 @@ final class CatchUpSources {
 
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            capture.readOnce(memory.treeAndSnapshotBytes(), memory.snapshotCopyBytes());
+            capture.readOnce(memory.treeAndTransferBytes(), memory.snapshotCopyBytes());
             SnapshotWriter.streamToLearner(capture, out);
         }
 

@@ -17,6 +17,7 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.History;
 import io.paddock.server.zab.ObserverOptions;
+import io.paddock.server.zab.OwnCapacity;
 import io.paddock.server.zab.Proposal;
 import io.paddock.server.zab.RecentTxns;
 import io.paddock.server.zab.Self;
@@ -73,7 +74,8 @@ final class MemberParts {
                         : new History(epochs.accepted(), epochs.current(), recovered.lastZxid(), recent),
                 new ObserverOptions(
                         member.observers().hasMasters(), member.observers().logs()),
-                member.oracle() == null ? Oracle.NONE : new Oracle(config.serverId(), new OracleFile(member.oracle())));
+                member.oracle() == null ? Oracle.NONE : new Oracle(config.serverId(), new OracleFile(member.oracle())),
+                new OwnCapacity());
     }
 
     private static Configuration members(ServerConfig config) {

@@ -158,7 +158,7 @@ final class Membership implements RunMode, PeerWorld {
         this.replica = new Replica(
                 recovered.tree(),
                 acls,
-                CoreSettings.prepare(configuration),
+                CoreSettings.prepare(configuration, budget),
                 CoreSettings.replica(configuration),
                 self,
                 election,
@@ -389,6 +389,9 @@ final class Membership implements RunMode, PeerWorld {
         boolean reload = replica.tree().lastZxid() > zxid;
         replicaThread.driver().flushAppends();
         changes.begin();
+        if (reload && treeIsLarge) {
+            replica.makeRoomForSnapshot();
+        }
         history.truncate(
                 zxid,
                 reload,

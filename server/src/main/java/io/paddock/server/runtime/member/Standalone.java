@@ -44,7 +44,7 @@ final class Standalone implements RunMode {
         return Replica.alone(
                 tree,
                 acls,
-                CoreSettings.prepare(parts.config()),
+                CoreSettings.prepare(parts.config(), parts.memory()),
                 CoreSettings.replica(parts.config()),
                 parts.replicaThread().driver()::append,
                 listener,

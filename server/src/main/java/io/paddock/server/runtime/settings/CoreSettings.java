@@ -4,8 +4,12 @@ import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.config.FeatureConfig;
 import io.paddock.server.config.LimitConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.SessionScope;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.txn.PrepareOptions;
 
 /** What the configuration means to the rooms of the core and to the client port. */
@@ -27,6 +31,28 @@ public final class CoreSettings {
                 config.storage().closeSessionListsPaths(),
                 config.storage().digests(),
                 (int) Math.min(Integer.MAX_VALUE, recordBytesMax));
+    }
+
+    /** With the space limits, which depend on the heap. */
+    public static PrepareOptions prepare(ServerConfig config, MemoryBudget memory) {
+        return prepare(config).with(space(config.limits().space(), memory));
+    }
+
+    private static SpaceOptions space(SpaceConfig config, MemoryBudget memory) {
+        boolean unlimited = config.treeBytes() == SpaceConfig.OFF;
+        long ephemerals =
+                limit(config.ephemeralsPerSession(), unlimited ? Capacity.NO_LIMIT : memory.ephemeralsPerSession());
+        return new SpaceOptions(
+                limit(config.treeBytes(), memory.treeBytes()),
+                memory.uncommittedBytes(),
+                (int) Math.min(Integer.MAX_VALUE, ephemerals),
+                (int) Math.min(Integer.MAX_VALUE, limit(config.childrenPerZnode(), Capacity.NO_LIMIT)));
+    }
+
+    private static long limit(long configured, long fromHeap) {
+        return configured == SpaceConfig.OFF
+                ? Capacity.NO_LIMIT
+                : configured == SpaceConfig.FROM_HEAP ? fromHeap : configured;
     }
 
     public static ReplicaOptions replica(ServerConfig config) {

@@ -10,6 +10,8 @@ import io.paddock.server.replica.ReplicaDriver;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.runtime.machine.ServerClock;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.Proposal;
 import java.util.List;
@@ -48,6 +50,8 @@ public final class ReplicaThread {
 
     /** Written by the owner, read by any thread. */
     private volatile long term;
+
+    private volatile SpaceUsage space = new SpaceUsage(0, Capacity.UNLIMITED, null);
 
     private volatile boolean started;
 
@@ -114,6 +118,7 @@ public final class ReplicaThread {
      */
     public void start(Replica replica, Consumer<List<Proposal>> newLog, Runnable newWakeLoops) {
         driver.drive(replica);
+        space = replica.space();
         log = newLog;
         wakeLoops = newWakeLoops;
         started = true;
@@ -165,6 +170,11 @@ public final class ReplicaThread {
     /** Only the owner may update them. */
     public Counters counters() {
         return counters;
+    }
+
+    /** As of the last tick. Does not wait for the replica. */
+    public SpaceUsage space() {
+        return space;
     }
 
     public long busyNanos() {
@@ -257,7 +267,11 @@ public final class ReplicaThread {
         while (!abandoned) {
             long nowNanos = System.nanoTime();
             meter.onStepStart(nowNanos);
+            long tickMs = driver.nextTickMs();
             driver.step(mailbox::poll, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
+            if (driver.nextTickMs() != tickMs) {
+                space = replica().space();
+            }
             afterStep.run();
             if (abandoned || driver.isStopped()) {
                 return;

@@ -26,6 +26,9 @@ public interface LimitListener {
 
     default void largeRequestRefused() {}
 
+    /** A write has failed without a transaction, because the ensemble's disks allow only deletes. */
+    default void writeRefusedForDisk() {}
+
     default void held(Hold reason) {}
 
     /** A write has overtaken a request of its connection. */

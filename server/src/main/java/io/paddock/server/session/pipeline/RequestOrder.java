@@ -14,7 +14,9 @@ import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.RequestQueue;
+import io.paddock.server.txn.Deletes;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -43,7 +45,8 @@ public final class RequestOrder {
             DeferredReads deferredReads,
             Submissions submissions,
             Responder responder,
-            EagerAclCheck eagerAcls) {}
+            EagerAclCheck eagerAcls,
+            BooleanSupplier deletesOnly) {}
 
     private final ReadyQueue ready;
     private final StreamCursor cursor;
@@ -51,6 +54,7 @@ public final class RequestOrder {
     private final Submissions submissions;
     private final Responder responder;
     private final EagerAclCheck eagerAcls;
+    private final BooleanSupplier deletesOnly;
     private final FlowControl flow;
     private final WorkBudget work;
     private final LimitListener listener;
@@ -71,6 +75,7 @@ public final class RequestOrder {
         this.submissions = parts.submissions;
         this.responder = parts.responder;
         this.eagerAcls = parts.eagerAcls;
+        this.deletesOnly = parts.deletesOnly;
         this.flow = flow;
         this.work = work;
         this.listener = listener;
@@ -127,7 +132,7 @@ public final class RequestOrder {
     public boolean needsTree(Connection connection) {
         Request due = connection.requests().due();
         if (due != null) {
-            return eagerAcls != null || !due.isWrite();
+            return eagerAcls != null || !due.isWrite() || lacksDiskSpace(due);
         }
         Request first = connection.requests().firstWaiting();
         return first != null && !first.isWrite() && deferredReads.isCandidate(first);
@@ -170,6 +175,8 @@ public final class RequestOrder {
         Request next = queue.firstWaiting();
         if (next == null) {
             return false;
+        } else if (next.isWrite() && lacksDiskSpace(next)) {
+            return tryRefuse(next.connection(), due != null, holdsLock);
         } else if (next.isWrite() && maySubmit(next, queue)) {
             submissions.addWrite(next, queue.submitFirstWaiting());
             return true;
@@ -185,6 +192,21 @@ public final class RequestOrder {
             flow.onHold(Hold.EARLIER_REQUEST);
         }
         return false;
+    }
+
+    private boolean lacksDiskSpace(Request write) {
+        return deletesOnly.getAsBoolean() && Deletes.excludes(write.body());
+    }
+
+    /** The leader would log an error transaction, so a client that retries could fill the rest of the disk. The refusal waits for earlier writes. */
+    private boolean tryRefuse(Connection connection, boolean isDue, boolean holdsLock) {
+        if (isDue && holdsLock) {
+            connection.requests().refuseFirstWaiting(ErrorCode.QUOTA_EXCEEDED);
+            listener.writeRefusedForDisk();
+        } else if (isDue) {
+            ready.add(connection);
+        }
+        return isDue && holdsLock;
     }
 
     /** Closing a local session is no transaction. Nothing would be looked up before it, and its response would overtake the writes in flight. */

@@ -1,0 +1,44 @@
+package io.paddock.server.space;
+
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+
+/**
+ * What a server, or a whole ensemble, can store. On the wire: int64 treeBytes, int32 disk level.
+ *
+ * @param treeBytes the limit on the tree's estimated heap, or {@link #NO_LIMIT}
+ */
+public record Capacity(long treeBytes, DiskLevel disk) {
+
+    public static final long NO_LIMIT = Long.MAX_VALUE;
+    public static final Capacity UNLIMITED = new Capacity(NO_LIMIT, DiskLevel.NORMAL);
+    public static final int BYTES = Long.BYTES + Integer.BYTES;
+
+    private static final DiskLevel[] LEVELS = DiskLevel.values();
+
+    /** Throws {@link MalformedRecord}. A level that a later release has added counts as the worst one. */
+    public static Capacity read(WireInput in) {
+        long treeBytes = in.int64();
+        int level = in.int32();
+        if (treeBytes <= 0 || level < 0) {
+            throw new MalformedRecord("invalid capacity: tree limit " + treeBytes + ", disk level " + level);
+        }
+        return new Capacity(treeBytes, LEVELS[Math.min(level, LEVELS.length - 1)]);
+    }
+
+    @SuppressWarnings("EnumOrdinal") // See DiskLevel.
+    public void write(WireOutput out) {
+        out.int64(treeBytes).int32(disk.ordinal());
+    }
+
+    /** The heap above the limit that small ephemeral znodes may use. */
+    public long reserveBytes() {
+        return treeBytes / 32;
+    }
+
+    /** Sessions may use this much even if the tree is full. The minimum lets an operator connect under a very low limit. */
+    public long sessionBytes() {
+        return Math.max(256 << 10, treeBytes / 16);
+    }
+}

@@ -1,0 +1,20 @@
+package io.paddock.server.space;
+
+/**
+ * The space of one server at one moment.
+ *
+ * @param treeBytes the tree's estimated heap
+ * @param own this server's capacity
+ * @param enforced what the leader enforces; null without a leader, and under a leader that has no space limit (ZooKeeper or an older release)
+ */
+public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced) {
+
+    /** The limit to show beside {@link #treeBytes}. */
+    public long treeLimitBytes() {
+        return Math.min(own.treeBytes(), enforced == null ? Capacity.NO_LIMIT : enforced.treeBytes());
+    }
+
+    public boolean allowsOnlyDeletes() {
+        return enforced != null && enforced.disk() == DiskLevel.DELETES_ONLY;
+    }
+}

@@ -1,0 +1,21 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.SetData;
+
+/** Which writes an ensemble still accepts when its disks allow only deletes. */
+public final class Deletes {
+
+    private Deletes() {}
+
+    /** Returns true for a create, setData or setAcl, and for a multi that contains one. The request may be null. */
+    public static boolean excludes(ClientRequest request) {
+        return request instanceof Create
+                || request instanceof SetData
+                || request instanceof SetAcl
+                || (request instanceof Multi multi && multi.ops().stream().anyMatch(Deletes::excludes));
+    }
+}

@@ -1,0 +1,93 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How many ephemerals each session will own when all proposals are applied, and how long their paths are. A total is computed when it is first
+ * needed and then kept up to date, because computing it visits every ephemeral of the session. Owned by the replica thread.
+ */
+final class SessionEphemerals {
+
+    private static final int LENGTH_BYTES = 4;
+
+    /** @param pathBytes what the paths take in the session's closeSession transaction */
+    record Total(int count, long pathBytes) {
+        private Total plus(int sign, Path path) {
+            return new Total(count + sign, pathBytes + sign * bytesOf(path));
+        }
+    }
+
+    /** @param before null if the total was unknown */
+    private record Undo(long session, Total before) {}
+
+    private final ProposedTree proposed;
+    private final Map<Long, Total> totals = new HashMap<>();
+    private final List<Undo> undo = new ArrayList<>();
+
+    SessionEphemerals(ProposedTree proposed) {
+        this.proposed = proposed;
+    }
+
+    Total of(long session) {
+        Total total = totals.get(session);
+        if (total == null) {
+            List<Path> paths = proposed.ephemeralsOf(session);
+            total = new Total(
+                    paths.size(),
+                    paths.stream().mapToLong(SessionEphemerals::bytesOf).sum());
+            set(session, total);
+        }
+        return total;
+    }
+
+    /** Returns the new total. Call it before the proposed tree has the znode. */
+    Total add(long session, Path path) {
+        Total total = of(session).plus(1, path);
+        set(session, total);
+        return total;
+    }
+
+    void remove(long session, Path path) {
+        Total known = totals.get(session);
+        if (known == null) {
+            undo.add(new Undo(session, null)); // A total that this request computes later lacks the path.
+        } else {
+            set(session, known.plus(-1, path));
+        }
+    }
+
+    /** The first total of a session stays after an undo, unless the request has changed that session's ephemerals before. */
+    private void set(long session, Total total) {
+        Total before = totals.put(session, total);
+        if (before != null) {
+            undo.add(new Undo(session, before));
+        }
+    }
+
+    /** The session is closing. */
+    void forget(long session) {
+        totals.remove(session);
+    }
+
+    /** Takes back every change since the last {@link #seal}. */
+    void undo() {
+        for (int i = undo.size() - 1; i >= 0; i--) {
+            Undo step = undo.get(i);
+            totals.compute(step.session, (session, now) -> step.before);
+        }
+        undo.clear();
+    }
+
+    void seal() {
+        undo.clear();
+    }
+
+    /** What a path takes in a closeSession transaction. */
+    static long bytesOf(Path path) {
+        return (long) LENGTH_BYTES + path.length();
+    }
+}
