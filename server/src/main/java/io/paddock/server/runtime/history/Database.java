@@ -7,6 +7,7 @@ import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.space.DiskUsage;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
@@ -213,6 +214,11 @@ public final class Database {
     /** Any thread. */
     public SnapshotSchedule snapshotSchedule() {
         return schedule;
+    }
+
+    /** As of the last check. Any thread; does not wait for the disk. */
+    public DiskUsage diskUsage() {
+        return DiskUsage.UNKNOWN;
     }
 
     public DataDirs directories() {
