@@ -29,6 +29,7 @@ class FullHeapTest {
                 Collections.nCopies(3, Installation.paddock()),
                 0,
                 setup -> setup.jvm("-Xmx200m")
+                        .config("maxTreeBytes", "-1")
                         .property("zookeeper.snapshotSizeFactor", "-1")
                         .property("zookeeper.commitLogCount", Integer.toString(KEPT_FOR_LEARNERS)))) {
             ensemble.startLedByTheThird(LIMIT);
