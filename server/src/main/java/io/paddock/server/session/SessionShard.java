@@ -110,7 +110,8 @@ public final class SessionShard {
                 submissions,
                 new Responder(tree, nodes, watchRequests, outbox, work, services, limits.frameBytesMax()),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
-                options.deletesOnly());
+                options.deletesOnly(),
+                options.spaceError());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
         decoder = new RequestDecoder(services.authenticator(), options.mode(), clock, listener, this::onRequest);

@@ -1,5 +1,6 @@
 package io.paddock.server.session;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
@@ -13,6 +14,7 @@ import java.util.function.BooleanSupplier;
  * @param batchesWrites writes may wait briefly for those of other clients
  * @param eagerAclCheck the shard refuses a write that the tree's ACLs forbid, without a transaction
  * @param deletesOnly whether the ensemble's disks allow only deletes; the shard then refuses other writes without a transaction
+ * @param spaceError what those writes fail with
  */
 public record ShardOptions(
         int sessionTimeoutMsMin,
@@ -22,6 +24,7 @@ public record ShardOptions(
         boolean batchesWrites,
         boolean eagerAclCheck,
         BooleanSupplier deletesOnly,
+        ErrorCode spaceError,
         Admission admission,
         RequestThrottleOptions throttle,
         FlowLimits flow,

@@ -1,13 +1,17 @@
 package io.paddock.server.space;
 
+import io.paddock.common.ErrorCode;
+
 /**
- * The space limits of one server. The last two apply while it leads.
+ * The space limits of one server. The last three apply while it leads.
  *
  * @param treeBytes see {@link Capacity#treeBytes}
  * @param uncommittedBytes a leader delays writes while this much is proposed and not committed
+ * @param error what a refused request fails with
  */
-public record SpaceOptions(long treeBytes, long uncommittedBytes, int ephemeralsPerSession, int childrenPerZnode) {
+public record SpaceOptions(
+        long treeBytes, long uncommittedBytes, int ephemeralsPerSession, int childrenPerZnode, ErrorCode error) {
 
-    public static final SpaceOptions UNLIMITED =
-            new SpaceOptions(Capacity.NO_LIMIT, 16 << 20, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    public static final SpaceOptions UNLIMITED = new SpaceOptions(
+            Capacity.NO_LIMIT, 16 << 20, Integer.MAX_VALUE, Integer.MAX_VALUE, ErrorCode.QUOTA_EXCEEDED);
 }

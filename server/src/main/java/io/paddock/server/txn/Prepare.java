@@ -504,7 +504,7 @@ public final class Prepare {
 
     private Refusal noSpace(SpaceRefusal.Limit kind, Path path, long limit) {
         listener.spaceRefused(new SpaceRefusal(kind, request.sessionId(), path, limit));
-        return new Refusal(ErrorCode.QUOTA_EXCEEDED);
+        return new Refusal(options.space().error());
     }
 
     private void checkRecord(OpCode type, long bytes) {

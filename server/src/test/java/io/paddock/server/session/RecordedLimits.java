@@ -46,6 +46,11 @@ final class RecordedLimits implements LimitListener {
     }
 
     @Override
+    public void writeRefusedForDisk() {
+        events.add("refused for disk");
+    }
+
+    @Override
     public void requestWaits() {
         events.add("waits");
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.session;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.OutboundLimit;
@@ -28,6 +29,7 @@ public final class ShardSettings {
     private boolean batchesWrites;
     private boolean eagerAclCheck;
     private BooleanSupplier deletesOnly = () -> false;
+    private ErrorCode spaceError = ErrorCode.QUOTA_EXCEEDED;
     private Admission admission = Admission.OPEN;
     private RequestThrottleOptions throttle = RequestThrottleOptions.OFF;
     private SharedPool spareRequests = new SharedPool(0);
@@ -122,6 +124,11 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings spaceError(ErrorCode value) {
+        spaceError = value;
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -131,6 +138,7 @@ public final class ShardSettings {
                 batchesWrites,
                 eagerAclCheck,
                 deletesOnly,
+                spaceError,
                 admission,
                 throttle,
                 new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound),

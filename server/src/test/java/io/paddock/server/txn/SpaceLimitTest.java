@@ -67,7 +67,8 @@ class SpaceLimitTest {
     }
 
     private static TxnBench withLimits(int ephemerals, int children) {
-        return new TxnBench(PrepareOptions.DEFAULT.with(new SpaceOptions(Capacity.NO_LIMIT, 1, ephemerals, children)));
+        return new TxnBench(PrepareOptions.DEFAULT.with(
+                new SpaceOptions(Capacity.NO_LIMIT, 1, ephemerals, children, QUOTA_EXCEEDED)));
     }
 
     @Test
@@ -217,6 +218,13 @@ class SpaceLimitTest {
         assertThat(limited.refusal(Requests.create("/p/c"))).isEqualTo(QUOTA_EXCEEDED);
         limited.propose(delete("/p/a"));
         limited.done(Requests.create("/p/c"));
+    }
+
+    @Test
+    void aRefusalHasTheConfiguredError() {
+        TxnBench full =
+                new TxnBench(PrepareOptions.DEFAULT.with(new SpaceOptions(1, 1, 1, 1, ErrorCode.BAD_ARGUMENTS)));
+        assertThat(full.refusal(Requests.create("/a"))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
@@ -132,6 +133,7 @@ final class SimClientPort {
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
                 () -> false,
+                ErrorCode.QUOTA_EXCEEDED,
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),

@@ -139,6 +139,7 @@ public final class Keys {
     public static final Key MAX_TREE_BYTES = property(Form.LONG, "maxTreeBytes", "0");
     public static final Key MAX_EPHEMERALS = property(Form.LONG, "maxEphemeralsPerSession", "0");
     public static final Key MAX_CHILDREN = property(Form.LONG, "maxChildrenPerZnode", "0");
+    public static final Key SPACE_LIMIT_ERROR = property(Form.TEXT, "spaceLimitError", "QuotaExceeded");
 
     public static final Key MAX_CNXNS = property(Form.INT, "maxCnxns", "0");
     public static final Key OUTSTANDING_LIMIT = property(Form.INT, "globalOutstandingLimit", "1000");

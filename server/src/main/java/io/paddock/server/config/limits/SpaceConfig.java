@@ -1,5 +1,6 @@
 package io.paddock.server.config.limits;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Settings;
@@ -9,8 +10,9 @@ import io.paddock.server.config.parse.Settings;
  *
  * @param treeBytes {@link #FROM_HEAP} or a number of bytes
  * @param ephemeralsPerSession {@link #FROM_HEAP} or a count
+ * @param error what a refused request fails with
  */
-public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childrenPerZnode) {
+public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childrenPerZnode, ErrorCode error) {
 
     public static final long OFF = -1;
     public static final long FROM_HEAP = 0;
@@ -20,7 +22,22 @@ public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childr
         return new SpaceConfig(
                 limit(settings, Keys.MAX_TREE_BYTES),
                 limit(settings, Keys.MAX_EPHEMERALS),
-                children == 0 ? OFF : children);
+                children == 0 ? OFF : children,
+                error(settings));
+    }
+
+    /** Clients before ZooKeeper 3.7 and kazoo 2.10 do not know QuotaExceeded, and kazoo loses its session over it. */
+    private static ErrorCode error(Settings settings) {
+        String name = settings.text(Keys.SPACE_LIMIT_ERROR);
+        if (name.equalsIgnoreCase("BadArguments")) {
+            return ErrorCode.BAD_ARGUMENTS;
+        } else if (!name.equalsIgnoreCase("QuotaExceeded")) {
+            settings.warn(
+                    settings.find(Keys.SPACE_LIMIT_ERROR),
+                    "This error is not supported; using QuotaExceeded",
+                    "QuotaExceeded or BadArguments");
+        }
+        return ErrorCode.QUOTA_EXCEEDED;
     }
 
     private static long limit(Settings settings, Key key) {

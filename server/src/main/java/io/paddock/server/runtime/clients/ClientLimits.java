@@ -106,6 +106,7 @@ final class ClientLimits {
                     mode == ServingMode.ENSEMBLE,
                     config.access().eagerAclCheck(),
                     () -> space.get().allowsOnlyDeletes(),
+                    config.limits().space().error(),
                     resumes -> drained ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),
                     flow,

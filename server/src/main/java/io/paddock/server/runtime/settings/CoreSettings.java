@@ -46,7 +46,8 @@ public final class CoreSettings {
                 limit(config.treeBytes(), memory.treeBytes()),
                 memory.uncommittedBytes(),
                 (int) Math.min(Integer.MAX_VALUE, ephemerals),
-                (int) Math.min(Integer.MAX_VALUE, limit(config.childrenPerZnode(), Capacity.NO_LIMIT)));
+                (int) Math.min(Integer.MAX_VALUE, limit(config.childrenPerZnode(), Capacity.NO_LIMIT)),
+                config.error());
     }
 
     private static long limit(long configured, long fromHeap) {

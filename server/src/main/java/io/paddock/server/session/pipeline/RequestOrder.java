@@ -46,7 +46,8 @@ public final class RequestOrder {
             Submissions submissions,
             Responder responder,
             EagerAclCheck eagerAcls,
-            BooleanSupplier deletesOnly) {}
+            BooleanSupplier deletesOnly,
+            ErrorCode spaceError) {}
 
     private final ReadyQueue ready;
     private final StreamCursor cursor;
@@ -55,6 +56,7 @@ public final class RequestOrder {
     private final Responder responder;
     private final EagerAclCheck eagerAcls;
     private final BooleanSupplier deletesOnly;
+    private final ErrorCode spaceError;
     private final FlowControl flow;
     private final WorkBudget work;
     private final LimitListener listener;
@@ -76,6 +78,7 @@ public final class RequestOrder {
         this.responder = parts.responder;
         this.eagerAcls = parts.eagerAcls;
         this.deletesOnly = parts.deletesOnly;
+        this.spaceError = parts.spaceError;
         this.flow = flow;
         this.work = work;
         this.listener = listener;
@@ -201,7 +204,7 @@ public final class RequestOrder {
     /** The leader would log an error transaction, so a client that retries could fill the rest of the disk. The refusal waits for earlier writes. */
     private boolean tryRefuse(Connection connection, boolean isDue, boolean holdsLock) {
         if (isDue && holdsLock) {
-            connection.requests().refuseFirstWaiting(ErrorCode.QUOTA_EXCEEDED);
+            connection.requests().refuseFirstWaiting(spaceError);
             listener.writeRefusedForDisk();
         } else if (isDue) {
             ready.add(connection);
