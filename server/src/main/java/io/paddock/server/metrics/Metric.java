@@ -198,6 +198,20 @@ public enum Metric {
     CLIENT_IO_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** The limit of each share of the memory budget. */
     MEMORY_BUDGET_BYTES(Kind.GAUGE_BY_KEY),
+    TREE_BYTES(Kind.GAUGE),
+    TREE_LIMIT_BYTES(Kind.GAUGE),
+    TREE_LIMIT_ENFORCED(Kind.GAUGE),
+    HEAP_AFTER_GC_BYTES(Kind.GAUGE),
+    HEAP_LIMIT_BYTES(Kind.GAUGE),
+    // By file system: data or log.
+    DISK_FREE_BYTES(Kind.GAUGE_BY_KEY),
+    DISK_TOTAL_BYTES(Kind.GAUGE_BY_KEY),
+    DISK_RESERVE_BYTES(Kind.GAUGE_BY_KEY),
+    DISK_LOW(Kind.GAUGE_BY_KEY),
+    SPACE_REFUSES_GROWTH(Kind.GAUGE),
+    SPACE_ALLOWS_ONLY_DELETES(Kind.GAUGE),
+    /** By the limit that was reached. */
+    SPACE_REFUSALS(Kind.COUNTER_BY_KEY),
     /** Until the first certificate of this server expires. */
     TLS_CERTIFICATE_DAYS(Kind.ROLE_GAUGE);
 

@@ -18,8 +18,10 @@ import io.paddock.server.runtime.machine.Machine;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerMaintenance;
 import io.paddock.server.runtime.member.ServerParts;
+import io.paddock.server.runtime.monitoring.LargestSubtrees;
 import io.paddock.server.runtime.monitoring.Monitoring;
 import io.paddock.server.runtime.monitoring.ReplicaReports;
+import io.paddock.server.runtime.monitoring.SpaceLog;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
@@ -122,9 +124,13 @@ public final class PaddockServer {
         clients = new ClientService(config, memory, access, tls, replicaThread, gate, metrics, machine, this::fail);
         parts = new ServerParts(
                 config, memory, machine, tls, replicaThread, peerLoop, database, clients, metrics, this::fail);
-        ReplicaReports reports =
-                new ReplicaReports(replicaCounters, new AuditTrail(audit, access.authenticator()::userName));
+        LargestSubtrees subtrees = new LargestSubtrees(replicaThread, memory);
+        ReplicaReports reports = new ReplicaReports(
+                replicaCounters,
+                new AuditTrail(audit, access.authenticator()::userName),
+                SpaceLog.watch(replicaThread, subtrees));
         runMode = RunMode.of(parts, recovered, access.rules(), reports);
+        SpaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
         maintenance = new ServerMaintenance(parts, runMode);
         monitoring = new Monitoring(parts, runMode, maintenance, access);
         clients.prepare(monitoring.words());

@@ -14,6 +14,16 @@ public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced) {
         return Math.min(own.treeBytes(), enforced == null ? Capacity.NO_LIMIT : enforced.treeBytes());
     }
 
+    /** Whether the leader keeps the tree within {@link #treeLimitBytes}. */
+    public boolean isTreeLimitEnforced() {
+        return enforced != null && enforced.treeBytes() != Capacity.NO_LIMIT && enforced.treeBytes() <= own.treeBytes();
+    }
+
+    /** The tree counts as full from 99 % on, because the last request that fits leaves a gap. */
+    public boolean refusesGrowth() {
+        return enforced != null && (enforced.disk() != DiskLevel.NORMAL || treeBytes >= enforced.treeBytes() * 0.99);
+    }
+
     public boolean allowsOnlyDeletes() {
         return enforced != null && enforced.disk() == DiskLevel.DELETES_ONLY;
     }

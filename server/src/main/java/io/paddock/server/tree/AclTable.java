@@ -130,6 +130,10 @@ final class AclTable {
             this.byId = byId;
         }
 
+        List<Acl> list(int id) {
+            return byId[id].list;
+        }
+
         Map<Long, List<Acl>> toMap() {
             Map<Long, List<Acl>> map = new TreeMap<>();
             for (int id = 1; id < byId.length; id++) {

@@ -139,8 +139,18 @@ public final class TreeCapture implements AutoCloseable {
         });
     }
 
-    private interface Step {
+    /** Walks over all znodes, and returns the subtrees that take the most heap. See {@link SubtreeSizes}. */
+    public List<Subtree> largestSubtrees() {
+        SubtreeSizes sizes =
+                new SubtreeSizes(znodes, acls, heapBytes - (long) sessionIds.length * Footprint.SESSION_BYTES);
+        walk(sizes);
+        return sizes.largestFirst();
+    }
+
+    interface Step {
         void at(int n, byte[] path, int length);
+
+        default void afterDescendants(byte[] path, int length) {}
     }
 
     private void walk(Step step) {
@@ -151,12 +161,14 @@ public final class TreeCapture implements AutoCloseable {
         while (true) {
             int next = znodes.firstChild(n);
             while (next == Znodes.NONE && n != Znodes.ROOT) {
+                step.afterDescendants(path, length);
                 length -= 1 + Znode.nameLength(znodes.packed(n));
                 leave(n);
                 next = znodes.nextSibling(n);
                 n = znodes.parent(n);
             }
             if (next == Znodes.NONE) {
+                step.afterDescendants(path, length);
                 return;
             }
             n = next;

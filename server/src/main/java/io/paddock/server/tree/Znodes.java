@@ -65,7 +65,7 @@ final class Znodes {
         return heapBytes;
     }
 
-    private static long footprint(byte[] packed) {
+    static long footprint(byte[] packed) {
         return Footprint.ofZnode(Znode.nameLength(packed), Znode.dataLength(packed), Znode.owner(packed) != 0);
     }
 

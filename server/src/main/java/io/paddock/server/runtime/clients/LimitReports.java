@@ -61,6 +61,11 @@ final class LimitReports implements LimitListener {
     }
 
     @Override
+    public void writeRefusedForDisk() {
+        counters.add(Metric.SPACE_REFUSALS, "disk", 1);
+    }
+
+    @Override
     public void held(Hold reason) {
         counters.increment(
                 switch (reason) {

@@ -46,6 +46,7 @@ final class Gauges {
     static void register(ServerParts server, ServerState state) {
         Metrics metrics = server.metrics();
         ProcessGauges.register(metrics);
+        SpaceGauges.register(server);
         Map<String, Long> shares = server.memory().shares();
         metrics.gaugeByKey(Metric.MEMORY_BUDGET_BYTES, () -> shares);
         LOG.info("Memory budget in bytes: {}", shares);

@@ -9,6 +9,7 @@ import io.paddock.server.metrics.Namespaces;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.runtime.audit.AuditTrail;
 import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.SpaceRefusal;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.WriteRequest;
 import org.slf4j.Logger;
@@ -21,14 +22,16 @@ public final class ReplicaReports implements ReplicaListener {
 
     private final Counters counters;
     private final AuditTrail audit;
+    private final SpaceLog space;
     private final QuotaWarnings quotas = new QuotaWarnings();
     private final OccasionalWarning longRecords = new OccasionalWarning(LOG);
     private final Namespaces namespaces = new Namespaces();
 
     /** @param counters of the replica thread */
-    public ReplicaReports(Counters counters, AuditTrail audit) {
+    public ReplicaReports(Counters counters, AuditTrail audit, SpaceLog space) {
         this.counters = counters;
         this.audit = audit;
+        this.space = space;
     }
 
     @Override
@@ -51,6 +54,12 @@ public final class ReplicaReports implements ReplicaListener {
         } else {
             quotas.softLimitExceeded(excess, System.nanoTime());
         }
+    }
+
+    @Override
+    public void spaceRefused(SpaceRefusal refusal) {
+        counters.add(Metric.SPACE_REFUSALS, SpaceGauges.key(refusal.kind()), 1);
+        space.onRefused(refusal, System.nanoTime());
     }
 
     @Override

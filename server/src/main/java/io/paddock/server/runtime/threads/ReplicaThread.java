@@ -47,6 +47,7 @@ public final class ReplicaThread {
     private Consumer<List<Proposal>> log;
     private Runnable wakeLoops;
     private Runnable afterStep = () -> {};
+    private Runnable afterTick = () -> {};
 
     /** Written by the owner, read by any thread. */
     private volatile long term;
@@ -103,6 +104,11 @@ public final class ReplicaThread {
     /** Sets an action that runs after each step. Call before the start. */
     public void afterStep(Runnable action) {
         afterStep = action;
+    }
+
+    /** Sets an action that runs whenever a tick has updated {@link #space}. Call before the start. */
+    public void afterTick(Runnable action) {
+        afterTick = action;
     }
 
     /** Starts the I/O of the connections to other servers. Steps begin with {@link #start}. */
@@ -271,6 +277,7 @@ public final class ReplicaThread {
             driver.step(mailbox::poll, NANOSECONDS.toMillis(nowNanos), clock.nowMs(nowNanos), clock.wallMs());
             if (driver.nextTickMs() != tickMs) {
                 space = replica().space();
+                afterTick.run();
             }
             afterStep.run();
             if (abandoned || driver.isStopped()) {

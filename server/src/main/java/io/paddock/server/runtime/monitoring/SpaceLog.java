@@ -1,0 +1,111 @@
+package io.paddock.server.runtime.monitoring;
+
+import io.paddock.server.metrics.Repetition;
+import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.space.SpaceUsage;
+import io.paddock.server.tree.Subtree;
+import io.paddock.server.txn.SpaceRefusal;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs that the tree nears its limit, and that this leader refuses requests for lack of space. A line that names the largest subtrees is written when
+ * they are known. Owned by the replica thread.
+ */
+public final class SpaceLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceLog.class);
+
+    private static final double WARN_SHARE = 0.8;
+    private static final double CLEAR_SHARE = 0.7;
+    private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** A leader announces its limit a moment after this server begins to serve. A leader that has not done so by now has none. */
+    private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Supplier<SpaceUsage> usage;
+    private final Supplier<CompletableFuture<List<Subtree>>> subtrees;
+    private final Map<SpaceRefusal.Limit, Repetition> refusals = new EnumMap<>(SpaceRefusal.Limit.class);
+
+    /** The last tick at which this server did not serve. */
+    private long notServingNanos;
+
+    /** The usage in the last warning; null if there was none, or if it has cleared. */
+    private SpaceUsage warned;
+
+    private long warnedNanos;
+
+    SpaceLog(Supplier<SpaceUsage> usage, Supplier<CompletableFuture<List<Subtree>>> subtrees, long nowNanos) {
+        this.usage = usage;
+        this.subtrees = subtrees;
+        this.notServingNanos = nowNanos;
+    }
+
+    /** Call before the replica thread starts. */
+    public static SpaceLog watch(ReplicaThread thread, LargestSubtrees subtrees) {
+        SpaceLog log = new SpaceLog(() -> thread.replica().space(), subtrees::find, System.nanoTime());
+        thread.afterTick(() -> log.onTick(thread.replica().serves(), System.nanoTime()));
+        return log;
+    }
+
+    /** Does not wait for a leader: the operator who starts a server should see this line at once. */
+    public static void onLoaded(SpaceUsage loaded, long heapBytes) {
+        if (loaded.treeBytes() > loaded.treeLimitBytes()) {
+            LOG.warn("{}", SpaceMessages.aboveLimitAtStart(loaded, heapBytes));
+        }
+    }
+
+    void onTick(boolean serves, long nowNanos) {
+        if (!serves) {
+            notServingNanos = nowNanos;
+            return;
+        }
+        SpaceUsage now = usage.get();
+        if (now.enforced() == null && nowNanos - notServingNanos < ANNOUNCEMENT_NANOS) {
+            return;
+        }
+        double share = (double) now.treeBytes() / now.treeLimitBytes();
+        if (share >= WARN_SHARE && isWarningDue(now, nowNanos)) {
+            warned = now;
+            warnedNanos = nowNanos;
+            warnWithSubtrees(SpaceMessages.nearLimit(now));
+        } else if (share < CLEAR_SHARE && warned != null) {
+            warned = null;
+            LOG.info("{}", SpaceMessages.cleared(now));
+        }
+    }
+
+    private boolean isWarningDue(SpaceUsage now, long nowNanos) {
+        return warned == null
+                || nowNanos - warnedNanos >= REMINDER_NANOS
+                || (warned.isTreeLimitEnforced() && !now.isTreeLimitEnforced());
+    }
+
+    /** Logs one refusal of each kind per minute. */
+    void onRefused(SpaceRefusal refusal, long nowNanos) {
+        String ending = refusals.computeIfAbsent(
+                        refusal.kind(), kind -> new Repetition(60, " Refused %s more since the last such message."))
+                .ending(nowNanos);
+        if (ending == null) {
+            return;
+        }
+        String message = SpaceMessages.refused(refusal, usage.get()) + ending;
+        switch (refusal.kind()) {
+            case TREE, DISK, SESSIONS -> warnWithSubtrees(message);
+            case EPHEMERALS_PER_SESSION, CHILDREN_PER_ZNODE -> LOG.warn("{}", message);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // A failure is logged with the message.
+    private void warnWithSubtrees(String message) {
+        subtrees.get()
+                .whenComplete((list, failure) ->
+                        LOG.warn(message + (failure == null ? SpaceMessages.largest(list) : ""), failure));
+    }
+}
