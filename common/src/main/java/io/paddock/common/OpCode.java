@@ -30,6 +30,8 @@ public enum OpCode {
     DELETE_CONTAINER(20, Kind.INTERNAL, "DELE"),
     CREATE_TTL(21, Kind.WRITE, "CREA", Batch.MULTI, "create"),
     MULTI_READ(22, Kind.READ, "MLTR"),
+    /** An extension, from LinkedIn's fork. ZooKeeper closes the connection of a client that sends it. */
+    GET_CHILDREN_PAGE(71, Kind.READ, "GETC"),
     AUTH(100, Kind.SESSION, "NA"),
     SET_WATCHES(101, Kind.READ, "SETW"),
     SASL(102, Kind.SESSION, "NA"),

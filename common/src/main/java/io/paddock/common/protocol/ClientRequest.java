@@ -23,6 +23,7 @@ public sealed interface ClientRequest
                 SetAcl,
                 GetChildren,
                 GetChildren2,
+                GetChildrenPage,
                 Sync,
                 Ping,
                 CheckVersion,
@@ -67,6 +68,7 @@ public sealed interface ClientRequest
             case SET_ACL -> SetAcl.read(in);
             case GET_CHILDREN -> GetChildren.read(in);
             case GET_CHILDREN2 -> GetChildren2.read(in);
+            case GET_CHILDREN_PAGE -> GetChildrenPage.read(in);
             case SYNC -> Sync.read(in);
             case PING -> new Ping();
             case CHECK -> CheckVersion.read(in);

@@ -33,6 +33,7 @@ public sealed interface ServerReply {
             case GET_ACL -> AclReply.read(in);
             case GET_CHILDREN -> ChildrenReply.read(in);
             case GET_CHILDREN2 -> Children2Reply.read(in);
+            case GET_CHILDREN_PAGE -> ChildrenPageReply.read(in);
             case SYNC -> PathReply.read(in);
             case GET_EPHEMERALS -> EphemeralsReply.read(in);
             case GET_ALL_CHILDREN_NUMBER -> CountReply.read(in);
@@ -140,6 +141,28 @@ public sealed interface ServerReply {
         public void write(WireOutput out) {
             out.vector(children, (name, to) -> to.string(name));
             stat.write(out);
+        }
+    }
+
+    /** The response to {@link GetChildrenPage}: the names, the parent's stat, and the next page's cursor as czxid int64 and offset int32. */
+    record ChildrenPageReply(List<String> children, Stat stat, long nextCzxid, int nextOffset) implements ServerReply {
+
+        /** Both parts of the last page's cursor. */
+        public static final int END = -1;
+
+        public static ChildrenPageReply read(WireInput in) {
+            return new ChildrenPageReply(Required.list(in, WireInput::string), Stat.read(in), in.int64(), in.int32());
+        }
+
+        public boolean isLast() {
+            return nextOffset == END;
+        }
+
+        @Override
+        public void write(WireOutput out) {
+            out.vector(children, (name, to) -> to.string(name));
+            stat.write(out);
+            out.int64(nextCzxid).int32(nextOffset);
         }
     }
 

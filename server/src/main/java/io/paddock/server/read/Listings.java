@@ -12,6 +12,8 @@ import java.util.Map;
  * a tenth of the time of a walk over the children, for which commits wait too. A list is kept when it is asked for a second time, so a queue
  * that changes between any two requests pays nothing.
  *
+ * <p>The sorted groups of {@link ChildPages} share this cache and its limit.
+ *
  * <p>For one thread at a time, behind the gate, and one tree.
  */
 final class Listings {
@@ -19,16 +21,24 @@ final class Listings {
     static final int CHILDREN_MIN = 64;
     static final int LISTS_MAX = 1_024;
 
+    private static final long ALL = Long.MIN_VALUE;
+
     /**
      * Tells the children of a znode from all that one with this number has had. New ones stand last and have a later zxid than all that were ever listed;
      * without any of them, there can only be fewer.
      */
-    private record Children(int count, long lastCzxid) {}
+    private record Children(int count, long lastCzxid, int cversion) {}
+
+    /** @param czxid of a group, or {@link #ALL} for the list of all children */
+    private record Key(int parent, long czxid) {}
 
     /** @param names null until it is asked for again */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    private record Listing(Children children, byte[] names) {
+    private record Listing(Children children, byte[] names, ChildPages.Group group) {
         int bytes() {
+            if (group != null) {
+                return Integer.BYTES * group.byName().length;
+            }
             return names == null ? 0 : names.length;
         }
     }
@@ -36,8 +46,8 @@ final class Listings {
     private final Tree tree;
     private final long bytesMax;
 
-    /** By the number of the parent; the one that was used last stands last. */
-    private final Map<Integer, Listing> byNode = new LinkedHashMap<>(16, 0.75f, true);
+    /** The one that was used last stands last. */
+    private final Map<Key, Listing> byNode = new LinkedHashMap<>(16, 0.75f, true);
 
     private long bytes;
 
@@ -54,9 +64,10 @@ final class Listings {
             tree.writeChildren(node, out);
             return;
         }
-        Children children = new Children(count, tree.czxid(tree.lastChild(node)));
-        Listing known = byNode.get(node);
-        boolean again = known != null && known.children.equals(children);
+        Children children = new Children(count, tree.czxid(tree.lastChild(node)), tree.cversion(node));
+        Key key = new Key(node, ALL);
+        Listing known = byNode.get(key);
+        boolean again = known != null && children.equals(known.children);
         if (again && known.names != null) {
             out.raw(known.names, 0, known.names.length);
             return;
@@ -64,11 +75,24 @@ final class Listings {
         int from = out.size();
         tree.writeChildren(node, out);
         boolean keeps = again && out.size() - from <= bytesMax;
-        put(node, new Listing(children, keeps ? Arrays.copyOfRange(out.array(), from, out.size()) : null));
+        put(key, new Listing(children, keeps ? Arrays.copyOfRange(out.array(), from, out.size()) : null, null));
     }
 
-    private void put(int node, Listing listing) {
-        Listing former = byNode.put(node, listing);
+    /** Returns null if the group is not cached. */
+    ChildPages.Group group(int parent, long czxid) {
+        Listing known = byNode.get(new Key(parent, czxid));
+        return known == null ? null : known.group;
+    }
+
+    void putGroup(int parent, long czxid, ChildPages.Group group) {
+        Listing listing = new Listing(null, null, group);
+        if (listing.bytes() <= bytesMax) {
+            put(new Key(parent, czxid), listing);
+        }
+    }
+
+    private void put(Key key, Listing listing) {
+        Listing former = byNode.put(key, listing);
         bytes += listing.bytes() - (former == null ? 0 : former.bytes());
         for (Iterator<Listing> oldest = byNode.values().iterator(); bytes > bytesMax || byNode.size() > LISTS_MAX; ) {
             bytes -= oldest.next().bytes();

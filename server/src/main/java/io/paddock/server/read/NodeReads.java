@@ -5,12 +5,14 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.MultiHeader;
@@ -40,16 +42,20 @@ public final class NodeReads {
 
     private static final int LARGE_CHILD_COUNT = 512;
 
+    private static final Stat PROBE_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
     private final Tree tree;
     private final AclRules acls;
     private final int multiReadBytesMax;
     private final Listings listings;
+    private final ChildPages pages;
 
-    public NodeReads(Tree tree, AclRules acls, int multiReadBytesMax, long listingCacheBytes) {
+    public NodeReads(Tree tree, AclRules acls, int frameBytesMax, int multiReadBytesMax, long listingCacheBytes) {
         this.tree = tree;
         this.acls = acls;
         this.multiReadBytesMax = multiReadBytesMax;
         this.listings = new Listings(tree, listingCacheBytes);
+        this.pages = new ChildPages(tree, listings, frameBytesMax);
     }
 
     /** Includes sync, which is a read on a standalone server. */
@@ -58,6 +64,7 @@ public final class NodeReads {
                 || request instanceof Exists
                 || request instanceof GetChildren
                 || request instanceof GetChildren2
+                || request instanceof GetChildrenPage
                 || request instanceof GetAcl
                 || request instanceof MultiRead
                 || request instanceof GetAllChildrenNumber
@@ -73,9 +80,20 @@ public final class NodeReads {
         return request instanceof MultiRead multi ? multi.ops().size() : 1;
     }
 
+    /** Returns the number of znodes that pages have visited since the last call. A page may visit many more znodes than it returns. */
+    public long takePagingSteps() {
+        return pages.takeSteps();
+    }
+
+    /** Returns false for a page before the last one, which sets no watch. The body of the response ends at {@code end}. */
+    public static boolean mayWatch(ClientRequest request, ErrorCode err, byte[] body, int end) {
+        return !(request instanceof GetChildrenPage) || err != ErrorCode.OK || ChildPages.isLast(body, end);
+    }
+
     public boolean mayBeLarge(ClientRequest request) {
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
-            return request instanceof MultiRead;
+            return request instanceof MultiRead
+                    || (request instanceof GetChildrenPage && expectedBytes(request) > LARGE_BYTES);
         }
         int node = tree.find(request.path());
         return node != Tree.NONE
@@ -91,12 +109,15 @@ public final class NodeReads {
                     + multi.ops().stream().mapToLong(this::expectedBytes).sum();
         }
         boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
-        boolean varies = lists || request instanceof GetData || request instanceof GetAcl;
+        boolean varies =
+                lists || request instanceof GetChildrenPage || request instanceof GetData || request instanceof GetAcl;
         int node = varies ? tree.find(request.path()) : Tree.NONE;
         if (node == Tree.NONE) {
             return PART_BYTES;
         } else if (request instanceof GetData) {
             return (long) PART_BYTES + tree.dataLength(node);
+        } else if (request instanceof GetChildrenPage page) {
+            return PART_BYTES + pages.expectedBytes(node, page);
         }
         return PART_BYTES
                 + (lists
@@ -119,6 +140,8 @@ public final class NodeReads {
             return getChildren(caller, get.path(), false, out);
         } else if (request instanceof GetChildren2 get) {
             return getChildren(caller, get.path(), true, out);
+        } else if (request instanceof GetChildrenPage get) {
+            return getChildrenPage(caller, get, out);
         } else if (request instanceof GetAcl get) {
             return getAcl(caller, get.path(), out);
         } else if (request instanceof MultiRead multi) {
@@ -144,6 +167,10 @@ public final class NodeReads {
                 tree.writeData(node, out);
             }
             tree.writeStat(node, out);
+        } else if (path.equals(GetChildrenPage.PROBE)) {
+            out.int32(0);
+            PROBE_STAT.write(out);
+            return ErrorCode.OK;
         }
         return err;
     }
@@ -168,6 +195,18 @@ public final class NodeReads {
             if (stat) {
                 tree.writeStat(node, out);
             }
+        }
+        return err;
+    }
+
+    private ErrorCode getChildrenPage(List<AuthId> caller, GetChildrenPage request, WireOutput out) {
+        if (request.maxReturned() < 1 || request.czxidOffset() < 0) {
+            return ErrorCode.BAD_ARGUMENTS;
+        }
+        int node = tree.find(request.path());
+        ErrorCode err = access(caller, node);
+        if (err == ErrorCode.OK) {
+            pages.write(node, request, out);
         }
         return err;
     }

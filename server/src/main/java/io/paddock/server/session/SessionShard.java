@@ -91,7 +91,8 @@ public final class SessionShard {
         Tree tree = term.tree();
         LimitListener listener = services.listener();
         ResponseLimits limits = options.responses();
-        NodeReads nodes = new NodeReads(tree, services.acls(), limits.multiReadBytesMax(), limits.listingCacheBytes());
+        NodeReads nodes = new NodeReads(
+                tree, services.acls(), limits.frameBytesMax(), limits.multiReadBytesMax(), limits.listingCacheBytes());
         DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());
         clock = services.clock();
         flow = new FlowControl(options.flow(), clock::nanos, listener::held);

@@ -212,6 +212,11 @@ final class Slabs {
         spare = spare < 0 ? at : Math.min(spare, at);
     }
 
+    /** All record numbers are below this. */
+    int numberLimit() {
+        return count << SHIFT;
+    }
+
     /** Records that it keeps room for. */
     int capacity() {
         return CHUNK

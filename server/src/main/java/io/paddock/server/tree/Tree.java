@@ -231,6 +231,10 @@ public final class Tree {
         }
     }
 
+    public ChildCursor newChildCursor() {
+        return new ChildCursor(znodes);
+    }
+
     public Path path(int n) {
         return znodes.path(n);
     }

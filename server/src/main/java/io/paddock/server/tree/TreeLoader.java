@@ -5,6 +5,7 @@ import io.paddock.common.Path;
 import io.paddock.common.wire.BigEndian;
 import io.paddock.common.wire.WireInput;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -42,6 +43,9 @@ public final class TreeLoader {
 
     private final long[] hashes = new long[BATCH];
     private int waitingCount;
+
+    /** The znodes whose children did not arrive in czxid order. */
+    private final BitSet unsortedParents = new BitSet();
 
     private long newerNodes;
     private long newestTimeMs;
@@ -102,7 +106,11 @@ public final class TreeLoader {
                 dataLength,
                 tree.acls().acquire(acl),
                 stat);
-        int n = znodes.add(parent, packed, digest);
+        int previous = znodes.lastChild(parent);
+        if (previous != Znodes.NONE && znodes.czxid(previous) > czxid) {
+            unsortedParents.set(parent);
+        }
+        int n = znodes.append(parent, packed, digest);
         if (cversion != 0 || pzxid != czxid) {
             znodes.family(n, cversion, pzxid);
         }
@@ -120,6 +128,7 @@ public final class TreeLoader {
         if (!hasRoot) {
             throw new IllegalArgumentException("the root is missing");
         }
+        unsortedParents.stream().forEach(unsorted -> SiblingSort.sort(znodes, unsorted));
         tree.onLoaded(newestTimeMs);
     }
 

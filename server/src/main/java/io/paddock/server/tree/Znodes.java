@@ -7,7 +7,7 @@ import java.util.Arrays;
 /**
  * The znodes and how they hang together. A znode has a packed form, its parent, its place among its siblings, and its
  * digest; one that ever had a child also has a family: first child, number of children, cversion, pzxid.
- * Siblings form a list in order of creation whose first member points back to the last.
+ * Siblings form a list in czxid order whose first member points back to the last.
  *
  * <p>Knows no rule: it neither raises versions nor keeps sums. Owned by the replica thread; a {@link #frozen} one is
  * immutable, and has no digests.
@@ -42,6 +42,9 @@ final class Znodes {
 
     /** See {@link Footprint}. A frozen instance has none. */
     private long heapBytes;
+
+    /** The highest czxid that was ever added. */
+    private long newestCzxid;
 
     Znodes(Generations generations) {
         this(new Slabs(generations, true), new Slabs(generations, false));
@@ -111,6 +114,15 @@ final class Znodes {
 
     int nextSibling(int n) {
         return nodes.get(n, NEXT);
+    }
+
+    /** All znode numbers are below this. */
+    int numberLimit() {
+        return nodes.numberLimit();
+    }
+
+    long czxid(int n) {
+        return Znode.czxid(packed(n));
     }
 
     int childCount(int n) {
@@ -275,6 +287,19 @@ final class Znodes {
 
     /** Adds a znode; the root, which comes first, is its own parent. */
     int add(int parent, byte[] packed, int digest) {
+        long czxid = Znode.czxid(packed);
+        // An older znode comes only from a snapshot, or from a replay over a fuzzy one.
+        int next = czxid < newestCzxid ? new ChildCursor(this).seek(parent, czxid + 1, NONE) : NONE;
+        int n = append(parent, packed, digest);
+        if (next != NONE) {
+            moveBefore(n, next);
+        }
+        return n;
+    }
+
+    /** Adds a znode as the last child, whatever its czxid. The caller restores the order with {@link SiblingSort}. */
+    int append(int parent, byte[] packed, int digest) {
+        newestCzxid = Math.max(newestCzxid, Znode.czxid(packed));
         int n = nodes.allocate();
         int previous = n == ROOT ? n : link(parent, n);
         int[] row = nodes.writableInts(n);
@@ -288,6 +313,27 @@ final class Znodes {
         countInAncestors(n, 1);
         heapBytes += footprint(packed);
         return n;
+    }
+
+    void moveToEnd(int n) {
+        unlink(n);
+        nodes.set(n, PREVIOUS, link(parent(n), n));
+        nodes.set(n, NEXT, NONE);
+    }
+
+    private void moveBefore(int n, int next) {
+        unlink(n);
+        int family = nodes.get(parent(n), FAMILY);
+        int previous = nodes.get(next, PREVIOUS);
+        if (next == families.get(family, FIRST)) {
+            families.set(family, FIRST, n);
+        } else {
+            nodes.set(previous, NEXT, n);
+        }
+        nodes.set(n, PREVIOUS, previous);
+        nodes.set(n, NEXT, next);
+        nodes.set(next, PREVIOUS, n);
+        families.set(family, COUNT, families.get(family, COUNT) + 1);
     }
 
     private void countInAncestors(int n, int change) {

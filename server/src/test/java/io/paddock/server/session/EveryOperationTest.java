@@ -24,6 +24,7 @@ import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Multi;
@@ -73,6 +74,7 @@ class EveryOperationTest {
             case SET_ACL -> new SetAcl(THERE, Acl.OPEN, -1);
             case GET_CHILDREN -> new GetChildren(THERE, true);
             case GET_CHILDREN2 -> new GetChildren2(THERE, true);
+            case GET_CHILDREN_PAGE -> new GetChildrenPage(THERE, 10, 0, 0, true);
             case SYNC -> new Sync(THERE);
             case PING -> new Ping();
             case CHECK -> new CheckVersion(THERE, 0);

@@ -11,6 +11,7 @@ import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Multi;
@@ -31,6 +32,8 @@ public final class RequestPath {
         } else if (request instanceof GetChildren get) {
             return get.path();
         } else if (request instanceof GetChildren2 get) {
+            return get.path();
+        } else if (request instanceof GetChildrenPage get) {
             return get.path();
         } else if (request instanceof GetAcl get) {
             return get.path();

@@ -10,6 +10,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.SetWatches;
@@ -65,7 +66,8 @@ public final class WatchRequests {
             if (body instanceof GetData get && get.watch()) {
                 watches.add(body.path(), read.connection(), WatchKind.DATA);
             } else if ((body instanceof GetChildren get && get.watch())
-                    || (body instanceof GetChildren2 withStat && withStat.watch())) {
+                    || (body instanceof GetChildren2 withStat && withStat.watch())
+                    || (body instanceof GetChildrenPage page && page.watch())) {
                 watches.add(body.path(), read.connection(), WatchKind.CHILD);
             }
         }

@@ -6,6 +6,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetWatches;
@@ -162,7 +163,12 @@ public final class Responder {
                 work.addSteps(nodes.steps(body, sessionId)); // The response may show none of the visited znodes.
             }
             ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output);
-            watches.watchAfter(request, err);
+            if (body instanceof GetChildrenPage) {
+                work.addSteps(nodes.takePagingSteps());
+            }
+            if (NodeReads.mayWatch(body, err, out.array(), out.size())) {
+                watches.watchAfter(request, err);
+            }
             return err;
         } else if (body instanceof WhoAmI) {
             List<AuthId> shown = request.identities().stream()
@@ -183,7 +189,9 @@ public final class Responder {
         } else {
             output.buffer().raw(found.body());
         }
-        watches.watchAfter(read, found.err());
+        if (NodeReads.mayWatch(read.body(), found.err(), found.body(), found.body().length)) {
+            watches.watchAfter(read, found.err());
+        }
         return found.err();
     }
 

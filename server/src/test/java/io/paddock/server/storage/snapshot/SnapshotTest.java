@@ -71,9 +71,14 @@ class SnapshotTest {
         assertThat(again.tree().digest()).isEqualTo(read.tree().digest());
         assertThat(again.lastProcessedZxid()).isEqualTo(name.zxid());
         again.tree().restored();
-        assertThat(bytes(again.tree(), name.zxid()))
+        byte[] sorted = bytes(
+                again.tree(), name.zxid()); // The first load has sorted siblings, so this one has renumbered the ACLs.
+        assertThat(contents(sorted)).isEqualTo(original);
+        SnapshotReader.Content third = SnapshotReader.read(new ByteArrayInputStream(sorted), 7, name.zxid());
+        third.tree().restored();
+        assertThat(bytes(third.tree(), name.zxid()))
                 .as("the order is kept as well")
-                .isEqualTo(written);
+                .isEqualTo(sorted);
     }
 
     @ParameterizedTest

@@ -1,0 +1,135 @@
+package io.paddock.server.read;
+
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.ServerReply.ChildrenPageReply;
+import io.paddock.common.wire.BigEndian;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.tree.ChildCursor;
+import io.paddock.server.tree.Tree;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Encodes pages of children, ordered by czxid and then by name. The tree keeps the czxid order. The children that one multi has created, called a
+ * group here, are sorted by name when a page reaches them.
+ *
+ * <p>A cursor needs no state on the server. The hints and the cached groups only save time.
+ *
+ * <p>For one thread at a time, which holds the tree lock.
+ */
+final class ChildPages {
+
+    /** A prime, so that cursors at regular distances use all slots. */
+    private static final int HINTS = 251;
+
+    private final Tree tree;
+    private final ChildCursor cursor;
+    private final Listings cache;
+    private final int namesBytesMax;
+
+    /** By the hash of a cursor: the child before the cursor's group. {@link ChildCursor#seek} checks a hint before it uses it. */
+    private final int[] hints = new int[HINTS];
+
+    ChildPages(Tree tree, Listings cache, int frameBytesMax) {
+        this.tree = tree;
+        this.cursor = tree.newChildCursor();
+        this.cache = cache;
+        this.namesBytesMax = frameBytesMax - NodeReads.PART_BYTES;
+    }
+
+    /** Returns true if the encoded page that ends at this index is the last one. */
+    static boolean isLast(byte[] body, int end) {
+        return BigEndian.int32(body, end - Integer.BYTES) == ChildrenPageReply.END;
+    }
+
+    /** Estimates the encoded names of a page from their average length. */
+    long expectedBytes(int parent, GetChildrenPage request) {
+        long all = tree.childrenBytes(parent);
+        long average = all / Math.max(1, tree.childCount(parent)) + 1;
+        return Math.max(0, Math.min(Math.min(all, namesBytesMax), average * request.maxReturned()));
+    }
+
+    long takeSteps() {
+        return cursor.takeSteps();
+    }
+
+    void write(int parent, GetChildrenPage request, WireOutput out) {
+        int start = out.size();
+        out.int32(0);
+        int count = 0;
+        int previous = hints[slot(parent, request.minCzxid())];
+        int first = cursor.seek(parent, request.minCzxid(), previous);
+        long czxid = ChildrenPageReply.END;
+        int offset = ChildrenPageReply.END;
+        while (first != Tree.NONE) {
+            czxid = tree.czxid(first);
+            offset = czxid == request.minCzxid() ? request.czxidOffset() : 0;
+            if (count == request.maxReturned()) {
+                break;
+            }
+            Group group = group(parent, first, czxid);
+            int[] children = group.byName;
+            while (offset < children.length
+                    && count < request.maxReturned()
+                    && (count == 0 || out.size() - start + cursor.nameBytes(children[offset]) <= namesBytesMax)) {
+                cursor.writeName(children[offset++], out);
+                count++;
+            }
+            if (offset < children.length) {
+                if (children.length >= Listings.CHILDREN_MIN) {
+                    cache.putGroup(parent, czxid, group);
+                }
+                break;
+            }
+            previous = group.last;
+            first = cursor.next(previous);
+        }
+        out.setInt32(start, count);
+        tree.writeStat(parent, out);
+        if (first == Tree.NONE) {
+            out.int64(ChildrenPageReply.END).int32(ChildrenPageReply.END);
+        } else {
+            out.int64(czxid).int32(offset);
+            hints[slot(parent, czxid)] = previous;
+        }
+    }
+
+    private Group group(int parent, int first, long czxid) {
+        int second = cursor.next(first);
+        if (second == Tree.NONE || tree.czxid(second) != czxid) {
+            return new Group(new int[] {first}, first, 0);
+        }
+        long pzxid = tree.pzxid(parent);
+        Group cached = cache.group(parent, czxid);
+        if (cached != null && cached.pzxid == pzxid) {
+            return cached;
+        }
+        List<Integer> children = new ArrayList<>();
+        for (int n = first; n != Tree.NONE && tree.czxid(n) == czxid; n = cursor.next(n)) {
+            children.add(n);
+        }
+        int last = children.get(children.size() - 1);
+        if (cached != null) { // A group can only lose children.
+            int[] remaining = Arrays.stream(cached.byName)
+                    .filter(n -> tree.isStill(n, czxid))
+                    .toArray();
+            return new Group(remaining, last, pzxid);
+        }
+        children.sort(cursor::compareNames);
+        return new Group(children.stream().mapToInt(Integer::intValue).toArray(), last, pzxid);
+    }
+
+    private static int slot(int parent, long czxid) {
+        return Math.floorMod(Long.hashCode(czxid) * 31 + parent, HINTS);
+    }
+
+    /**
+     * The children of one parent that have the same czxid.
+     *
+     * @param last the last of them in the tree's order
+     * @param pzxid the parent's, when the group was read
+     */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Group(int[] byName, int last, long pzxid) {}
+}

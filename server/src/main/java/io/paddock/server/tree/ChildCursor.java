@@ -1,0 +1,93 @@
+package io.paddock.server.tree;
+
+import io.paddock.common.wire.WireOutput;
+import java.util.Arrays;
+
+/**
+ * Finds a position among the children of a znode, which are linked in czxid order, and reads on from there.
+ *
+ * <p>The list has no index, which would cost memory for every znode. Instead, each step of a search also samples one znode of the whole tree, and
+ * jumps to it if it is a sibling nearer to the target. After s samples about N/s children remain in a tree of N znodes. So a search takes about
+ * sqrt(N) steps, and never more than a plain walk.
+ *
+ * <p>For one thread at a time, which holds the tree lock.
+ */
+public final class ChildCursor {
+
+    /** 2^32 divided by the golden ratio. Its multiples spread evenly over any range. */
+    private static final int SAMPLE_STRIDE = 0x9E3779B9;
+
+    private final Znodes znodes;
+    private long steps;
+
+    ChildCursor(Znodes znodes) {
+        this.znodes = znodes;
+    }
+
+    /**
+     * Returns the first child whose czxid is at least {@code minCzxid}, or {@link Tree#NONE}.
+     *
+     * @param hint a number that a znode of this tree once had, or {@link Tree#NONE}; the search starts there if that is an earlier child
+     */
+    public int seek(int parent, long minCzxid, int hint) {
+        int last = znodes.lastChild(parent);
+        if (last == Tree.NONE || znodes.czxid(last) < minCzxid) {
+            return Tree.NONE;
+        }
+        int at = nearer(znodes.firstChild(parent), hint, minCzxid);
+        long limit = znodes.numberLimit();
+        for (int fraction = SAMPLE_STRIDE; znodes.czxid(at) < minCzxid; fraction += SAMPLE_STRIDE) {
+            int sample = (int) ((Integer.toUnsignedLong(fraction) * limit) >>> Integer.SIZE);
+            at = nearer(next(at), sample, minCzxid);
+        }
+        return at;
+    }
+
+    private int nearer(int child, int candidate, long minCzxid) {
+        if (candidate <= Znodes.ROOT
+                || znodes.parent(candidate) != znodes.parent(child)
+                || znodes.packed(candidate) == null) {
+            return child;
+        }
+        long czxid = znodes.czxid(candidate);
+        return czxid > znodes.czxid(child) && czxid < minCzxid ? candidate : child;
+    }
+
+    /** Returns the next sibling, or {@link Tree#NONE}. */
+    public int next(int child) {
+        steps++;
+        return znodes.nextSibling(child);
+    }
+
+    /** Returns the number of znodes visited since the last call. */
+    public long takeSteps() {
+        long taken = steps;
+        steps = 0;
+        return taken;
+    }
+
+    public int nameBytes(int n) {
+        return Znode.nameLength(znodes.packed(n));
+    }
+
+    public void writeName(int n, WireOutput out) {
+        byte[] packed = znodes.packed(n);
+        out.buffer(packed, Znode.nameFrom(packed), Znode.nameLength(packed));
+    }
+
+    /** Compares the names of two znodes as {@link String#compareTo} does. Valid names have no surrogates, so their UTF-8 bytes have that order. */
+    public int compareNames(int n, int m) {
+        steps++;
+        byte[] one = znodes.packed(n);
+        byte[] other = znodes.packed(m);
+        int from = Znode.nameFrom(one);
+        int otherFrom = Znode.nameFrom(other);
+        int length = Znode.nameLength(one);
+        int otherLength = Znode.nameLength(other);
+        int at = Arrays.mismatch(one, from, from + length, other, otherFrom, otherFrom + otherLength);
+        if (at < 0 || at == length || at == otherLength) {
+            return length - otherLength;
+        }
+        return Byte.compareUnsigned(one[from + at], other[otherFrom + at]);
+    }
+}
