@@ -7,6 +7,7 @@ import io.paddock.common.Stat;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,6 +85,15 @@ public final class BlockingClient {
 
     public Children getChildren(String path, Watcher watcher) throws InterruptedException {
         return awaitOwn(mayWait().getChildren(path, watcher));
+    }
+
+    /**
+     * Iterates over the names of a znode's children, and reads them in {@linkplain Client#getChildPage pages}. The iterator throws {@link
+     * ClientException} if a page cannot be read. If its thread is interrupted, it throws {@link java.util.concurrent.CancellationException} and
+     * leaves the interrupt status set.
+     */
+    public Iterator<String> iterateChildren(String path) throws InterruptedException {
+        return new ChildIterator(this, await(mayWait().getChildPage(path)));
     }
 
     public NodeAcl getAcl(String path) throws InterruptedException {

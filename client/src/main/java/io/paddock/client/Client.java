@@ -78,6 +78,17 @@ public interface Client extends AutoCloseable {
     /** The same; if the znode is there, the watcher is told once, when a child comes or goes or the znode is deleted. */
     CompletableFuture<Children> getChildren(String path, Watcher watcher);
 
+    /**
+     * The first page of a znode's children, for lists that are too long for one response. A page has about 1,000 names, the oldest children
+     * first. A server without paging, such as ZooKeeper, returns all children as one page, in no particular order.
+     *
+     * <p>The pages are no snapshot. A child that exists throughout the listing appears exactly once. A child that is created or deleted
+     * meanwhile may or may not appear.
+     */
+    default CompletableFuture<ChildPage> getChildPage(String path) {
+        return getChildren(path).thenApply(all -> new ChildPage(all.names(), all.stat(), null));
+    }
+
     CompletableFuture<NodeAcl> getAcl(String path);
 
     /** The version is the expected {@code aversion}, or {@link #ANY_VERSION}. */

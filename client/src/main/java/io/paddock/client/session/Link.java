@@ -9,6 +9,8 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.GetChildren2;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
@@ -47,6 +49,15 @@ final class Link implements FrameListener {
         CLOSED
     }
 
+    /** Whether the server offers paged getChildren. A server that does not would close the connection on such a request. */
+    enum Paging {
+        UNKNOWN,
+        /** No request is sent until the probe's response arrives, so that the requests keep their order. */
+        PROBING,
+        OFFERED,
+        ABSENT
+    }
+
     private final Session session;
     private final Server server;
     private final long deadlineMs;
@@ -55,6 +66,7 @@ final class Link implements FrameListener {
     private final ArrayDeque<Call<?>> pendingAuths = new ArrayDeque<>();
 
     private Phase phase = Phase.CONNECTING;
+    private Paging paging = Paging.UNKNOWN;
     private boolean hasAsked;
     private FrameChannel channel;
     private String drainReason;
@@ -119,7 +131,15 @@ final class Link implements FrameListener {
     }
 
     boolean isSendable() {
-        return phase == Phase.OPEN && channel.isWritable();
+        return phase == Phase.OPEN && paging != Paging.PROBING && channel.isWritable();
+    }
+
+    Paging paging() {
+        return paging;
+    }
+
+    void paging(Paging known) {
+        paging = known;
     }
 
     /** Encodes a request; it goes out with the next {@link #flush} at the latest. One that cannot be encoded fails. */
@@ -142,7 +162,11 @@ final class Link implements FrameListener {
         } else {
             lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
             call.xid = lastXid;
-            encode(lastXid, call.request());
+            encode(
+                    lastXid,
+                    call.request() instanceof GetChildrenPage page && paging != Paging.OFFERED
+                            ? new GetChildren2(page.path(), false)
+                            : call.request());
             pending.add(call);
         }
     }

@@ -19,6 +19,8 @@ import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.wire.WireInput;
 import java.util.ArrayList;
@@ -312,8 +314,34 @@ final class Session {
             watches.onAddSent(add);
         } else if (call.request() instanceof Auth auth) {
             credentials.add(new Credential(auth.scheme(), auth.auth()));
+        } else if (call.request() instanceof GetChildrenPage page) {
+            if (link.paging() == Link.Paging.UNKNOWN) {
+                waiting.addFirst(call, nowMs());
+                probePaging(link);
+                return;
+            } else if (link.paging() == Link.Paging.ABSENT && !PageRead.isFirst(page)) {
+                call.settleUnsent(
+                        ErrorCode.CONNECTION_LOSS,
+                        "the client has reconnected to " + link.server()
+                                + ", which offers no paging; start the listing again");
+                return;
+            }
         }
         link.send(call);
+    }
+
+    private void probePaging(Link to) {
+        GetData probe = new GetData(GetChildrenPage.PROBE, false);
+        to.paging(Link.Paging.PROBING);
+        to.send(new Call<>(callbacks, OpCode.GET_DATA, null, probe, ReplyReader.nothing(), () -> {})
+                .watching((code, table) -> {
+                    to.paging(code == 0 ? Link.Paging.OFFERED : Link.Paging.ABSENT);
+                    if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
+                        pump();
+                    } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
+                        waiting.remove().settle(code, 0, null, table);
+                    }
+                }));
     }
 
     /** Sends what waits, as far as the connection takes it. */

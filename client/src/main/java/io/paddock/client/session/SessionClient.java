@@ -1,5 +1,6 @@
 package io.paddock.client.session;
 
+import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.ClientOptions;
@@ -161,6 +162,11 @@ public final class SessionClient implements Client {
         String serverPath = chroot.toServer(path);
         return submit(call(OpCode.GET_CHILDREN2, path, new GetChildren2(Path.of(serverPath), true), Replies.CHILDREN)
                 .watching(oneShot(OneShot.CHILD, serverPath, watcher)));
+    }
+
+    @Override
+    public CompletableFuture<ChildPage> getChildPage(String path) {
+        return PageRead.first(this, path, server(path)).submit();
     }
 
     @Override
@@ -445,7 +451,7 @@ public final class SessionClient implements Client {
         return new Call<>(session.callbacks(), op, path, request, reader, onDelivered);
     }
 
-    private <T> Call<T> submit(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {
+    <T> Call<T> submit(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {
         return submit(call(op, path, request, reader));
     }
 

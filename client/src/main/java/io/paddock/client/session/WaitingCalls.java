@@ -33,6 +33,12 @@ final class WaitingCalls {
         calls.add(call);
     }
 
+    /** Puts back a call whose turn has come but that cannot be sent yet. */
+    void addFirst(Call<?> call, long nowMs) {
+        call.waitUntilMs = nowMs + waitMs;
+        calls.addFirst(call);
+    }
+
     Call<?> remove() {
         return calls.remove();
     }

@@ -3,6 +3,7 @@ package io.paddock.client.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.client.ChildPage;
 import io.paddock.client.Client;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
@@ -11,6 +12,7 @@ import io.paddock.client.session.ScriptedServer.Request;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
+import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.wire.WireOutput;
 import java.io.IOException;
 import java.util.List;
@@ -91,6 +93,44 @@ class ConversationTest {
         connection.reply(first.xid(), 1, ErrorCode.NO_NODE, NOTHING);
         wanted.get(30, TimeUnit.SECONDS);
         assertThat(unwanted).isCancelled();
+    }
+
+    @Test
+    void eachConnectionIsProbedBeforeItGetsARequestForAPage() throws Exception {
+        Stat stat = new Stat(1, 1, 0, 0, 0, 0, 0, 0, 0, 2, 1);
+        open("/root");
+        Connection paging = server.acceptSession(6000);
+        CompletableFuture<ChildPage> first = client.getChildPage("/a");
+        paging.reply(paging.next().xid(), 1, ErrorCode.OK, NOTHING);
+        Request request = paging.next();
+        assertThat(request.op()).isEqualTo(OpCode.GET_CHILDREN_PAGE);
+        paging.reply(
+                request.xid(), 1, ErrorCode.OK, new ServerReply.ChildrenPageReply(List.of("x"), stat, 9, 0)::write);
+        ChildPage.Cursor cursor = first.get(30, TimeUnit.SECONDS).next();
+        cut(paging);
+
+        CompletableFuture<ChildPage> continued = cursor.read();
+        CompletableFuture<ChildPage> again = client.getChildPage("/a");
+        Connection plain = server.acceptSession(6000);
+        Request probe = plain.next();
+        assertThat(probe.op()).isEqualTo(OpCode.GET_DATA);
+        assertThat(probe.body().string()).isEqualTo("/zookeeper//paged-children");
+        plain.reply(probe.xid(), 1, ErrorCode.NO_NODE, NOTHING);
+        request = plain.next();
+        assertThat(request.op()).isEqualTo(OpCode.GET_CHILDREN2);
+        plain.reply(request.xid(), 1, ErrorCode.OK, new ServerReply.Children2Reply(List.of("x", "y"), stat)::write);
+
+        assertThat(again.get(30, TimeUnit.SECONDS)).isEqualTo(new ChildPage(List.of("x", "y"), stat, null));
+        assertThatThrownBy(continued::get).hasMessageContaining("start the listing again");
+    }
+
+    @Test
+    void aPageFailsWithTheErrorOfAServerThatRequiresAuthentication() throws Exception {
+        open("");
+        Connection connection = server.acceptSession(6000);
+        CompletableFuture<ChildPage> page = client.getChildPage("/a");
+        connection.reply(connection.next().xid(), 0, ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH, NOTHING);
+        assertThatThrownBy(page::get).hasMessageContaining("require sasl auth");
     }
 
     @Test

@@ -1,0 +1,26 @@
+package io.paddock.client;
+
+import io.paddock.common.Stat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Some children of a znode; see {@link Client#getChildPage}.
+ *
+ * @param names the names without the path; unmodifiable, and possibly empty on any page
+ * @param stat the parent's stat when this page was read
+ * @param next null on the last page
+ */
+public record ChildPage(List<String> names, Stat stat, Cursor next) {
+
+    /** The position after a page. It holds nothing on the server. */
+    @FunctionalInterface
+    public interface Cursor {
+
+        /**
+         * Reads the next page. May be called again after a failure. Fails with {@code NO_NODE} if the parent was deleted, even if it exists again.
+         * Fails with {@code CONNECTION_LOSS} while the client is connected to a server without paging; a new listing works there.
+         */
+        CompletableFuture<ChildPage> read();
+    }
+}

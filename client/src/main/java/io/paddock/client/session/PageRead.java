@@ -1,0 +1,79 @@
+package io.paddock.client.session;
+
+import io.paddock.client.ChildPage;
+import io.paddock.client.RefusedException;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.ServerReply.ChildrenPageReply;
+import io.paddock.common.wire.WireInput;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The request for one page of children, and the reader of its response. Immutable.
+ *
+ * <p>The children of one multi share a czxid, and the server's cursor counts them. A deletion among them would shift that count and hide a child.
+ * So the next request starts at the first child of the czxid again, and the reader drops the names that it has returned already. Each such
+ * request doubles in size, which keeps the total work linear.
+ *
+ * @param parentCzxid identifies the parent of the earlier pages; unused on the first page
+ * @param returned the names of the request's czxid that earlier pages have returned
+ */
+record PageRead(SessionClient client, String path, GetChildrenPage request, long parentCzxid, Set<String> returned)
+        implements ReplyReader<ChildPage> {
+
+    private static final int PAGE_NAMES = 1_000;
+
+    /** Below every czxid, so that only a first page has it. */
+    private static final long START = -1;
+
+    static PageRead first(SessionClient client, String path, Path serverPath) {
+        return new PageRead(client, path, new GetChildrenPage(serverPath, PAGE_NAMES, START, 0, false), 0, Set.of());
+    }
+
+    static boolean isFirst(GetChildrenPage request) {
+        return request.minCzxid() == START;
+    }
+
+    @Override
+    public ChildPage read(WireInput body, long zxid) {
+        List<String> names = Replies.names(body);
+        Stat stat = Stat.read(body);
+        if (!isFirst(request) && stat.czxid() != parentCzxid) {
+            throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
+        }
+        if (body.remaining() == 0) { // The response to getChildren2, from a server without paging.
+            return new ChildPage(names, stat, null);
+        }
+        ChildrenPageReply reply = new ChildrenPageReply(names, stat, body.int64(), body.int32());
+        List<String> fresh = returned.isEmpty()
+                ? names
+                : names.stream().filter(name -> !returned.contains(name)).toList();
+        return new ChildPage(fresh, stat, reply.isLast() ? null : next(reply)::submit);
+    }
+
+    CompletableFuture<ChildPage> submit() {
+        return client.submit(OpCode.GET_CHILDREN2, path, request, this);
+    }
+
+    private PageRead next(ChildrenPageReply reply) {
+        List<String> names = reply.children();
+        int offset = reply.nextOffset();
+        boolean exceedsOneResponse = reply.nextCzxid() == request.minCzxid()
+                && (request.czxidOffset() > 0 || names.size() < request.maxReturned());
+        if (exceedsOneResponse) { // Only the offset can advance. No multi within the server's jute.maxbuffer creates so
+            // many children.
+            return next(reply, PAGE_NAMES, offset, returned);
+        }
+        return next(reply, PAGE_NAMES + 2 * offset, 0, Set.copyOf(names.subList(names.size() - offset, names.size())));
+    }
+
+    private PageRead next(ChildrenPageReply reply, int maxReturned, int offset, Set<String> skipped) {
+        GetChildrenPage following = new GetChildrenPage(request.path(), maxReturned, reply.nextCzxid(), offset, false);
+        return new PageRead(client, path, following, reply.stat().czxid(), skipped);
+    }
+}
