@@ -21,6 +21,7 @@ final class RehearsalServer implements AutoCloseable {
     private static final int GET_DATA = 4;
     private static final int GET_ACL = 6;
     private static final int GET_CHILDREN2 = 12;
+    private static final int GET_CHILDREN_PAGE = 71;
     private static final int CLOSE_SESSION = -11;
     private static final int PING = 11;
     private static final int STAT_BYTES = 68;
@@ -92,6 +93,12 @@ final class RehearsalServer implements AutoCloseable {
             case GET_CHILDREN2 -> {
                 body.writeInt(0);
                 body.write(new byte[STAT_BYTES]);
+            }
+            case GET_CHILDREN_PAGE -> {
+                body.writeInt(0);
+                body.write(new byte[STAT_BYTES]);
+                body.writeLong(-1);
+                body.writeInt(-1);
             }
             case GET_ACL -> {
                 body.writeInt(1);

@@ -2,6 +2,9 @@ package io.paddock.interop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.Transaction;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
@@ -63,6 +66,64 @@ class SubtreeCommandsTest {
                 {"path":"/app/b","bytes":2,"nodes":1}
                 {"path":"/app/null","bytes":0,"nodes":1}
                 """);
+    }
+
+    @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // Later requests show the result.
+    void aTreeOfManyPagesIsListedRankedAndDeleted() throws Exception {
+        try (Client client = Client.open(server.connectString())) {
+            Transaction creates = new Transaction();
+            for (int i = 0; i < 2_500; i++) {
+                creates.create(NewNode.persistent("/app/null/" + i));
+                creates.create(NewNode.persistent("/app/b/" + i));
+                creates.create(NewNode.persistent("/app/b/" + i + "/x"));
+            }
+            client.blocking().commit(creates);
+            for (int i = 0; i < 12; i++) { // Together more than one request or response may hold.
+                client.blocking().create(NewNode.persistent("/app/acl/" + "\u4e2d".repeat(50_000) + i));
+            }
+            StringBuilder deep = new StringBuilder("/app/a");
+            for (int i = 0; i < 300; i++) {
+                client.create(NewNode.persistent(deep.append("/d").toString()));
+            }
+            client.blocking().sync("/");
+
+            assertThat(run("du -n 3 --json /app").out()).isEqualTo("""
+                    {"path":"/app","bytes":13,"nodes":7818}
+                    {"path":"/app/acl","bytes":1,"nodes":13}
+                    {"path":"/app/b","bytes":2,"nodes":5001}
+                    {"path":"/app/null","bytes":0,"nodes":2501}
+                    """);
+            assertThat(run("ls -1 /app/null", "ls -R /app/b").out()).hasLineCount(2_500 + 5_001);
+            assertThat(run("export /app " + folder.resolve("app.jsonl")).out()).contains("7818 znodes");
+            assertThat(run("deleteall /app").exitCode()).isZero();
+            assertThat(client.blocking().exists("/app")).isEmpty();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // The changes may lose the race.
+    void deleteAllCopesWithZnodesThatVanishAndAppear() throws Exception {
+        try (Client client = Client.open(server.connectString())) {
+            Transaction creates = new Transaction();
+            Transaction changes = new Transaction();
+            for (int i = 1_000; i < 4_000; i++) {
+                creates.create(NewNode.ephemeral("/app/b/" + i));
+            }
+            for (int i = 1_900; i < 4_000; i += 100) {
+                changes.delete("/app/b/" + i, Client.ANY_VERSION);
+            }
+            changes.create(NewNode.persistent("/app/b/new"));
+            client.blocking().commit(creates);
+            // The shell has listed these znodes by the time its first delete fires the watch.
+            client.blocking().exists("/app/b/1000", event -> client.commit(changes));
+
+            ShellOutcome deleteAll = run("deleteall /app/b -b 10");
+
+            assertThat(deleteAll.err()).isEmpty();
+            assertThat(deleteAll.exitCode()).isZero();
+            assertThat(client.blocking().exists("/app/b")).isEmpty();
+        }
     }
 
     @Test

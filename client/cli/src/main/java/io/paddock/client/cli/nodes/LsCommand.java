@@ -10,6 +10,7 @@ import io.paddock.client.cli.command.UsageFailure;
 import io.paddock.client.cli.connection.WatchKind;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.cli.subtree.AllChildren;
 import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.cli.subtree.Walk;
 import java.util.Iterator;
@@ -61,7 +62,7 @@ public final class LsCommand implements Command {
         }
         Children children = watched
                 ? in.blocking().getChildren(path, in.connection().watches().watcher(WatchKind.CHILD))
-                : in.blocking().getChildren(path);
+                : AllChildren.of(in.client(), path);
         if (in.has("l")) {
             ChildTable.show(in, path, children);
         } else {

@@ -1,7 +1,6 @@
 package io.paddock.client.cli.subtree;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.paddock.client.Children;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
@@ -11,27 +10,32 @@ import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Comparator;
+import java.util.PriorityQueue;
 
 /** {@code du}: how many znodes and bytes of data each subtree holds. */
 public final class DuCommand implements Command {
 
+    /** About what a znode takes in a server's heap besides its name and data. Without it, millions of empty znodes would rank last. */
+    private static final int ZNODE_BYTES = 100;
+
+    /** The shell's heap for one line of output, without the characters of its path. */
+    private static final int LINE_BYTES = 100;
+
+    private static final Comparator<Total> TREE_ORDER = (one, other) -> comparePaths(one.path, other.path);
+
+    private static final Comparator<Total> LARGEST_FIRST =
+            Comparator.comparingLong(Total::heapBytes).reversed().thenComparing(TREE_ORDER);
+
     private static final CommandSpec SPEC = CommandSpec.of(
-                    "du", "[-d depth] path", "Shows how many znodes and bytes each subtree holds.")
+                    "du", "[-d depth] [-n count] path", "Shows how many znodes and bytes each subtree holds.")
             .value("d", "Maximum depth of the subtrees to list; default 1")
-            .examples("du /", "du -d 2 /app")
+            .value("n", "Lists the total and only this many subtrees, the largest first")
+            .examples("du /", "du -d 2 /app", "du -n 10 -d 3 /")
             .ours()
             .needs(1);
 
-    private static final class Total implements View {
-        private final String path;
-        private long nodes;
-        private long bytes;
-
-        Total(String path) {
-            this.path = path;
-        }
+    private record Total(String path, long nodes, long bytes, long heapBytes) implements View {
 
         @Override
         public String text(Style style) {
@@ -56,32 +60,57 @@ public final class DuCommand implements Command {
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int depthMax = in.number("d", 1);
+        int countMax = in.number("n", Integer.MAX_VALUE);
+        if (countMax < 0) {
+            throw new CommandFailure("-n must be 0 or more, not " + countMax + ".");
+        }
+        Comparator<Total> order = in.value("n") == null ? TREE_ORDER : LARGEST_FIRST;
         Output output = in.pagedOutput();
-        Map<String, Total> totals = new LinkedHashMap<>();
-        Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
+        PriorityQueue<Total> lastFirst = new PriorityQueue<>(order.reversed());
+        PostOrderWalk.Visitor collector = new PostOrderWalk.Visitor() {
+            private long bytesLeft = Runtime.getRuntime().maxMemory() / 4 * 3;
+
             @Override
-            public boolean visit(Step step, Children children) {
-                int depth = step.depth();
-                for (Step at = step; at != null; at = at.parent(), depth--) {
-                    if (depth <= depthMax) {
-                        Total total = totals.computeIfAbsent(at.path(), Total::new);
-                        total.nodes++;
-                        total.bytes += children.stat().dataLength();
-                    }
+            public void visit(PostOrderWalk.Node node, String path) throws CommandFailure {
+                if (node.depth > depthMax) {
+                    return;
                 }
-                return true;
+                long heapBytes = node.dataBytes + node.nameChars + ZNODE_BYTES * node.znodes;
+                lastFirst.add(new Total(path, node.znodes, node.dataBytes, heapBytes));
+                bytesLeft -= LINE_BYTES + path.length();
+                if (lastFirst.size() - 1 > countMax) {
+                    bytesLeft += LINE_BYTES + lastFirst.remove().path.length();
+                }
+                if (bytesLeft < 0) {
+                    throw new CommandFailure(
+                            "More than " + lastFirst.size() + " subtrees do not fit into the shell's heap.",
+                            "du -n 10 PATH lists only the largest.");
+                }
             }
 
             @Override
-            public void refused(Step step, RefusedException failure) {
-                output.error("Insufficient permission : " + step.path());
+            public void refused(String path, RefusedException failure) {
+                output.error("Insufficient permission : " + path);
             }
 
             @Override
             public boolean isDone() {
                 return output.isBroken();
             }
-        });
-        totals.values().forEach(output::show);
+        };
+        new PostOrderWalk(in.client(), true, collector).run(in.path());
+        lastFirst.stream().sorted(order).forEach(output::show);
+    }
+
+    /** A parent comes directly before its subtree, and siblings are ordered by name. */
+    private static int comparePaths(String one, String other) {
+        for (int i = 0; i < Math.min(one.length(), other.length()); i++) {
+            char a = one.charAt(i);
+            char b = other.charAt(i);
+            if (a != b) {
+                return a == '/' ? -1 : b == '/' ? 1 : a - b;
+            }
+        }
+        return one.length() - other.length();
     }
 }

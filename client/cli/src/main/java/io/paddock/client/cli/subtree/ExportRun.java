@@ -52,7 +52,7 @@ final class ExportRun {
     void walk(Receiver receiver) throws CommandFailure, InterruptedException {
         Progress progress = new Progress(output, "export");
         try {
-            Walk.of(client, this::read, Content::names, AHEAD).run(root, new Walk.Visitor<>() {
+            Walk.paged(client, this::read, Content::names, AHEAD).run(root, new Walk.Visitor<>() {
                 @Override
                 public boolean visit(Step step, Content content) throws InterruptedException {
                     if (step.path().equals("/zookeeper") && step.parent() != null) {
@@ -115,11 +115,11 @@ final class ExportRun {
         return root.equals("/") ? path : path.equals(root) ? "/" : path.substring(root.length());
     }
 
-    private CompletableFuture<Content> read(String path) {
+    private CompletableFuture<Content> read(String path, CompletableFuture<Children> listing) {
         if (earlier == null) {
-            return readAll(path, client.getChildren(path));
+            return readAll(path, listing);
         }
-        return client.getChildren(path).thenCompose(children -> {
+        return listing.thenCompose(children -> {
             boolean known = earlier.seemsToHold(relative(path), Edition.of(children.stat()));
             CompletableFuture<Children> there = CompletableFuture.completedFuture(children);
             boolean isLong =

@@ -1,5 +1,6 @@
 package io.paddock.client.cli.subtree;
 
+import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.RefusedException;
@@ -9,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -25,11 +27,11 @@ public final class Walk<T> {
     private static final int AHEAD = 128;
 
     private final Client client;
-    private final Function<String, CompletableFuture<T>> reader;
+    private final Function<String, CompletableFuture<Optional<T>>> aheadReader;
+    private final BlockingReader<T> reader;
     private final Function<T, List<String>> names;
     private final KeptLists<T> lists;
     private final int ahead;
-    private final boolean breadthFirst;
 
     /** What happens at each znode. */
     @FunctionalInterface
@@ -49,34 +51,60 @@ public final class Walk<T> {
         }
     }
 
+    /** Reads a znode whose turn has come. */
+    private interface BlockingReader<T> {
+        T read(String path) throws CommandFailure, InterruptedException;
+    }
+
+    /** @param aheadReader gives an empty result for a znode that only {@code reader} can read */
     private Walk(
             Client client,
-            Function<String, CompletableFuture<T>> reader,
+            Function<String, CompletableFuture<Optional<T>>> aheadReader,
+            BlockingReader<T> reader,
             Function<T, List<String>> names,
-            int ahead,
-            boolean breadthFirst) {
+            int ahead) {
         this.client = client;
+        this.aheadReader = aheadReader;
         this.reader = reader;
         this.names = names;
         this.lists = new KeptLists<>(node -> names.apply(node).size());
         this.ahead = ahead;
-        this.breadthFirst = breadthFirst;
     }
 
     /** A walk that reads the children of each znode, with its stat. */
     public static Walk<Children> ofChildren(Client client) {
-        return new Walk<>(client, client::getChildren, Children::names, AHEAD, false);
+        return paged(client, (path, children) -> children, Children::names, AHEAD);
     }
 
     /** A walk that reads what the function does, so many znodes ahead. */
     public static <T> Walk<T> of(
             Client client, Function<String, CompletableFuture<T>> reader, Function<T, List<String>> names, int ahead) {
-        return new Walk<>(client, reader, names, ahead, false);
+        return new Walk<>(
+                client,
+                path -> reader.apply(path).thenApply(Optional::of),
+                path -> client.blocking().await(reader.apply(path)),
+                names,
+                ahead);
     }
 
-    /** The same, level by level. */
-    public Walk<T> breadthFirst() {
-        return new Walk<>(client, reader, names, ahead, true);
+    /** A walk that lists the children in pages, and passes them to the function. A list of several pages is not read ahead. */
+    static <T> Walk<T> paged(
+            Client client,
+            BiFunction<String, CompletableFuture<Children>, CompletableFuture<T>> reader,
+            Function<T, List<String>> names,
+            int ahead) {
+        return new Walk<>(
+                client,
+                path -> {
+                    CompletableFuture<ChildPage> first = client.getChildPage(path);
+                    return reader.apply(path, first.thenApply(page -> new Children(page.names(), page.stat())))
+                            .thenCombine(
+                                    first, (node, page) -> page.next() == null ? Optional.of(node) : Optional.empty());
+                },
+                path -> client.blocking()
+                        .await(reader.apply(path, CompletableFuture.completedFuture(AllChildren.of(client, path)))),
+                names,
+                ahead);
     }
 
     /**
@@ -88,7 +116,7 @@ public final class Walk<T> {
         Step root = Step.root(path);
         Deque<Siblings<Optional<T>>> toCome = new ArrayDeque<>();
         try {
-            visit(root, client.blocking().await(reader.apply(path)), visitor, toCome);
+            visit(root, reader.read(path), visitor, toCome);
         } catch (RefusedException e) {
             if (e instanceof RefusedException.NoNode) {
                 throw e;
@@ -119,10 +147,10 @@ public final class Walk<T> {
         }
     }
 
-    private T inTurn(Step step, CompletableFuture<Optional<T>> readAhead) throws InterruptedException {
+    private T inTurn(Step step, CompletableFuture<Optional<T>> readAhead) throws CommandFailure, InterruptedException {
         Optional<T> kept = client.blocking().await(readAhead);
         kept.ifPresent(lists::release);
-        return kept.isPresent() ? kept.get() : client.blocking().await(reader.apply(step.path()));
+        return kept.isPresent() ? kept.get() : reader.read(step.path());
     }
 
     private void visit(Step step, T node, Visitor<T> visitor, Deque<Siblings<Optional<T>>> toCome)
@@ -132,13 +160,8 @@ public final class Walk<T> {
             if (below.isEmpty()) {
                 return; // Most have none: nothing is kept for them.
             }
-            Siblings<Optional<T>> children =
-                    new Siblings<>(step, below, path -> reader.apply(path).thenApply(lists::keep));
-            if (breadthFirst) {
-                toCome.addLast(children);
-            } else {
-                toCome.addFirst(children);
-            }
+            toCome.addFirst(new Siblings<>(
+                    step, below, path -> aheadReader.apply(path).thenApply(read -> read.flatMap(lists::keep))));
         }
     }
 

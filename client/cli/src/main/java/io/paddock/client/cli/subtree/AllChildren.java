@@ -1,0 +1,39 @@
+package io.paddock.client.cli.subtree;
+
+import io.paddock.client.ChildPage;
+import io.paddock.client.Children;
+import io.paddock.client.Client;
+import io.paddock.client.cli.command.CommandFailure;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Collects all pages of a znode's children, for the commands that sort them by name. */
+public final class AllChildren {
+
+    /** The heap of a name in a list, without its characters. */
+    private static final int NAME_OVERHEAD_BYTES = 56;
+
+    private AllChildren() {}
+
+    /** Fails if the names would take more than half of the heap */
+    public static Children of(Client client, String path) throws CommandFailure, InterruptedException {
+        long bytesLeft = Runtime.getRuntime().maxMemory() / 2;
+        ChildPage page = client.blocking().await(client.getChildPage(path));
+        List<String> names = new ArrayList<>(page.names());
+        while (page.next() != null) {
+            page = client.blocking().await(page.next().read());
+            for (String name : page.names()) {
+                names.add(name);
+                bytesLeft -= NAME_OVERHEAD_BYTES + name.length();
+            }
+            if (bytesLeft < 0) {
+                throw new CommandFailure(
+                        "The " + page.stat().numChildren() + " children of " + path
+                                + " do not fit into the shell's heap.",
+                        "Raise ZK_CLIENT_HEAP (in MB). deleteall and du -n work with any number of children.");
+            }
+        }
+        return new Children(Collections.unmodifiableList(names), page.stat());
+    }
+}
