@@ -54,8 +54,8 @@ class RoomsTest {
             flow     ->
             ensemble ->
             election -> ensemble
-            tree     ->
             space    ->
+            tree     -> space
             txn      -> tree, space
             zab      -> ensemble, txn, space
             watch    ->
@@ -72,7 +72,7 @@ class RoomsTest {
             auth       -> tree, config, metrics
             tls        -> metrics
             clientport -> flow, replica, session, auth, tls, buffers, config, metrics
-            peerport   -> zab, election, ensemble, storage, auth, tls, buffers, config, metrics
+            peerport   -> space, zab, election, ensemble, storage, auth, tls, buffers, config, metrics
             admin      -> ensemble, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
             backup     -> storage, tree, txn

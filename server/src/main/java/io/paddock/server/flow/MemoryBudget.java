@@ -20,8 +20,8 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
-    /** The JVM's and the server's own objects. */
-    private static final long BASE_BYTES = 8 * MIB;
+    /** The server's own objects, the regions that the collector needs, and the one request by which each share can be exceeded. */
+    private static final long BASE_BYTES = 12 * MIB;
 
     public MemoryBudget {
         directBytes = Math.min(directBytes, heapBytes);
@@ -147,12 +147,12 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     /** The tree plus the replaced znodes that a snapshot keeps. Above the limit, and above {@link #snapshotCopyBytes}, the snapshot is abandoned. */
     public long treeAndSnapshotBytes() {
-        return heapBytes / 4 * 3;
+        return treeAndTransferBytes() + (catchUpQueueBytes() - commitLogBytes()) / 2;
     }
 
     /** The same for a snapshot that is sent to a learner, whose {@linkplain #catchUpQueueBytes queue} holds the new values meanwhile. */
     public long treeAndTransferBytes() {
-        return heapBytes / 8 * 5;
+        return treeBytes() + snapshotCopyBytes();
     }
 
     /** A snapshot that keeps more replaced znodes than this stops yielding to client requests. */

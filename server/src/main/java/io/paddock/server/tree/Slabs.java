@@ -1,5 +1,6 @@
 package io.paddock.server.tree;
 
+import io.paddock.server.space.HeapRegions;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -146,7 +147,7 @@ final class Slabs {
     void blob(int n, byte[] blob) {
         Chunk chunk = writable(n);
         giveUp(chunk, n);
-        blobBytes += Footprint.ofArray(blob.length);
+        blobBytes += HeapRegions.bytesOfArray(blob.length);
         chunk.blobs[n & MASK] = blob;
         chunk.inherited[(n & MASK) / Long.SIZE] &= ~(1L << n);
     }
@@ -154,9 +155,9 @@ final class Slabs {
     private void giveUp(Chunk chunk, int n) {
         byte[] former = chunk.blobs[n & MASK];
         if (former != null) {
-            blobBytes -= Footprint.ofArray(former.length);
+            blobBytes -= HeapRegions.bytesOfArray(former.length);
             if (!ownsBlob(n)) {
-                generations.onDisplaced(Footprint.ofArray(former.length));
+                generations.onDisplaced(HeapRegions.bytesOfArray(former.length));
             }
         }
     }

@@ -2,6 +2,7 @@ package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.space.HeapRegions;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -186,7 +187,7 @@ public final class TreeCapture implements AutoCloseable {
 
     private void leave(int n) {
         if (forgets) {
-            image.onForgotten(Footprint.ofArray(znodes.packed(n).length));
+            image.onForgotten(HeapRegions.bytesOfArray(znodes.packed(n).length));
             znodes.forget(n);
         }
         requireRoom();

@@ -1,5 +1,7 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.space.HeapRegions;
+
 /**
  * A queue of encoded transactions that can be read at any place. Zxids and lengths lie beside the payloads, so a collection has one object to
  * copy for each, and to drop the oldest touches no memory that has long left the processor's cache.
@@ -17,6 +19,7 @@ final class PayloadRing {
     private int head;
     private int size;
     private long bytes;
+    private long heapBytes;
 
     int size() {
         return size;
@@ -25,6 +28,10 @@ final class PayloadRing {
     /** Of all payloads. */
     long bytes() {
         return bytes;
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     long zxid(int index) {
@@ -44,6 +51,7 @@ final class PayloadRing {
         lengths[slot] = payload.length;
         payloads[slot] = payload;
         bytes += payload.length;
+        heapBytes += HeapRegions.bytesOfArray(payload.length);
     }
 
     void removeFirst() {
@@ -58,6 +66,7 @@ final class PayloadRing {
     private void clear(int slot) {
         payloads[slot] = null;
         bytes -= lengths[slot];
+        heapBytes -= HeapRegions.bytesOfArray(lengths[slot]);
         size--;
     }
 

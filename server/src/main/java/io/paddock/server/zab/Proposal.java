@@ -2,6 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.space.HeapRegions;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -56,7 +57,7 @@ public record Proposal(LoggedTxn txn, byte[] payload) {
                 : body instanceof Txn.CloseSession close && close.paths() != null
                         ? close.paths().size()
                         : 0;
-        return payload.length + (long) changes * CHANGE_BYTES;
+        return HeapRegions.bytesOfArray(payload.length) + (long) changes * CHANGE_BYTES;
     }
 
     public long zxid() {

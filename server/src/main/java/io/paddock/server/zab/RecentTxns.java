@@ -88,7 +88,7 @@ public final class RecentTxns {
     }
 
     private boolean isTooMuch() {
-        long bytes = ring.bytes() + (long) ring.size() * ENTRY_BYTES;
+        long bytes = ring.heapBytes() + (long) ring.size() * ENTRY_BYTES;
         return ring.size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
                 || ring.size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
     }

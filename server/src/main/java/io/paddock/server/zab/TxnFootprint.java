@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.OpCode;
+import io.paddock.server.space.HeapRegions;
 import io.paddock.server.txn.TxnHeader;
 import java.nio.ByteBuffer;
 
@@ -19,17 +20,11 @@ public final class TxnFootprint {
     /** The objects around a payload in a queue. */
     private static final int QUEUED_BYTES = 160;
 
-    /** Half of G1's smallest region. A longer array may get regions of its own, whose size is a power of two. */
-    private static final int HUMONGOUS_BYTES = 512 << 10;
-
-    private static final int ARRAY_HEAD_BYTES = 16;
-
     private TxnFootprint() {}
 
     /** Of one that is only kept to be written. */
     static long encoded(int payloadBytes) {
-        long arrayBytes = (long) ARRAY_HEAD_BYTES + payloadBytes;
-        return QUEUED_BYTES + (arrayBytes <= HUMONGOUS_BYTES ? payloadBytes : 2 * Long.highestOneBit(arrayBytes - 1));
+        return QUEUED_BYTES + HeapRegions.bytesOfArray(payloadBytes);
     }
 
     /** Of one that is still to be written and to be applied. */

@@ -94,12 +94,12 @@ class MemoryBudgetTest {
     @ParameterizedTest(name = "{0} MiB, {1} event loops")
     @CsvSource(delimiter = '|', textBlock = """
             # heap | loops | learner queue | catch-up queue | multiRead | outbound | tree
-            64     | 1     | 16            | 16             | 4         | 8        | 25
-            64     | 64    | 16            | 16             | 2         | 8        | 25
-            256    | 2     | 64            | 64             | 16        | 32       | 124
-            1024   | 4     | 128           | 256            | 64        | 128      | 546
-            1024   | 16    | 128           | 256            | 32        | 128      | 535
-            65536  | 64    | 8192          | 16384          | 256       | 8192     | 39005
+            64     | 1     | 16            | 16             | 4         | 8        | 21
+            64     | 64    | 16            | 16             | 2         | 8        | 21
+            256    | 2     | 64            | 64             | 16        | 32       | 120
+            1024   | 4     | 128           | 256            | 64        | 128      | 543
+            1024   | 16    | 128           | 256            | 32        | 128      | 531
+            65536  | 64    | 8192          | 16384          | 256       | 8192     | 39001
             """)
     void theSharesInMebibytes(
             long heap, int loops, long learner, long catchUp, long multiRead, long outbound, long tree) {

@@ -228,7 +228,7 @@ class SpaceLimitTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {350_000, 530_000, 1_048_500})
+    @ValueSource(ints = {350_000, 530_000, 1_048_400})
     void aLargeValueCountsWithTheRestOfItsHeapRegion(int bytes) {
         assertThat(Footprint.ofZnode(1, bytes, false) >> 19).isEqualTo(bytes < 1 << 19 ? 1 : 2);
     }

@@ -36,7 +36,7 @@ class TxnFootprintTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"524272, 524272", "524273, 1048576", "1048560, 1048576", "1048561, 2097152"})
+    @CsvSource({"524272, 524288", "524273, 1048576", "1048560, 1048576", "1048561, 2097152"})
     void aLongPayloadCountsAsTheRegionsThatItMayGet(int payloadBytes, long heapBytes) {
         assertThat(TxnFootprint.encoded(payloadBytes) - TxnFootprint.encoded(0)).isEqualTo(heapBytes);
     }

@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.DuplexChannel;
+import io.paddock.server.space.HeapRegions;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
@@ -29,6 +30,8 @@ final class Link {
 
     /** What the other end has to take the last packets of a link that is ended. */
     private static final int LINGER_MS = 2_000;
+
+    private static final int PACKET_OBJECT_BYTES = 24;
 
     private static final long MOVED_NANOS = 100_000_000;
 
@@ -132,7 +135,7 @@ final class Link {
             if (packet.type() == PacketType.DIFF || packet.type() == PacketType.TRUNC) {
                 catchesUp = true;
             }
-            long bytes = untakenBytes.addAndGet(PacketCodec.bytes(packet));
+            long bytes = untakenBytes.addAndGet(heapBytes(packet));
             if (bytes > bytesMax()) {
                 overflown = true;
                 return false;
@@ -140,6 +143,12 @@ final class Link {
             offer(packet);
         }
         return true;
+    }
+
+    /** A queued packet takes up to twice the bytes that are sent of it. */
+    private static long heapBytes(QuorumPacket packet) {
+        int length = packet.data() == null ? 0 : packet.data().length;
+        return PacketCodec.bytes(packet) + PACKET_OBJECT_BYTES + HeapRegions.bytesOfArray(length) - length;
     }
 
     /** What may wait now. */
@@ -250,7 +259,7 @@ final class Link {
         PacketCodec.write(packet, batch);
         traffic.onSent(packet);
         synchronizationSent |= packet.type() == PacketType.UP_TO_DATE;
-        batchBytes += bytes;
+        batchBytes += heapBytes(packet);
         if (batchBytes >= BATCH_BYTES) {
             writeBatch();
         }
