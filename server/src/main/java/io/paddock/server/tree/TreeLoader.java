@@ -128,7 +128,7 @@ public final class TreeLoader {
         if (!hasRoot) {
             throw new IllegalArgumentException("the root is missing");
         }
-        unsortedParents.stream().forEach(unsorted -> SiblingSort.sort(znodes, unsorted));
+        unsortedParents.stream().forEach(this::sortChildren);
         tree.onLoaded(newestTimeMs);
     }
 
@@ -169,6 +169,44 @@ public final class TreeLoader {
     private void fillIndex() {
         index.addAll(hashes, waiting, waitingCount);
         waitingCount = 0;
+    }
+
+    /** ZooKeeper's snapshots have siblings in hash order. Needs 12 bytes per child while it runs. */
+    private void sortChildren(int unsorted) {
+        long[] keys = new long[znodes.childCount(unsorted)];
+        int count = 0;
+        for (int n = znodes.firstChild(unsorted); n != Znodes.NONE; n = znodes.nextSibling(n)) {
+            keys[count++] = sortKey(n);
+        }
+        Arrays.sort(keys);
+        int[] sorted = new int[count];
+        for (int n = znodes.firstChild(unsorted); n != Znodes.NONE; n = znodes.nextSibling(n)) {
+            int rank = firstNotBelow(keys, sortKey(n));
+            sorted[rank] = n;
+            keys[rank]--; // The keys stay sorted, and the next child of this czxid gets the next rank.
+        }
+        for (int n : sorted) {
+            znodes.moveToEnd(n);
+        }
+    }
+
+    /** Never negative, so that a decrement cannot overflow. */
+    private long sortKey(int n) {
+        return Math.max(0, znodes.czxid(n));
+    }
+
+    private static int firstNotBelow(long[] keys, long key) {
+        int low = 0;
+        int high = keys.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (keys[middle] < key) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     private static int lastSlash(byte[] in, int path, int pathLength) {

@@ -297,7 +297,7 @@ final class Znodes {
         return n;
     }
 
-    /** Adds a znode as the last child, whatever its czxid. The caller restores the order with {@link SiblingSort}. */
+    /** Adds a znode as the last child, whatever its czxid. The caller restores the order with {@link #moveToEnd}. */
     int append(int parent, byte[] packed, int digest) {
         newestCzxid = Math.max(newestCzxid, Znode.czxid(packed));
         int n = nodes.allocate();
