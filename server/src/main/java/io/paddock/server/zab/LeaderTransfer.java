@@ -39,6 +39,9 @@ public final class LeaderTransfer {
     private long successor = ANY;
     private String failure;
 
+    /** Ends the reason in the leader's role log. */
+    private String cause = "";
+
     LeaderTransfer(Self self, Learners learners, long requested, long nowMs) {
         this.self = self;
         this.learners = learners;
@@ -54,6 +57,10 @@ public final class LeaderTransfer {
     /** Returns why the leader has kept its role, or null. */
     public String failure() {
         return failure;
+    }
+
+    void markAsCausedByDisk() {
+        cause = ", because the disk of server " + self.sid() + " is almost full";
     }
 
     /** Returns the transfer that serves a request: this one if it is compatible, or else one that has failed. */
@@ -110,7 +117,7 @@ public final class LeaderTransfer {
                 effects.send(learner.link(), packet);
             }
         }
-        Looking next = nextRole(self.sid(), successor);
+        Looking next = nextRole(self.sid(), successor, cause);
         learners.dropAll(next.why(), effects);
         return next;
     }
@@ -121,13 +128,14 @@ public final class LeaderTransfer {
         if (!self.configuration().current().isVoter(successor)) {
             throw new ProtocolViolation("TRANSFER names server " + successor + ", which is not a voter");
         }
-        Looking next = nextRole(master.leader(), successor);
+        Looking next = nextRole(master.leader(), successor, "");
         effects.unlink(link, next.why());
         return next;
     }
 
-    private static Looking nextRole(long leader, long successor) {
-        return Looking.forAppointed(successor, "server " + leader + " transfers leadership to server " + successor);
+    private static Looking nextRole(long leader, long successor, String cause) {
+        return Looking.forAppointed(
+                successor, "server " + leader + " transfers leadership to server " + successor + cause);
     }
 
     /** Returns why no transfer can finish, or null. It is checked again in each step, because followers and the membership can change. */

@@ -465,7 +465,7 @@ public final class Leading implements EnsembleRole {
                 : learners.capacity().betterLeader();
         if (better != null) {
             nextDiskTransferMs = nowMs + self.options().initLimitMs();
-            transferTo(better.sid(), nowMs, effects);
+            transferTo(better.sid(), nowMs, effects).markAsCausedByDisk();
         }
         if (transfer == null) { // Writes wait during a transfer, and the successor may have space for them.
             capacity = learners.capacity().decide();

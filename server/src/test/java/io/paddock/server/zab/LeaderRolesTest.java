@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
 import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 import java.util.Set;
@@ -540,6 +542,35 @@ class LeaderRolesTest {
         ack(32, "2.0");
         late(33, 3, "1.2");
         assertThat(world.take()).contains("32 UP_TO_DATE -1", "33 LOG from 1.3 or SNAP 2.500");
+    }
+
+    @Test
+    void aLeaderThatResignsBecauseOfItsDiskGivesThatReason() {
+        Self self = Zab.self(1, 3, history);
+        role = new Establishing(self, false, nowMs).begin(nowMs, world);
+        long[] followers = {2, 3};
+        for (long sid : followers) {
+            LearnerInfo info =
+                    new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"), true, Capacity.UNLIMITED);
+            role = role.onLinked(sid, EnsembleRole.INBOUND, nowMs, world);
+            receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info.toBytes()));
+        }
+        persisted(2, 1);
+        for (long sid : followers) {
+            receive(sid, Zab.ackEpoch(z("1.3"), 1));
+        }
+        persisted(2, 2);
+        for (long sid : followers) {
+            ack(sid, "2.0");
+            ack(sid, "2.0");
+        }
+        self.capacity().set(new Capacity(Capacity.NO_LIMIT, DiskLevel.NO_GROWTH));
+        tick(1);
+        for (long sid : followers) {
+            receive(sid, QuorumPacket.of(PacketType.PING, z("2.0"), new byte[0]));
+        }
+        assertThat(((Looking) leading().continueTransfer(nowMs, world)).why())
+                .isEqualTo("server 1 transfers leadership to server 2, because the disk of server 1 is almost full");
     }
 
     private void establish() {
