@@ -4,12 +4,14 @@ import io.paddock.common.NameMemory;
 import io.paddock.common.PrivateFiles;
 import io.paddock.server.admin.jmx.OnDemandBuilder;
 import io.paddock.server.auth.UnusableLogin;
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ExitCode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.runtime.monitoring.ContainerMemory;
 import io.paddock.server.runtime.scripts.StartErrors;
 import io.paddock.server.runtime.settings.NettySettings;
 import io.paddock.server.storage.io.DamagedData;
@@ -165,6 +167,7 @@ public final class Main {
             createPrivately(config.storage().dataLogDir());
         }
         OnDemandBuilder.install();
+        ContainerMemory.checkInBackground(JvmMemory.HEAP_ONLY.heapBytes());
         PaddockServer server = new PaddockServer(config, Main::onFatal);
         try {
             server.start();
