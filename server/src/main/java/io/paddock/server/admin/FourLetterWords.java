@@ -111,6 +111,7 @@ public final class FourLetterWords {
             case WCHS -> WatchText.wchs(server.watchTotals());
             case DUMP, WCHC, WCHP -> throw new IllegalArgumentException(word + " is a listing");
             case PEER -> peer(mode);
+            case USED -> SpaceReport.of(metrics).text();
             case CRST -> {
                 server.resetConnections();
                 yield "Connection stats reset.\n";
@@ -164,7 +165,7 @@ public final class FourLetterWords {
     }
 
     private static Set<Word> enabled(List<String> whitelist, boolean readOnlyMode) {
-        Set<Word> enabled = EnumSet.of(Word.SRVR, Word.PEER); // Both are what zkServer.sh status asks.
+        Set<Word> enabled = EnumSet.of(Word.SRVR, Word.PEER, Word.USED); // zkServer.sh status sends these.
         if (readOnlyMode) {
             enabled.add(Word.ISRO);
         }

@@ -9,10 +9,12 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What the admin room may know about the running server. Implemented by the runtime; asked by any thread, and only for
@@ -174,6 +176,11 @@ public interface ServerView {
         return Map.of();
     }
 
+    /** Largest first, regardless of ACLs. The result can be a minute old, and can arrive on any thread. */
+    default CompletableFuture<List<SubtreeView>> largestSubtrees() {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
     /** Forgets the statistics of each connection ({@code crst}). */
     void resetConnections();
 
@@ -200,6 +207,19 @@ public interface ServerView {
 
     /** Ephemerals, and watches at this server, of one session. */
     record Holdings(int ephemeralCount, List<String> ephemerals, int watchCount, List<String> watches) {}
+
+    /** The figures of a remainder leave out a part that has its own entry. */
+    record SubtreeView(String path, long bytes, int znodes, boolean isRemainder) {
+
+        public Map<String, Object> fields() {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("path", path);
+            fields.put("bytes", bytes);
+            fields.put("znodes", znodes);
+            fields.put("remainder", isRemainder);
+            return fields;
+        }
+    }
 
     record DiskView(long dataDirBytes, long logDirBytes) {}
 

@@ -23,7 +23,9 @@ public enum Word {
     WCHC(false),
     WCHP(false),
     /** Ours. */
-    PEER(false);
+    PEER(false),
+    /** Paddock only. */
+    USED(false);
 
     /** What telnet sends when its user interrupts; closes the connection without an answer. */
     public static final int TELNET_INTERRUPT = 0xfff4fffd;

@@ -206,6 +206,10 @@ public final class Metrics {
         };
     }
 
+    public Map<String, Long> gaugeByKeyNow(Metric metric) {
+        return gaugeByKeyNow(metric, new Reading());
+    }
+
     Map<String, Long> gaugeByKeyNow(Metric metric, Reading reading) {
         Function<Reading, Map<String, Long>> values = gaugesByKey.get(metric);
         return values == null ? Map.of() : values.apply(reading);

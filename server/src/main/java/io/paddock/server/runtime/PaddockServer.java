@@ -125,14 +125,14 @@ public final class PaddockServer {
         parts = new ServerParts(
                 config, memory, machine, tls, replicaThread, peerLoop, database, clients, metrics, this::fail);
         LargestSubtrees subtrees = new LargestSubtrees(replicaThread, memory);
-        ReplicaReports reports = new ReplicaReports(
-                replicaCounters,
-                new AuditTrail(audit, access.authenticator()::userName),
-                SpaceLog.watch(replicaThread, subtrees));
+        SpaceLog spaceLog =
+                SpaceLog.watch(replicaThread, subtrees, config.limits().space().error());
+        ReplicaReports reports =
+                new ReplicaReports(replicaCounters, new AuditTrail(audit, access.authenticator()::userName), spaceLog);
         runMode = RunMode.of(parts, recovered, access.rules(), reports);
-        SpaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
+        spaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
         maintenance = new ServerMaintenance(parts, runMode);
-        monitoring = new Monitoring(parts, runMode, maintenance, access);
+        monitoring = new Monitoring(parts, runMode, maintenance, access, subtrees);
         clients.prepare(monitoring.words());
         runMode.enter();
         database.start();

@@ -29,8 +29,12 @@ public final class ServerStatus {
             ScriptValues.print("mode", mode);
             if (mode.isEmpty()) {
                 printDetails(whyNotServing(response));
-            } else if (!mode.equals("Mode: standalone\n")) {
-                printEnsemble(host, port, secure);
+            } else {
+                String ensemble = mode.equals("Mode: standalone\n")
+                        ? ""
+                        : details(host, port, "peer", secure, "(Epoch|Leader|Behind|Quorum|Server [0-9]+):.*");
+                printDetails(ensemble
+                        + details(host, port, "used", secure, "(Tree|Watches|Heap|Disk|Out of)[ A-Za-z]*: .*"));
             }
         } catch (IOException e) {
             ScriptValues.print("failure", e.getMessage().contains("TLS connection to ") ? "tls" : "connection");
@@ -59,13 +63,12 @@ public final class ServerStatus {
         return "A process listens on that port but does not serve: " + response + "\n" + hint;
     }
 
-    /** A ZooKeeper server does not know the command {@code peer} and sends nothing. */
-    private static void printEnsemble(String host, int port, boolean secure) {
+    /** ZooKeeper and earlier Paddock releases may not know the command, and then send nothing. */
+    private static String details(String host, int port, String command, boolean secure, String pattern) {
         try {
-            String response = ask(host, port, "peer", secure);
-            printDetails(linesMatching(response, "(Epoch|Leader|Behind|Quorum|Server [0-9]+):.*"));
+            return linesMatching(ask(host, port, command, secure), pattern);
         } catch (IOException e) {
-            printDetails(""); // The mode is known, so the command still succeeds.
+            return ""; // The mode is known, so the command still succeeds.
         }
     }
 

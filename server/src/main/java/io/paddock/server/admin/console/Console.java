@@ -19,6 +19,7 @@ import io.paddock.server.admin.http.Sender;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,6 +60,7 @@ public final class Console implements WebPages {
      */
     public Console(
             ServerConfig config,
+            Metrics metrics,
             ServerView server,
             ClientDoor door,
             DataAccess data,
@@ -69,7 +71,7 @@ public final class Console implements WebPages {
         this.gate = new Gate(browsers);
         this.tree = new TreeAccess(data, access.requiredSchemes());
         this.visits = new Visits(door, System::nanoTime);
-        this.server = new ServerFields(config, server, tls);
+        this.server = new ServerFields(config, metrics, server, tls);
     }
 
     @Override
@@ -103,7 +105,7 @@ public final class Console implements WebPages {
                 tree.checkPossible(sender);
                 return CompletableFuture.completedFuture(visits.begin(sender.address(), port).stream());
             }
-            return reply(request, sender, question, new Parameters(parameters))
+            return reply(request, sender, question, new Parameters(parameters), port)
                     .handle((fields, failure) ->
                             failure == null ? json(HttpResponseStatus.OK, fields) : refused(failure));
         } catch (Refusal refusal) {
@@ -128,7 +130,7 @@ public final class Console implements WebPages {
     }
 
     private CompletableFuture<? extends Map<String, ?>> reply(
-            FullHttpRequest request, Sender sender, String question, Parameters parameters) {
+            FullHttpRequest request, Sender sender, String question, Parameters parameters, Executor port) {
         Visit visit = visits.of(request.headers().get(Gate.HEADER));
         if (question.equals("login")) {
             tree.checkPossible(sender);
@@ -155,6 +157,10 @@ public final class Console implements WebPages {
                                 parameters.text("filter", ""),
                                 List.of(parameters.text("find", "").split("/", -1)));
             case "node" -> entered(visit).node(parameters.path());
+            case "subtrees" -> {
+                Visit asking = entered(visit);
+                yield server.largestSubtrees().thenComposeAsync(asking::readable, port);
+            }
             case "descendants" -> entered(visit).descendants(parameters.path());
             default -> throw unknown(question);
         };

@@ -32,6 +32,7 @@ final class PageFiles {
             Map.entry("ensemble.js", SCRIPT),
             Map.entry("activity.js", SCRIPT),
             Map.entry("sessions.js", SCRIPT),
+            Map.entry("space.js", SCRIPT),
             Map.entry("plot.js", SCRIPT));
 
     /** Nothing but these files, no frame around them, and no text that becomes a program. */

@@ -36,7 +36,7 @@ final class Refusal extends RuntimeException {
             case BAD_ARGUMENTS ->
                 new Refusal(HttpResponseStatus.BAD_REQUEST, code, "The path or another argument is invalid.");
             case QUOTA_EXCEEDED ->
-                new Refusal(HttpResponseStatus.CONFLICT, code, "The quota for this path is exceeded.");
+                new Refusal(HttpResponseStatus.CONFLICT, code, "The request exceeds a quota or a space limit.");
             case THROTTLED_OP ->
                 new Refusal(HttpResponseStatus.TOO_MANY_REQUESTS, code, "The server throttled the request. Try again.");
             case NOT_READ_ONLY ->

@@ -6,15 +6,18 @@ import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
+import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.admin.Version;
 import io.paddock.server.admin.http.ActivityFields;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.Metrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -30,12 +33,14 @@ final class ServerFields {
     private record Kept(long atNanos, Map<String, Object> fields) {}
 
     private final ServerConfig config;
+    private final Metrics metrics;
     private final ServerView server;
     private final OtherMembers others;
     private final Map<String, Kept> kept = new LinkedHashMap<>();
 
-    ServerFields(ServerConfig config, ServerView server, Supplier<SSLContext> tls) {
+    ServerFields(ServerConfig config, Metrics metrics, ServerView server, Supplier<SSLContext> tls) {
         this.config = config;
+        this.metrics = metrics;
         this.server = server;
         this.others = new OtherMembers(config, server, tls);
     }
@@ -71,10 +76,28 @@ final class ServerFields {
                 fields.put("requests", totals.requests());
                 fields.put("bytes", totals.bytes());
                 fields.put("nanos", totals.nanos());
+                SpaceReport space = SpaceReport.of(metrics);
+                fields.put(
+                        "space",
+                        space.rows().stream().map(ServerFields::spaceRow).toList());
+                fields.put("restriction", space.restriction());
             }
             fields.put("members", members(mode));
             return fields;
         });
+    }
+
+    private static Map<String, Object> spaceRow(SpaceReport.Row row) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", row.name());
+        fields.put("share", row.limitBytes() > 0 ? (double) row.usedBytes() / row.limitBytes() : 0);
+        fields.put("figures", row.figures());
+        fields.put("low", row.isLow());
+        return fields;
+    }
+
+    CompletableFuture<List<ServerView.SubtreeView>> largestSubtrees() {
+        return server.largestSubtrees();
     }
 
     private List<Map<String, Object>> members(Mode mode) {

@@ -22,12 +22,14 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.admin.ServerView.SubtreeView;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -238,6 +240,26 @@ final class Visit implements TreeClient.Listener {
     CompletableFuture<Map<String, Object>> descendants(Path path) {
         return tree.ask(new GetAllChildrenNumber(path))
                 .thenApply(reply -> Map.of("count", ((ServerReply.CountReply) reply).count()));
+    }
+
+    /** Keeps the subtrees that this session could find by browsing from the root, and counts the others. */
+    CompletableFuture<Map<String, Object>> readable(List<SubtreeView> subtrees) {
+        List<CompletableFuture<Map<String, Object>>> checked = subtrees.stream()
+                .map(subtree -> listFromRoot(Path.of(subtree.path()))
+                        .handle((reply, denied) -> denied == null ? subtree.fields() : null))
+                .toList();
+        return all(checked).thenApply(rows -> {
+            List<Map<String, Object>> shown =
+                    rows.stream().filter(Objects::nonNull).toList();
+            return Map.of("subtrees", shown, "hidden", rows.size() - shown.size());
+        });
+    }
+
+    /** Fails unless the session may read the znode and all its ancestors. A count needs the same permission as a list, and costs nothing. */
+    private CompletableFuture<ServerReply> listFromRoot(Path path) {
+        return path.isRoot()
+                ? tree.ask(new GetAllChildrenNumber(path))
+                : listFromRoot(path.parent()).thenCompose(allowed -> tree.ask(new GetAllChildrenNumber(path)));
     }
 
     /** Gives the session an identity, as any client does. */

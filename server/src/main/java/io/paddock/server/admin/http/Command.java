@@ -38,13 +38,14 @@ enum Command {
     ACTIVITY(Needs.SERVING, "top"),
     // ZooKeeper 3.9 does not have these either.
     DRAIN(Needs.SERVING),
+    LARGEST_SUBTREES(Needs.SERVING),
     SHED_CONNECTIONS(Needs.SERVING, "shed"),
     TRANSFER_LEADERSHIP(Needs.SERVING),
     UNDRAIN(Needs.SERVING);
 
     /** Those of ZooKeeper. */
     static final List<Command> LISTED = Arrays.stream(values())
-            .filter(command -> command != ACTIVITY && !command.isMaintenance())
+            .filter(command -> command != ACTIVITY && command != LARGEST_SUBTREES && !command.isMaintenance())
             .toList();
 
     private enum Needs {
@@ -77,9 +78,13 @@ enum Command {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it looks at each watch or each ephemeral, which may take seconds. */
+    /** Whether it looks at each watch, ephemeral or znode, which may take seconds. */
     boolean isReport() {
-        return this == DUMP || this == WATCH_SUMMARY || this == WATCHES || this == WATCHES_BY_PATH;
+        return this == DUMP
+                || this == WATCH_SUMMARY
+                || this == WATCHES
+                || this == WATCHES_BY_PATH
+                || this == LARGEST_SUBTREES;
     }
 
     /** Whether it moves the leadership or clients. These commands require POST. */

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs the commands that only ask, or reset a number. What they answer has the keys, types and order of ZooKeeper's: programs
@@ -103,10 +104,17 @@ public final class Commands {
             case WATCHES -> fields.put("session_id_to_watched_paths", server.watches());
             case WATCHES_BY_PATH -> fields.put("path_to_session_ids", server.watchesByPath());
             case ZABSTATE -> fields.putAll(zabState());
-            case DRAIN, RESTORE, SHED_CONNECTIONS, SNAPSHOT, TRANSFER_LEADERSHIP, UNDRAIN ->
+            case DRAIN, LARGEST_SUBTREES, RESTORE, SHED_CONNECTIONS, SNAPSHOT, TRANSFER_LEADERSHIP, UNDRAIN ->
                 throw new IllegalArgumentException(command + " does more than to tell");
         }
         return fields;
+    }
+
+    CompletableFuture<Map<String, Object>> largestSubtrees() {
+        return server.largestSubtrees()
+                .thenApply(found -> Map.of(
+                        "subtrees",
+                        found.stream().map(ServerView.SubtreeView::fields).toList()));
     }
 
     private Map<String, Object> configuration() {

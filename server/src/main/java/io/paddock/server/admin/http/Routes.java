@@ -121,6 +121,8 @@ final class Routes {
             } else if (command.isMaintenance()) {
                 return maintain(command, name, request, parameters, Sender.of(channel))
                         .whenCompleteAsync((answer, failure) -> {}, port);
+            } else if (command == Command.LARGEST_SUBTREES) {
+                return largestSubtrees(name, request, Sender.of(channel), port);
             } else if (command.isReport()) {
                 return CompletableFuture.supplyAsync(() -> report(command, name, version), reports)
                         .whenCompleteAsync((answer, failure) -> {}, port);
@@ -129,6 +131,16 @@ final class Routes {
         } catch (IllegalStateException | RejectedExecutionException unanswered) {
             return now(tooBusy(command, name, unanswered));
         }
+    }
+
+    /** The list can name any znode, whatever its ACL. So it needs the same permissions as a snapshot. */
+    private CompletableFuture<Answer> largestSubtrees(String name, HttpRequest request, Sender sender, Executor port) {
+        TextAnswer denied = authorization.refusal(name, request.headers(), sender);
+        return denied != null
+                ? now(denied)
+                : commands.largestSubtrees()
+                        .<Answer>thenApply(fields -> TextAnswer.success(Command.LARGEST_SUBTREES, fields))
+                        .whenCompleteAsync((answer, failure) -> {}, port);
     }
 
     private CompletableFuture<Answer> maintain(

@@ -49,11 +49,12 @@ public final class Monitoring {
     private JvmFamilies jvm;
     private PauseMonitor pauses;
 
-    public Monitoring(ServerParts server, RunMode runMode, Maintenance maintenance, Access access) {
+    public Monitoring(
+            ServerParts server, RunMode runMode, Maintenance maintenance, Access access, LargestSubtrees subtrees) {
         this.config = server.config();
         this.metrics = server.metrics();
         this.clients = server.clients();
-        this.state = new ServerState(server, runMode);
+        this.state = new ServerState(server, runMode, subtrees);
         FourLetterWords answers = new FourLetterWords(config, metrics, state);
         this.words = new WordThread(answers);
         this.management = new ManagedServer(config, metrics, answers, state);
@@ -74,6 +75,7 @@ public final class Monitoring {
                         config.admin().consoleEnabled()
                                 ? new Console(
                                         config,
+                                        metrics,
                                         state,
                                         this::enter,
                                         data,

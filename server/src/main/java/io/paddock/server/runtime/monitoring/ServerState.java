@@ -61,8 +61,10 @@ final class ServerState implements ServerView {
     private final ServerParts server;
     private final RunMode runMode;
     private final WatchLists watchLists;
+    private final LargestSubtrees subtrees;
 
-    ServerState(ServerParts server, RunMode runMode) {
+    ServerState(ServerParts server, RunMode runMode, LargestSubtrees subtrees) {
+        this.subtrees = subtrees;
         this.server = server;
         this.runMode = runMode;
         this.watchLists = new WatchLists(
@@ -414,6 +416,15 @@ final class ServerState implements ServerView {
     @Override
     public ActivityView activity() {
         return join(server.clients().activity());
+    }
+
+    @Override
+    public CompletableFuture<List<SubtreeView>> largestSubtrees() {
+        return subtrees.find()
+                .thenApply(found -> found.stream()
+                        .map(one ->
+                                new SubtreeView(one.path().toString(), one.bytes(), one.znodes(), one.isRemainder()))
+                        .toList());
     }
 
     @Override

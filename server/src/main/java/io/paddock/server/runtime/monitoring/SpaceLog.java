@@ -1,5 +1,7 @@
 package io.paddock.server.runtime.monitoring;
 
+import io.paddock.common.ErrorCode;
+import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.metrics.Repetition;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.space.SpaceUsage;
@@ -22,7 +24,6 @@ public final class SpaceLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceLog.class);
 
-    private static final double WARN_SHARE = 0.8;
     private static final double CLEAR_SHARE = 0.7;
     private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -31,6 +32,7 @@ public final class SpaceLog {
 
     private final Supplier<SpaceUsage> usage;
     private final Supplier<CompletableFuture<List<Subtree>>> subtrees;
+    private final SpaceMessages messages;
     private final Map<SpaceRefusal.Limit, Repetition> refusals = new EnumMap<>(SpaceRefusal.Limit.class);
 
     /** The last tick at which this server did not serve. */
@@ -41,23 +43,32 @@ public final class SpaceLog {
 
     private long warnedNanos;
 
-    SpaceLog(Supplier<SpaceUsage> usage, Supplier<CompletableFuture<List<Subtree>>> subtrees, long nowNanos) {
+    SpaceLog(
+            Supplier<SpaceUsage> usage,
+            Supplier<CompletableFuture<List<Subtree>>> subtrees,
+            ErrorCode error,
+            long nowNanos) {
         this.usage = usage;
         this.subtrees = subtrees;
+        this.messages = new SpaceMessages(error);
         this.notServingNanos = nowNanos;
     }
 
-    /** Call before the replica thread starts. */
-    public static SpaceLog watch(ReplicaThread thread, LargestSubtrees subtrees) {
-        SpaceLog log = new SpaceLog(() -> thread.replica().space(), subtrees::find, System.nanoTime());
+    /**
+     * Call before the replica thread starts.
+     *
+     * @param error what a refused request fails with
+     */
+    public static SpaceLog watch(ReplicaThread thread, LargestSubtrees subtrees, ErrorCode error) {
+        SpaceLog log = new SpaceLog(() -> thread.replica().space(), subtrees::find, error, System.nanoTime());
         thread.afterTick(() -> log.onTick(thread.replica().serves(), System.nanoTime()));
         return log;
     }
 
     /** Does not wait for a leader: the operator who starts a server should see this line at once. */
-    public static void onLoaded(SpaceUsage loaded, long heapBytes) {
+    public void onLoaded(SpaceUsage loaded, long heapBytes) {
         if (loaded.treeBytes() > loaded.treeLimitBytes()) {
-            LOG.warn("{}", SpaceMessages.aboveLimitAtStart(loaded, heapBytes));
+            LOG.warn("{}", messages.aboveLimitAtStart(loaded, heapBytes));
         }
     }
 
@@ -71,10 +82,10 @@ public final class SpaceLog {
             return;
         }
         double share = (double) now.treeBytes() / now.treeLimitBytes();
-        if (share >= WARN_SHARE && isWarningDue(now, nowNanos)) {
+        if (share >= SpaceReport.WARN_SHARE && isWarningDue(now, nowNanos)) {
             warned = now;
             warnedNanos = nowNanos;
-            warnWithSubtrees(SpaceMessages.nearLimit(now));
+            warnWithSubtrees(messages.nearLimit(now));
         } else if (share < CLEAR_SHARE && warned != null) {
             warned = null;
             LOG.info("{}", SpaceMessages.cleared(now));
@@ -95,7 +106,7 @@ public final class SpaceLog {
         if (ending == null) {
             return;
         }
-        String message = SpaceMessages.refused(refusal, usage.get()) + ending;
+        String message = messages.refused(refusal, usage.get()) + ending;
         switch (refusal.kind()) {
             case TREE, DISK, SESSIONS -> warnWithSubtrees(message);
             case EPHEMERALS_PER_SESSION, CHILDREN_PER_ZNODE -> LOG.warn("{}", message);

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.monitoring;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.server.admin.SizeText;
 import io.paddock.server.space.Capacity;
@@ -18,23 +19,28 @@ final class SpaceMessages {
     /** A path can be as long as a request. */
     private static final int PATH_CHARS_MAX = 300;
 
-    private SpaceMessages() {}
+    private final String error;
 
-    static String aboveLimitAtStart(SpaceUsage usage, long heapBytes) {
+    /** @param error what a refused request fails with */
+    SpaceMessages(ErrorCode error) {
+        this.error = error == ErrorCode.BAD_ARGUMENTS ? "BadArguments" : "QuotaExceeded";
+    }
+
+    String aboveLimitAtStart(SpaceUsage usage, long heapBytes) {
         return "The tree is above its limit at start: it uses " + treeUsage(usage) + ", with a heap of "
                 + SizeText.of(heapBytes) + ". Reads, deletes, writes that do not grow the tree, new sessions and small"
-                + " ephemeral znodes work. Other writes fail with QuotaExceeded. Delete znodes, raise the heap"
+                + " ephemeral znodes work. Other writes fail with " + error + ". Delete znodes, raise the heap"
                 + " (ZK_SERVER_HEAP), or set maxTreeBytes (-1 disables the limit).";
     }
 
-    static String nearLimit(SpaceUsage usage) {
+    String nearLimit(SpaceUsage usage) {
         return "The tree is running out of space: it uses " + treeUsage(usage) + ". " + consequence(usage) + " "
                 + remedy(usage);
     }
 
-    private static String consequence(SpaceUsage usage) {
+    private String consequence(SpaceUsage usage) {
         if (usage.isTreeLimitEnforced()) {
-            return "At the limit, writes that grow the tree fail with QuotaExceeded.";
+            return "At the limit, writes that grow the tree fail with " + error + ".";
         }
         String reason = usage.enforced() == null
                 ? "The leader runs ZooKeeper or an earlier Paddock release, so nothing will be refused"
@@ -62,10 +68,10 @@ final class SpaceMessages {
                 : SizeText.usage(usage.treeBytes(), usage.treeLimitBytes());
     }
 
-    static String refused(SpaceRefusal refusal, SpaceUsage usage) {
+    String refused(SpaceRefusal refusal, SpaceUsage usage) {
         String session = "session 0x" + Long.toHexString(refusal.sessionId());
         String write = "Refused a write of " + session + (refusal.path() == null ? "" : " to " + quoted(refusal.path()))
-                + " with QuotaExceeded: ";
+                + " with " + error + ": ";
         return switch (refusal.kind()) {
             case TREE ->
                 write + "the tree would exceed its limit. It uses " + SizeText.usage(usage.treeBytes(), refusal.limit())

@@ -1,6 +1,7 @@
 /** The servers, what they are to each other, and how busy this one is. */
 import { el, brief, bytes, count, milliseconds, wholeMilliseconds } from './dom.js';
 import { Plot } from './plot.js';
+import { Space } from './space.js';
 
 const ROLES = {
   leader: 'leader', follower: 'follower', observer: 'observer', standalone: 'standalone', 'read-only': 'read-only',
@@ -18,6 +19,7 @@ export class Ensemble {
   #members = new Map();
   #table = el('tbody');
   #facts = el('dl', { className: 'numbers' });
+  #space = new Space();
   #before = null;
   #rate = null;
   #latency = null;
@@ -28,7 +30,8 @@ export class Ensemble {
       el('thead', {}, el('tr', {}, ['Server', 'Role', 'Lag (transactions)', 'Requests per second', 'Latency'].map(name => el('th', {}, name)))), this.#table)),
     el('h2', {}, 'This server'),
     this.#facts,
-    el('div', { className: 'plots' }, Object.values(this.#plots).map(plot => plot.element)));
+    el('div', { className: 'plots' }, Object.values(this.#plots).map(plot => plot.element)),
+    this.#space.element);
 
   /** To be given every answer, whether this is shown or not. Null: the server did not answer. */
   update(server) {
@@ -46,6 +49,7 @@ export class Ensemble {
     if (server === null) {
       return;
     }
+    this.#space.update(server.space);
     const facts = server.serves
       ? { znodes: count(server.nodes), connections: count(server.connections), 'last zxid': server.zxid, 'ZooKeeper compatibility': server.version }
       : { 'ZooKeeper compatibility': server.version };

@@ -109,7 +109,7 @@ async function look() {
   if (server !== null && !server.serves) {
     tell(server.why ?? 'This server is not serving requests. The tree reloads when the server recovers.');
   } else if (server !== null && (session.token !== null || session.restricted !== null)) {
-    tell('');
+    tell(server.restriction ?? '');
   }
 }
 

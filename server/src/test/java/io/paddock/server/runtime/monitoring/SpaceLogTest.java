@@ -3,6 +3,7 @@ package io.paddock.server.runtime.monitoring;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.server.runtime.LogLines;
 import io.paddock.server.space.Capacity;
@@ -24,7 +25,7 @@ class SpaceLogTest {
     private SpaceUsage usage = new SpaceUsage(100 * MB, OWN, OWN);
     private CompletableFuture<List<Subtree>> subtrees = CompletableFuture.completedFuture(List.of(
             new Subtree(Path.of("/app/queue"), 70 * MB, 5000, false), new Subtree(Path.of("/app"), 9 * MB, 1, true)));
-    private final SpaceLog space = new SpaceLog(() -> usage, () -> subtrees, 0);
+    private final SpaceLog space = new SpaceLog(() -> usage, () -> subtrees, ErrorCode.QUOTA_EXCEEDED, 0);
 
     @AfterEach
     void closeLog() {
@@ -125,9 +126,9 @@ class SpaceLogTest {
 
     @Test
     void onlyAStartAboveTheLimitIsReported() {
-        SpaceLog.onLoaded(new SpaceUsage(100 * MB, OWN, null), 256 * MB);
-        SpaceLog.onLoaded(new SpaceUsage(150 * MB, Capacity.UNLIMITED, null), 256 * MB);
-        SpaceLog.onLoaded(new SpaceUsage(150 * MB, OWN, null), 256 * MB);
+        space.onLoaded(new SpaceUsage(100 * MB, OWN, null), 256 * MB);
+        space.onLoaded(new SpaceUsage(150 * MB, Capacity.UNLIMITED, null), 256 * MB);
+        space.onLoaded(new SpaceUsage(150 * MB, OWN, null), 256 * MB);
         assertThat(log.lines())
                 .singleElement()
                 .asString()

@@ -22,6 +22,8 @@ final class ConsoleServer implements AutoCloseable {
             "GET /console/api/session?id=0x1",
             "GET /commands/snapshot",
             "POST /commands/restore",
+            "GET /console/api/subtrees",
+            "GET /commands/largest_subtrees",
             "GET /commands/dump",
             "GET /commands/wchc",
             "GET /commands/wchp",

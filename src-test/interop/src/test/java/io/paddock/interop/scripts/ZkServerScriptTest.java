@@ -27,11 +27,20 @@ class ZkServerScriptTest extends WithOneServer {
                 .contains(" org.apache.zookeeper.server.quorum.QuorumPeerMain " + config)
                 .contains(" -Xmx64m ");
 
-        assertThat(paddock.zkServer("status", config))
-                .isEqualTo(new Outcome(0, """
+        Outcome serving = paddock.zkServer("status", config);
+        assertThat(serving.exitCode()).isZero();
+        assertThat(serving.out()).isEqualTo("""
                 Client port found: %d. Client address: 127.0.0.1. Client SSL: false.
                 Mode: standalone
-                """.formatted(server.port()), server.preamble()));
+                """.formatted(server.port()));
+        assertThat(serving.err()).startsWith(server.preamble());
+        assertThat(serving.err().substring(server.preamble().length()))
+                .isNotEmpty()
+                .hasLineCount(
+                        (int) FourLetterWord.ask(server.port(), "used").lines().count())
+                .containsPattern("^Tree: .* of .* MB \\(0%\\)\n")
+                .containsPattern("\nHeap after GC: ")
+                .doesNotContainPattern("(?i)mode|leader|follower|observer|standalone|running|error|refused");
 
         ProcessHandle process = ProcessHandle.of(server.pid()).orElseThrow();
         assertThat(paddock.zkServer("stop", config))

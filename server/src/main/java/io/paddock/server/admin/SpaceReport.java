@@ -1,0 +1,100 @@
+package io.paddock.server.admin;
+
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.metrics.Metrics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The space metrics for people to read, in the command {@code used} and in the console. It names no znodes.
+ *
+ * <p>{@code zkServer.sh status} prints this text, and scripts search that output. So the text avoids "Mode", the roles, "running", "error" and "refused".
+ *
+ * @param restriction a sentence on the writes that fail for lack of space; null if none do
+ */
+public record SpaceReport(List<Row> rows, String restriction) {
+
+    /** The tree's share of its limit at which the server warns. */
+    public static final double WARN_SHARE = 0.8;
+
+    /** Uncollected garbage alone can take a healthy heap to about 80 %. */
+    private static final double HEAP_WARN_SHARE = 0.9;
+
+    /**
+     * The use of one resource.
+     *
+     * @param limitBytes -1 without a limit
+     * @param note empty, or a clause that follows the figures
+     * @param isLow whether an operator should look at it
+     */
+    public record Row(String name, long usedBytes, long limitBytes, String note, boolean isLow) {
+
+        public String figures() {
+            return (limitBytes > 0 ? SizeText.usage(usedBytes, limitBytes) : SizeText.of(usedBytes) + ", no limit")
+                    + (note.isEmpty() ? "" : ", " + note);
+        }
+    }
+
+    public static SpaceReport of(Metrics metrics) {
+        List<Row> rows = new ArrayList<>();
+        boolean isIgnored =
+                value(metrics, Metric.TREE_LIMIT_BYTES) > 0 && value(metrics, Metric.TREE_LIMIT_ENFORCED) == 0;
+        rows.add(memory(
+                metrics,
+                "Tree",
+                Metric.TREE_BYTES,
+                Metric.TREE_LIMIT_BYTES,
+                WARN_SHARE,
+                isIgnored ? "not enforced" : ""));
+        rows.add(memory(
+                metrics, "Heap after GC", Metric.HEAP_AFTER_GC_BYTES, Metric.HEAP_LIMIT_BYTES, HEAP_WARN_SHARE, ""));
+        addDisks(metrics, rows);
+        return new SpaceReport(List.copyOf(rows), restriction(metrics));
+    }
+
+    private static long value(Metrics metrics, Metric gauge) {
+        return metrics.gaugeNow(gauge).longValue();
+    }
+
+    private static Row memory(Metrics metrics, String name, Metric used, Metric limit, double warnShare, String note) {
+        long usedBytes = value(metrics, used);
+        long limitBytes = value(metrics, limit);
+        return new Row(name, usedBytes, limitBytes, note, limitBytes > 0 && usedBytes >= warnShare * limitBytes);
+    }
+
+    private static void addDisks(Metrics metrics, List<Row> rows) {
+        Map<String, Long> total = metrics.gaugeByKeyNow(Metric.DISK_TOTAL_BYTES);
+        Map<String, Long> free = metrics.gaugeByKeyNow(Metric.DISK_FREE_BYTES);
+        Map<String, Long> reserve = metrics.gaugeByKeyNow(Metric.DISK_RESERVE_BYTES);
+        Map<String, Long> low = metrics.gaugeByKeyNow(Metric.DISK_LOW);
+        boolean isShared = total.size() == 2
+                && total.get("data").equals(total.get("log"))
+                && free.values().stream().distinct().count() == 1;
+        for (String key : isShared ? List.of("data") : total.keySet()) {
+            long freeBytes = free.getOrDefault(key, 0L);
+            rows.add(new Row(
+                    isShared ? "Disk" : key.equals("data") ? "Disk of dataDir" : "Disk of dataLogDir",
+                    total.get(key) - freeBytes,
+                    total.get(key),
+                    SizeText.of(freeBytes) + " free, reserve " + SizeText.of(reserve.getOrDefault(key, 0L)),
+                    low.getOrDefault(key, 0L) == 1));
+        }
+    }
+
+    private static String restriction(Metrics metrics) {
+        if (value(metrics, Metric.SPACE_ALLOWS_ONLY_DELETES) == 1) {
+            return "Out of disk space: all writes fail, except for deletes.";
+        }
+        return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1
+                ? "Out of space: writes that grow the tree fail. Deletes still work."
+                : null;
+    }
+
+    String text() {
+        StringBuilder text = new StringBuilder();
+        rows.forEach(
+                row -> text.append(row.name).append(": ").append(row.figures()).append('\n'));
+        return restriction == null ? text.toString() : text + restriction + "\n";
+    }
+}
