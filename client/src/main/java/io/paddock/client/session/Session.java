@@ -381,6 +381,12 @@ final class Session {
     }
 
     void onWatchesSet(int code, boolean nothingMissed) {
+        if (code == ErrorCode.QUOTA_EXCEEDED.code()) {
+            // The server closes the connection, and the next connection restores all watches.
+            LOG.warn(
+                    "The server has no memory for this session's watches (maxClientStateBytes); the client reconnects.");
+            return;
+        }
         watches.onReset(nothingMissed);
         if (code != 0) {
             LOG.warn("The server failed to restore the watches (error {}); events will be missed.", code);

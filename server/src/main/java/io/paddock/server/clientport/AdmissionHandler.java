@@ -77,7 +77,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
-        link = new SocketLink(loop, context, remote, desk, tls);
+        link = new SocketLink(loop, context, remote, limits, desk, tls);
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addBefore(context.name(), null, new FourLetterHandler(loop, link));
         pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options.frameBytesMax(), tls == null));
@@ -87,6 +87,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
             tls.install(pipeline, remote, this::onHandshakeFailed);
             pipeline.addFirst(new SocketWrites());
         }
+        loop.sockets().addSessionless(link);
         closeIfSilentLater(context);
         context.channel().config().setAutoRead(true);
     }

@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -140,8 +141,10 @@ public final class ClientPort {
         serverChannel = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
         group = new MultiThreadIoEventLoopGroup(
                 options.ioThreads(), new DefaultThreadFactory("paddock-client-io", true), io);
+        AtomicLong inputBytes = new AtomicLong();
         for (EventExecutor executor : group) {
-            LoopServices services = new LoopServices(meters.get(), executor, limits, words, onFailure);
+            LoopServices services = new LoopServices(
+                    meters.get(), executor, limits, new SocketMemory(options, inputBytes), words, onFailure);
             Loop loop = new Loop(executor, services);
             loops.put(executor, loop);
             loopList.add(loop);

@@ -1,5 +1,7 @@
 package io.paddock.server.clientport;
 
+import io.paddock.server.flow.ClientMemory;
+
 /**
  * @param frameBytesMax the longest frame that is taken ({@code jute.maxbuffer})
  * @param sessionlessMs a connection that has sent nothing for so long is closed
@@ -7,6 +9,7 @@ package io.paddock.server.clientport;
  * @param connectionsMax 0 = no limit
  * @param backlog of the listening socket; -1 = the platform's
  * @param ioThreads event loops
+ * @param inputBytesMax for the incomplete requests of all connections
  */
 public record ClientPortOptions(
         int frameBytesMax,
@@ -15,4 +18,41 @@ public record ClientPortOptions(
         int connectionsMax,
         int backlog,
         int ioThreads,
-        boolean keepAlive) {}
+        boolean keepAlive,
+        ClientMemory memory,
+        long inputBytesMax) {
+
+    /** Without limits on memory. */
+    public ClientPortOptions(
+            int frameBytesMax,
+            int sessionlessMs,
+            int connectionsPerAddressMax,
+            int connectionsMax,
+            int backlog,
+            int ioThreads,
+            boolean keepAlive) {
+        this(
+                frameBytesMax,
+                sessionlessMs,
+                connectionsPerAddressMax,
+                connectionsMax,
+                backlog,
+                ioThreads,
+                keepAlive,
+                ClientMemory.unlimited(),
+                Long.MAX_VALUE);
+    }
+
+    public ClientPortOptions withMemory(ClientMemory shared, long inputBytes) {
+        return new ClientPortOptions(
+                frameBytesMax,
+                sessionlessMs,
+                connectionsPerAddressMax,
+                connectionsMax,
+                backlog,
+                ioThreads,
+                keepAlive,
+                shared,
+                inputBytes);
+    }
+}

@@ -43,6 +43,10 @@ final class ConnectionLimits {
         byAddress.computeIfPresent(address, (key, count) -> count == 1 ? null : count - 1);
     }
 
+    int countOf(InetAddress address) {
+        return byAddress.getOrDefault(address, 0);
+    }
+
     int total() {
         return total.get();
     }

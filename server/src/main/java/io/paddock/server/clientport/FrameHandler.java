@@ -121,9 +121,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             // The cumulator only appends, and a busy client may never end a read at a frame boundary.
             buffered.discardSomeReadBytes();
         }
+        loop.sockets().keepInput(link, buffered.capacity());
     }
 
-    private void releaseBuffer() {
+    @Override
+    public void releaseBuffer() {
+        loop.sockets().releaseInput(link);
         buffered.release();
         buffered = Unpooled.EMPTY_BUFFER;
     }

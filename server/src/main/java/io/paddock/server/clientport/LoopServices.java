@@ -22,6 +22,7 @@ final class LoopServices {
     private final ShardMeter meter;
     private final EventExecutor executor;
     private final ConnectionLimits limits;
+    private final SocketMemory sockets;
     private final WordPort words;
     private final Consumer<Throwable> onFailure;
     private final Runnable endBurst = this::endBurst;
@@ -42,11 +43,13 @@ final class LoopServices {
             ShardMeter meter,
             EventExecutor executor,
             ConnectionLimits limits,
+            SocketMemory sockets,
             WordPort words,
             Consumer<Throwable> onFailure) {
         this.meter = meter;
         this.executor = executor;
         this.limits = limits;
+        this.sockets = sockets;
         this.words = words;
         this.onFailure = onFailure;
     }
@@ -66,6 +69,10 @@ final class LoopServices {
 
     ConnectionLimits limits() {
         return limits;
+    }
+
+    SocketMemory sockets() {
+        return sockets;
     }
 
     WordPort words() {

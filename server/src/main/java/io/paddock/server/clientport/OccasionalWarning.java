@@ -1,6 +1,7 @@
 package io.paddock.server.clientport;
 
 import io.paddock.server.metrics.Repetition;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Warns of a cause at most once in ten seconds, and says how often it was silent. Any thread. */
@@ -14,11 +15,16 @@ public final class OccasionalWarning {
     }
 
     public void warn(String message) {
+        warn(() -> message);
+    }
+
+    /** Builds the message only if it is logged. */
+    public void warn(Supplier<String> message) {
         String ending = cause.ending(System.nanoTime());
-        if (ending == null) {
-            log.debug(message);
-        } else {
-            log.warn(message + ending);
+        if (ending != null) {
+            log.warn(message.get() + ending);
+        } else if (log.isDebugEnabled()) {
+            log.debug(message.get());
         }
     }
 }

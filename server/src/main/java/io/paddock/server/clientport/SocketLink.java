@@ -30,6 +30,9 @@ final class SocketLink implements Located {
         void updateReading();
 
         void readLater();
+
+        /** Drops the bytes that were read and not delivered. */
+        void releaseBuffer();
     }
 
     /** How long a client may take to receive the last bytes, or one piece of a command's response. */
@@ -38,13 +41,19 @@ final class SocketLink implements Located {
     /** Netty does not pool buffers above 1 MB. Each would be new memory, which the JVM clears first. */
     private static final int PIECE_BYTES_MAX = 512 << 10;
 
+    /** The TLS engine with its session and keys, and one incomplete record. */
+    private static final int TLS_HEAP_BYTES = 28 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(SocketLink.class);
     private static final OccasionalWarning PROTOCOL_WARNINGS = new OccasionalWarning(LOG);
     private static final OccasionalWarning SLOW_CLIENT_WARNINGS = new OccasionalWarning(LOG);
 
+    private static final OccasionalWarning MEMORY_WARNINGS = new OccasionalWarning(LOG);
+
     private final LoopServices loop;
     private final ChannelHandlerContext context;
     private final InetSocketAddress peer;
+    private final ConnectionLimits limits;
     private final LoginDesk desk;
     private final ClientTls tls;
     private Reader reader;
@@ -64,6 +73,7 @@ final class SocketLink implements Located {
     private boolean commandCloses;
     private boolean ignoresInput;
     private boolean aborted;
+    private boolean lingersOnClose;
     private boolean lingers;
 
     private long writes;
@@ -75,10 +85,16 @@ final class SocketLink implements Located {
 
     /** @param tls null on a plaintext port */
     SocketLink(
-            LoopServices loop, ChannelHandlerContext context, InetSocketAddress peer, LoginDesk desk, ClientTls tls) {
+            LoopServices loop,
+            ChannelHandlerContext context,
+            InetSocketAddress peer,
+            ConnectionLimits limits,
+            LoginDesk desk,
+            ClientTls tls) {
         this.loop = loop;
         this.context = context;
         this.peer = peer;
+        this.limits = limits;
         this.desk = desk;
         this.tls = tls;
     }
@@ -110,6 +126,9 @@ final class SocketLink implements Located {
     }
 
     void deliver(byte[] frame, int length) {
+        if (connection.phase() == Connection.Phase.NEW) {
+            loop.sockets().removeSessionless(this);
+        }
         String problem = shard.onFrame(connection, frame, 0, length);
         if (problem != null) {
             reject(problem);
@@ -143,6 +162,14 @@ final class SocketLink implements Located {
         context.close();
     }
 
+    void closeForMemory(String reason) {
+        MEMORY_WARNINGS.warn(closingFor(reason));
+        ignoreInput();
+        reader.releaseBuffer();
+        context.close();
+        loop.guarded(serving -> serving.services().listener().socketClosedForMemory());
+    }
+
     void refuseNotServing() {
         LOG.debug("Closing the connection of {}: this server does not serve", this);
         ignoreInput();
@@ -171,6 +198,7 @@ final class SocketLink implements Located {
 
     void onClosed() {
         cancelTimer();
+        loop.sockets().removeSessionless(this);
         if (connection != null) {
             if (!ignoresInput) {
                 loop.endBurst();
@@ -186,6 +214,23 @@ final class SocketLink implements Located {
     @Override
     public InetSocketAddress peer() {
         return peer;
+    }
+
+    @Override
+    public int heapBytes() {
+        // On a port that takes both, the first byte decides.
+        boolean plain = tls == null || (connection != null && context.pipeline().get(SslHandler.class) == null);
+        return PLAIN_HEAP_BYTES + (plain ? 0 : TLS_HEAP_BYTES);
+    }
+
+    @Override
+    public int connectionsOfAddress() {
+        return limits.countOf(peer.getAddress());
+    }
+
+    @Override
+    public void lingerOnClose() {
+        lingersOnClose = true;
     }
 
     @Override
@@ -261,7 +306,10 @@ final class SocketLink implements Located {
 
     @Override
     public void close() {
-        if (!commandCloses) {
+        if (lingersOnClose) {
+            lingersOnClose = false;
+            closeOutput(() -> {});
+        } else if (!commandCloses) {
             ignoreInput();
             context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
             if (context.channel().isActive()) {

@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.limits.ClientConfig;
 import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.config.parse.Settings;
 
@@ -25,6 +26,7 @@ public record LimitConfig(
         int largeRequestBytes,
         long largeRequestsBytesMax,
         int sessionlessMsMax,
+        ClientConfig clients,
         SpaceConfig space) {
 
     static LimitConfig read(Settings settings) {
@@ -38,6 +40,7 @@ public record LimitConfig(
                 largeRequestBytes(settings),
                 largeRequestsBytesMax(settings),
                 sessionlessMsMax(settings),
+                ClientConfig.read(settings),
                 SpaceConfig.read(settings));
     }
 

@@ -187,6 +187,14 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.max(4 * MIB, directBytes / 64);
     }
 
+    /**
+     * Bytes that were read from clients and wait for the rest of their request. At the limit the connections that have stalled longest are closed.
+     * If direct memory is at most half of the heap, these bytes wait in the heap.
+     */
+    public long inputBytes() {
+        return directBytes <= heapBytes / 2 ? heapBytes / 8 : directBytes / 3;
+    }
+
     /** Chunks in flight to observers, once for snapshots and once for DIFFs from the log. At the limit further observers wait. */
     public long observerSyncBytes() {
         return directBytes / 8;
@@ -210,6 +218,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         shares.put("event_loop_buffers", eventLoops * EVENT_LOOP_BYTES);
         shares.put("watch_lists", watchListBytes());
         shares.put("direct", directBytes);
+        shares.put("input", inputBytes());
         shares.put("outbound", outboundBytes());
         shares.put("outbound_per_client", outboundBytesPerClient());
         shares.put("observer_sync", 2 * observerSyncBytes());

@@ -21,6 +21,7 @@ import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.connection.Outbox;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.notify.ClientStateLimit;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.session.pipeline.DeferredReads;
@@ -71,6 +72,7 @@ public final class SessionShard {
     private final WatchTable<Connection> watches;
     private final WakeFilter wakeFilter;
     private final WatchDelivery events;
+    private final ClientStateLimit clientState;
     private final WatchRequests watchRequests;
     private final StreamCursor cursor;
     private final ReadyQueue ready;
@@ -99,8 +101,10 @@ public final class SessionShard {
         watches = new WatchTable<>(services.hashSeed());
         wakeFilter = new WakeFilter(watches);
         events = new WatchDelivery(watches, services.acls(), outbox, services.meter(), listener);
-        watchRequests =
-                new WatchRequests(tree, services.acls(), watches, term.start().recent(), work);
+        clientState =
+                new ClientStateLimit(options.clientState(), watches, events.departures(), clock, listener, this::close);
+        watchRequests = new WatchRequests(
+                tree, services.acls(), watches, term.start().recent(), work, clientState, options.spaceError());
         cursor = new StreamCursor(term.start(), term.gate(), clock, events);
         ready = new ReadyQueue(flow);
         submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
@@ -137,6 +141,10 @@ public final class SessionShard {
         services.meter().received();
         return switch (connection.phase()) {
             case NEW -> {
+                if (!clientState.tryAdmit(connection)) {
+                    close(connection);
+                    yield null;
+                }
                 ready.add(connection);
                 yield handshakes.onConnectRequest(connection, new WireInput(bytes, from, to));
             }
@@ -166,6 +174,10 @@ public final class SessionShard {
     private void onRequest(Request request) {
         order.onReceived(request);
         throttle.add(request);
+        if ((request.type() == OpCode.AUTH || request.type() == OpCode.SASL)
+                && !clientState.tryKeepIdentities(request.connection())) {
+            close(request.connection()); // AuthFailed would end the client for good.
+        }
     }
 
     /** A SASL step has finished on another thread. Call {@link #endOfBurst} afterwards. */
@@ -223,6 +235,7 @@ public final class SessionShard {
             handshakes.onDisconnected(connection);
             watchRequests.onDisconnected(connection);
             events.departures().onGone(connection);
+            clientState.onDisconnected(connection);
             heartbeats.collect(connection);
         }
     }
@@ -234,6 +247,9 @@ public final class SessionShard {
         flow.endOfIteration();
         amidBurst();
         work.beginBurst();
+        if (clientState.enforce()) {
+            flush();
+        }
     }
 
     /** As {@link #endOfBurst}, while the loop has more sockets to read. All parts of a burst share one work budget. */
@@ -285,6 +301,9 @@ public final class SessionShard {
         if (report != null) {
             term.replica().submit(List.of(report));
         }
+        if (clientState.onTick()) {
+            flush();
+        }
     }
 
     /** Applies the settings that an operator can change. */
@@ -321,6 +340,7 @@ public final class SessionShard {
         watches.clear(); // Removing millions of watches one connection at a time would delay the next term.
         connections.forEach(outbox::closeAfterFlush);
         flush();
+        clientState.close();
     }
 
     private final class StreamListener implements StreamCursor.Listener {

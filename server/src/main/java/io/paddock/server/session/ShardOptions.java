@@ -2,6 +2,7 @@ package io.paddock.server.session;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
@@ -28,7 +29,8 @@ public record ShardOptions(
         Admission admission,
         RequestThrottleOptions throttle,
         FlowLimits flow,
-        ResponseLimits responses) {
+        ResponseLimits responses,
+        ClientStateOptions clientState) {
 
     int negotiate(int wantedMs) {
         return Math.min(Math.max(wantedMs, sessionTimeoutMsMin), sessionTimeoutMsMax);

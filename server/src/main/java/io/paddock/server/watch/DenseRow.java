@@ -29,6 +29,8 @@ final class DenseRow {
 
     private int size;
 
+    private int planeCount;
+
     DenseRow(int highestNumber) {
         words = highestNumber / Long.SIZE + 1;
     }
@@ -47,6 +49,10 @@ final class DenseRow {
 
     int size() {
         return size;
+    }
+
+    long heapBytes() {
+        return 56 + planeCount * (16 + 8L * words);
     }
 
     int get(int number) {
@@ -72,6 +78,7 @@ final class DenseRow {
             int kind = Integer.numberOfTrailingZeros(changed);
             if (planes[kind] == null) {
                 planes[kind] = new long[words];
+                planeCount++;
             }
             planes[kind][word] ^= 1L << number;
         }

@@ -48,9 +48,20 @@ final class Links {
     private int tableLimit;
     private int lastSalt;
 
+    private long formBytes;
+
     /** Length of an array that grows because its first {@code full} elements are taken: little waste, rare copies. */
     static int larger(int full) {
         return full + full / 8 + 16;
+    }
+
+    /** The heap of the rows that have several links. The heads are not included. */
+    long heapBytes() {
+        return formBytes + 8L * tables.length;
+    }
+
+    private static long bytesOf(Object form) {
+        return form instanceof DenseRow dense ? dense.heapBytes() : 20 + 4L * ((int[]) form).length;
     }
 
     boolean isEmpty(int row) {
@@ -205,7 +216,9 @@ final class Links {
             replace(row, spread(dense));
             putInMany(row, tableOf(row), link);
         } else {
+            formBytes -= dense.heapBytes();
             dense.put(numberOf(link), kindsOf(link));
+            formBytes += dense.heapBytes();
             if (dense.isThin()) {
                 replace(row, spread(dense));
             }
@@ -383,6 +396,7 @@ final class Links {
     }
 
     private void replace(int row, Object form) {
+        formBytes += bytesOf(form) - bytesOf(formOf(row));
         tables[tableNumber(row)] = form;
     }
 
@@ -392,11 +406,13 @@ final class Links {
             tables = Arrays.copyOf(tables, larger(number));
         }
         tables[number] = table;
+        formBytes += bytesOf(table);
         return number + 1 << KIND_BITS;
     }
 
     private void dropTable(int row) {
         int number = tableNumber(row);
+        formBytes -= bytesOf(tables[number]);
         tables[number] = null;
         if (freeTableCount == freeTables.length) {
             freeTables = Arrays.copyOf(freeTables, larger(freeTableCount));

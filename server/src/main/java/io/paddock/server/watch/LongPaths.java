@@ -9,6 +9,7 @@ final class LongPaths {
     private int[] free = new int[0];
     private int freeCount;
     private int limit;
+    private long heapBytes;
 
     /** One from which paths are only read, by any thread. */
     LongPaths frozen() {
@@ -25,6 +26,7 @@ final class LongPaths {
             free = Arrays.copyOf(free, paths.length);
         }
         paths[number] = utf8.clone();
+        heapBytes += heapBytesOf(utf8.length);
         return number;
     }
 
@@ -34,13 +36,17 @@ final class LongPaths {
     }
 
     void remove(int number) {
+        heapBytes -= heapBytesOf(paths[number].length);
         paths[number] = null;
         free[freeCount++] = number;
     }
 
-    long bytes() {
-        return Arrays.stream(paths)
-                .mapToLong(path -> path == null ? 0 : path.length)
-                .sum();
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** A region of the garbage collector holds only whole arrays, so a long array can waste as much as it uses. */
+    static long heapBytesOf(int pathBytes) {
+        return pathBytes > 32 << 10 ? 2L * pathBytes : pathBytes;
     }
 }

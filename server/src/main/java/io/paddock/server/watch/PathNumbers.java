@@ -135,6 +135,10 @@ final class PathNumbers {
         return former;
     }
 
+    int length(int number) {
+        return text.length(places[number]);
+    }
+
     Path path(int number) {
         return Path.ofUtf8(utf8(number));
     }

@@ -180,11 +180,7 @@ final class PathText {
 
     /** Bytes of all pages and long paths. */
     long capacityBytes() {
-        long sum = longPaths.bytes();
-        for (int page = 0; page < pageLimit; page++) {
-            sum += pages[page] == null ? 0 : pages[page].length;
-        }
-        return sum;
+        return longPaths.heapBytes() + (long) (pageLimit - freePageCount) * pageBytes;
     }
 
     private static byte[] copyAt(byte[] page, int position) {

@@ -34,6 +34,15 @@ public final class WatchTable<W> {
 
     private static final int SHRINKS_AT_PART = 32;
 
+    /**
+     * A path's slot in the index, its place, and its head in the links of each kind, all just after they have grown. The estimate uses this bound
+     * instead of the arrays' lengths, so that no single watch makes it jump.
+     */
+    private static final int PATH_BYTES = 36;
+
+    /** A pair in the hash tables of both directions. */
+    private static final int PAIR_BYTES = 12;
+
     private final long hashSeed;
     private PathNumbers paths;
     private Watchers<W> watchers;
@@ -187,6 +196,32 @@ public final class WatchTable<W> {
         return w < 0 ? 0 : byWatcher.size(w);
     }
 
+    /** An upper estimate of the table's heap. Takes constant time. */
+    public long heapBytes() {
+        return (long) PATH_BYTES * paths.limit()
+                + paths.textCapacityBytes()
+                + byWatcher.heapBytes()
+                + byPath.heapBytes();
+    }
+
+    /** The heap that the watches of this watcher would take if they shared nothing. */
+    public long heapBytesOf(W watcher) {
+        int w = watchers.find(watcher);
+        return w < 0 ? 0 : watchers.bytes(w);
+    }
+
+    /** The heap of one watch that shares nothing. */
+    public static long heapBytesOfWatch(int pathBytes) {
+        return PATH_BYTES + PAIR_BYTES + LongPaths.heapBytesOf(pathBytes);
+    }
+
+    /** Frees the memory of removed paths if they are the majority. The table does this by itself only when it is almost empty. */
+    public void trim() {
+        if (paths.size() < paths.limit() / 2) {
+            shrink();
+        }
+    }
+
     /** Some of these, so many at most: a copy. */
     public List<Path> pathsOf(W watcher, int max) {
         int w = watchers.find(watcher);
@@ -303,6 +338,10 @@ public final class WatchTable<W> {
 
     private void setOfWatcher(int p, int w, int before, int after) {
         byWatcher.put(w, p, after);
+        if (before == 0 || after == 0) {
+            long bytes = heapBytesOfWatch(paths.length(p));
+            watchers.addBytes(w, after == 0 ? -bytes : bytes);
+        }
         count(after, 1); // First: another thread must not find no recursive watch while one stays.
         count(before, -1);
         if (byWatcher.isEmpty(w)) {
@@ -318,9 +357,12 @@ public final class WatchTable<W> {
 
     /** Takes a small part of the time that it took to remove the others. */
     private void shrinkIfEmptied() {
-        if (paths.limit() < SHRINKS_FROM_PATHS || watchCount() >= paths.limit() / SHRINKS_AT_PART) {
-            return;
+        if (paths.limit() >= SHRINKS_FROM_PATHS && watchCount() < paths.limit() / SHRINKS_AT_PART) {
+            shrink();
         }
+    }
+
+    private void shrink() {
         int[] former = paths.renumber();
         Links formerByWatcher = byWatcher;
         byWatcher = new Links();

@@ -22,6 +22,10 @@ final class Watchers<W> {
     private final List<W> byNumber = new ArrayList<>();
     private long[] lastEvent = new long[16];
     private long event;
+
+    /** By number: the estimated heap of the watches, as if no other watcher shared their paths. */
+    private long[] bytes = new long[16];
+
     private int size;
 
     private int[] free = new int[16];
@@ -59,6 +63,7 @@ final class Watchers<W> {
     void release(int number) {
         closeGap(slotOf(byNumber.get(number)));
         byNumber.set(number, null);
+        bytes[number] = 0;
         size--;
         if (freeCount == free.length) {
             free = Arrays.copyOf(free, Links.larger(freeCount));
@@ -68,6 +73,14 @@ final class Watchers<W> {
 
     W watcher(int number) {
         return byNumber.get(number);
+    }
+
+    long bytes(int number) {
+        return bytes[number];
+    }
+
+    void addBytes(int number, long change) {
+        bytes[number] += change;
     }
 
     void beginEvent() {
@@ -91,6 +104,7 @@ final class Watchers<W> {
         byNumber.add(watcher);
         if (number == lastEvent.length) {
             lastEvent = Arrays.copyOf(lastEvent, Links.larger(number));
+            bytes = Arrays.copyOf(bytes, lastEvent.length);
         }
         return number;
     }

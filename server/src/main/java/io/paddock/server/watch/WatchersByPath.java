@@ -50,6 +50,10 @@ final class WatchersByPath {
         dataPaths += dataCount(path);
     }
 
+    long heapBytes() {
+        return data.heapBytes() + child.heapBytes() + persistent.heapBytes() + recursive.heapBytes();
+    }
+
     private int dataCount(int path) {
         return has(path, WatchKind.DATA_REGISTRY) ? 1 : 0;
     }

@@ -17,6 +17,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
@@ -29,6 +30,7 @@ import io.paddock.server.session.ShardSettings;
 import io.paddock.server.session.SilentMeter;
 import io.paddock.server.session.Term;
 import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
@@ -41,6 +43,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -50,6 +53,7 @@ final class ClientPortBench implements AfterEachCallback {
     static final int FRAME_BYTES_MAX = 4000;
     static final int SESSIONLESS_MS = 10_000;
     static final int UNTAKEN_BYTES_MAX = 200_000;
+    static final int INPUT_BYTES_MAX = 1 << 20;
 
     /** A channel that knows where its client is. */
     static final class ClientChannel extends EmbeddedChannel {
@@ -145,7 +149,13 @@ final class ClientPortBench implements AfterEachCallback {
             Beginning.at(0, 0));
     final List<Submission> submitted = new ArrayList<>();
     final OutboundLimit outbound = new OutboundLimit(UNTAKEN_BYTES_MAX, 2 * UNTAKEN_BYTES_MAX);
+    long clientStateBytesMax = ClientMemory.NO_LIMIT;
+    final ClientMemory memory = new ClientMemory(() -> clientStateBytesMax);
+    private final AtomicLong inputBytes = new AtomicLong();
+    private final ClientPortOptions options =
+            new ClientPortOptions(FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true, memory, INPUT_BYTES_MAX);
     final SessionShard shard = new ShardSettings()
+            .clientState(new ClientStateOptions(memory, ClientMemory.NO_LIMIT))
             .outbound(outbound)
             .shard(
                     new Term(tree, new Open(), submitted::addAll, replica.tail(), batch -> {}),
@@ -155,12 +165,23 @@ final class ClientPortBench implements AfterEachCallback {
                     new SilentMeter());
     final Words words = new Words();
     private final List<Throwable> failures = new ArrayList<>();
-    final ConnectionLimits limits = new ConnectionLimits(2, 3);
-    final LoopServices loop =
-            new LoopServices(new SilentMeter(), ImmediateEventExecutor.INSTANCE, limits, words, failures::add);
+    final ConnectionLimits limits;
+    final LoopServices loop;
     private final List<EmbeddedChannel> channels = new ArrayList<>();
 
     ClientPortBench() {
+        this(new ConnectionLimits(2, 3));
+    }
+
+    ClientPortBench(ConnectionLimits limits) {
+        this.limits = limits;
+        loop = new LoopServices(
+                new SilentMeter(),
+                ImmediateEventExecutor.INSTANCE,
+                limits,
+                new SocketMemory(options, inputBytes),
+                words,
+                failures::add);
         loop.use(shard);
     }
 
@@ -177,12 +198,7 @@ final class ClientPortBench implements AfterEachCallback {
             byte[] ip = InetAddress.getByName(address).getAddress();
             ClientChannel channel = new ClientChannel(new InetSocketAddress(InetAddress.getByAddress(ip), 4711));
             channel.pipeline()
-                    .addLast(new AdmissionHandler(
-                            loop,
-                            limits,
-                            new ClientPortOptions(FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true),
-                            new LoginDesk(ClientLogins.NONE),
-                            tls));
+                    .addLast(new AdmissionHandler(loop, limits, options, new LoginDesk(ClientLogins.NONE), tls));
             channel.register();
             channel.freezeTime();
             channel.runPendingTasks();
@@ -290,6 +306,7 @@ final class ClientPortBench implements AfterEachCallback {
         channels.forEach(EmbeddedChannel::finishAndReleaseAll);
         assertThat(failures).isEmpty();
         assertThat(limits.total()).isZero();
+        assertThat(inputBytes).hasValue(0);
         assertThat(outbound.backlogBytes()).isZero();
         assertThat(outbound.queuedBytes()).isZero();
         assertThat(shard.connections()).isEmpty();

@@ -9,6 +9,7 @@ import io.paddock.server.flow.SharedPool;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
@@ -38,6 +39,7 @@ public final class ShardSettings {
     private int frameBytesMax = Integer.MAX_VALUE;
     private int multiReadBytesMax = Integer.MAX_VALUE;
     private LimitListener listener = LimitListener.NOBODY;
+    private ClientStateOptions clientState = ClientStateOptions.unlimited();
 
     public ShardSettings timeoutMsMin(int value) {
         timeoutMsMin = value;
@@ -129,6 +131,11 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings clientState(ClientStateOptions value) {
+        clientState = value;
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -142,7 +149,8 @@ public final class ShardSettings {
                 admission,
                 throttle,
                 new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound),
-                new ResponseLimits(frameBytesMax, multiReadBytesMax, 4 << 20, spareDeferredBytes));
+                new ResponseLimits(frameBytesMax, multiReadBytesMax, 4 << 20, spareDeferredBytes),
+                clientState);
     }
 
     public SessionShard shard(

@@ -134,7 +134,7 @@ class PathNumbersTest {
         Path path = Path.of("/" + "long".repeat(250_000));
 
         int number = numbers.intern(path);
-        assertThat(numbers.textCapacityBytes()).isEqualTo(path.length());
+        assertThat(numbers.textCapacityBytes()).isEqualTo(LongPaths.heapBytesOf(path.length()));
         assertThat(numbers.path(number)).isEqualTo(path);
 
         numbers.release(number);

@@ -24,6 +24,7 @@ import io.paddock.server.session.Term;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
+import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
@@ -137,7 +138,8 @@ final class SimClientPort {
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),
-                new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes));
+                new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes),
+                ClientStateOptions.unlimited());
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {

@@ -139,6 +139,8 @@ public final class Keys {
     public static final Key MAX_TREE_BYTES = property(Form.LONG, "maxTreeBytes", "0");
     public static final Key MAX_EPHEMERALS = property(Form.LONG, "maxEphemeralsPerSession", "0");
     public static final Key MAX_CHILDREN = property(Form.LONG, "maxChildrenPerZnode", "0");
+    public static final Key MAX_CLIENT_STATE_BYTES = property(Form.LONG, "maxClientStateBytes", "0");
+    public static final Key MAX_WATCHES = property(Form.LONG, "maxWatchesPerSession", "0");
     public static final Key SPACE_LIMIT_ERROR = property(Form.TEXT, "spaceLimitError", "QuotaExceeded");
 
     public static final Key MAX_CNXNS = property(Form.INT, "maxCnxns", "0");

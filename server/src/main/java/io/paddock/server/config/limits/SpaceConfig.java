@@ -40,7 +40,7 @@ public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childr
         return ErrorCode.QUOTA_EXCEEDED;
     }
 
-    private static long limit(Settings settings, Key key) {
+    static long limit(Settings settings, Key key) {
         long value = settings.int64(key);
         if (value >= OFF) {
             return value;

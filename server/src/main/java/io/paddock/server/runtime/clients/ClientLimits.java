@@ -4,6 +4,8 @@ import io.paddock.server.clientport.ConnectionThrottle;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
+import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.MemoryBudget;
@@ -13,12 +15,14 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.session.Admission;
 import io.paddock.server.session.ShardOptions;
+import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.space.SpaceUsage;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +37,7 @@ final class ClientLimits {
     private final ConnectionThrottle connectionThrottle;
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
+    private final ClientMemory clientMemory;
 
     /** Written by one operator at a time, read by any thread. */
     private volatile Tuning tuning;
@@ -45,12 +50,32 @@ final class ClientLimits {
         this.config = config;
         this.memory = memory;
         this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
+        this.clientMemory = new ClientMemory(clientStateLimit());
         this.connectionThrottle = new ConnectionThrottle(
                 config.connectionThrottle(),
                 hasLocalSessions(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 new SplittableRandom()::nextDouble);
         use(new Tuning(config));
+    }
+
+    /** The default depends on the heap that the tree leaves free, which the budget cannot know if the tree has no limit. */
+    private LongSupplier clientStateLimit() {
+        long configured = config.limits().clients().stateBytes();
+        if (configured != SpaceConfig.FROM_HEAP) {
+            return () -> orNoLimit(configured);
+        } else if (config.limits().space().treeBytes() == SpaceConfig.OFF) {
+            return () -> ClientMemory.NO_LIMIT;
+        }
+        return () -> memory.clientStateBytes(space.get().treeBytes());
+    }
+
+    private static long orNoLimit(long configured) {
+        return configured == SpaceConfig.OFF ? ClientMemory.NO_LIMIT : configured;
+    }
+
+    ClientMemory clientMemory() {
+        return clientMemory;
     }
 
     private boolean hasLocalSessions() {
@@ -80,6 +105,10 @@ final class ClientLimits {
     void register(Metrics metrics) {
         metrics.gauge(Metric.CONNECTION_DROP_PROBABILITY, connectionThrottle::dropProbability);
         metrics.gauge(Metric.SERVER_DRAINED, () -> drained ? 1 : 0);
+        metrics.gauge(Metric.CLIENT_STATE_BYTES, clientMemory::usedBytes);
+        metrics.gauge(
+                Metric.CLIENT_STATE_LIMIT_BYTES,
+                () -> clientMemory.limitBytes() == ClientMemory.NO_LIMIT ? -1 : clientMemory.limitBytes());
     }
 
     /** Returns the source of the options for all shards of one term, which share its pools. The options follow what an operator tunes. */
@@ -110,7 +139,9 @@ final class ClientLimits {
                     resumes -> drained ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),
                     flow,
-                    responses);
+                    responses,
+                    new ClientStateOptions(
+                            clientMemory, orNoLimit(config.limits().clients().watchesPerSession())));
         };
     }
 

@@ -96,8 +96,9 @@ public final class ClientService {
         this.metrics = metrics;
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
-        this.options = CoreSettings.clientPort(config);
+
         this.limits = new ClientLimits(config, memory, replicaThread::space);
+        this.options = CoreSettings.clientPort(config).withMemory(limits.clientMemory(), memory.inputBytes());
         limits.register(metrics);
         this.access = access;
         this.clock = new ThreadClock(machine.clock());
@@ -143,7 +144,7 @@ public final class ClientService {
         served = replica;
         port.serve(meter -> {
             LimitReports reports = new LimitReports(
-                    ((LoopMeter) meter).counters(), config.limits().recordBytesMax());
+                    ((LoopMeter) meter).counters(), config.limits().recordBytesMax(), limits.clientMemory());
             return new SessionShard(
                     new Term(tree, passage, submissions, tail, ofTerm.ofNextLoop()),
                     new ShardServices(access.rules(), access.authenticator(), clock, meter, reports, hashSeed),
@@ -222,6 +223,11 @@ public final class ClientService {
     /** Any thread. */
     public ClientPort port() {
         return port;
+    }
+
+    /** The estimated heap of connections and watches. Any thread. */
+    public long clientStateBytes() {
+        return limits.clientMemory().usedBytes();
     }
 
     /** What is in force. Any thread. */

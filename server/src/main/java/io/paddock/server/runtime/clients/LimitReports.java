@@ -4,6 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.OccasionalWarning;
+import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
@@ -24,10 +25,15 @@ final class LimitReports implements LimitListener {
     private final OccasionalWarning longReplies = new OccasionalWarning(LOG);
     private final OccasionalWarning longData = new OccasionalWarning(LOG);
     private final OccasionalWarning cutOff = new OccasionalWarning(LOG);
+    private final OccasionalWarning watchRefusals = new OccasionalWarning(LOG);
+    private final OccasionalWarning memoryRefusals = new OccasionalWarning(LOG);
+    private final OccasionalWarning evictions = new OccasionalWarning(LOG);
+    private final ClientMemory memory;
     private final Counters counters;
     private final int frameBytesMax;
 
-    LimitReports(Counters counters, int frameBytesMax) {
+    LimitReports(Counters counters, int frameBytesMax, ClientMemory memory) {
+        this.memory = memory;
         this.counters = counters;
         this.frameBytesMax = frameBytesMax;
     }
@@ -63,6 +69,56 @@ final class LimitReports implements LimitListener {
     @Override
     public void writeRefusedForDisk() {
         counters.add(Metric.SPACE_REFUSALS, "disk", 1);
+    }
+
+    @Override
+    public void clientStateHigh() {
+        LOG.warn(
+                "Connections and watches use {} bytes, more than 80 % of their limit of {} bytes (maxClientStateBytes). Above 85 % the server refuses the clients that use the most. Look for a client that leaks watches or connections, or raise the heap.",
+                memory.usedBytes(), memory.limitBytes());
+    }
+
+    @Override
+    public void watchRefusedForMemory(Connection connection, long bytes) {
+        counters.increment(Metric.CLIENT_STATE_WATCHES_REFUSED);
+        watchRefusals.warn(() -> "Refused a watch of " + describe(connection)
+                + ", whose watches and identities take up to " + bytes + " bytes. " + memoryAdvice());
+    }
+
+    @Override
+    public void watchRefusedForCount(Connection connection, long watchesMax) {
+        counters.increment(Metric.CLIENT_STATE_WATCHES_REFUSED);
+        watchRefusals.warn(() -> "Refused a watch of " + describe(connection) + ": a session may watch " + watchesMax
+                + " paths (maxWatchesPerSession). Fix the client, or raise the limit.");
+    }
+
+    @Override
+    public void connectionRefusedForMemory(Connection connection) {
+        counters.increment(Metric.CONNECTION_REJECTED);
+        counters.increment(Metric.CLIENT_STATE_CONNECTIONS_REFUSED);
+        memoryRefusals.warn(
+                () -> "Refused a connection from " + ClientPort.remoteOf(connection) + ". " + memoryAdvice());
+    }
+
+    @Override
+    public void closedForMemory(Connection connection, long bytes) {
+        counters.increment(Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
+        evictions.warn(() -> "Closed the connection of " + describe(connection)
+                + ", whose watches and identities need up to " + bytes + " bytes. " + memoryAdvice());
+    }
+
+    @Override
+    public void socketClosedForMemory() {
+        counters.increment(Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
+    }
+
+    private static String describe(Connection connection) {
+        return "session 0x" + Long.toHexString(connection.sessionId()) + " at " + ClientPort.remoteOf(connection);
+    }
+
+    private String memoryAdvice() {
+        return "Connections and watches use " + memory.usedBytes() + " of " + memory.limitBytes()
+                + " bytes (maxClientStateBytes). Fix the client that leaks them, or raise the heap.";
     }
 
     @Override

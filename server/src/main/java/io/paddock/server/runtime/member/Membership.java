@@ -276,7 +276,7 @@ final class Membership implements RunMode, PeerWorld {
 
     private void afterStep() {
         port.flush();
-        self.history().allowWaiting(waitingRoom.bytesBeside(replica.tree()));
+        self.history().allowWaiting(waitingRoom.bytesBeside(replica.tree(), clients.clientStateBytes()));
         if (!replica.serves()) {
             roleLog.look(replica.role(), System.nanoTime());
         }

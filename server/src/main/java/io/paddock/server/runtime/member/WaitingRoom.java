@@ -4,7 +4,7 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.tree.Tree;
 
 /**
- * How much of the heap is there for transactions that wait for the disk: half of what trees and their captures leave (decision 0031).
+ * How much of the heap is there for transactions that wait for the disk: half of what trees, their captures and clients leave (decision 0031).
  *
  * <p>Owned by the replica thread.
  */
@@ -26,7 +26,7 @@ final class WaitingRoom {
         nextTreeBytes = 0;
     }
 
-    long bytesBeside(Tree tree) {
-        return memory.diskBacklogBytes(tree.heapBytes() + tree.capturedBytes() + nextTreeBytes);
+    long bytesBeside(Tree tree, long clientStateBytes) {
+        return memory.diskBacklogBytes(tree.heapBytes() + tree.capturedBytes() + nextTreeBytes + clientStateBytes);
     }
 }

@@ -7,6 +7,22 @@ import java.util.List;
 /** The transport of one client, as its shard uses it. Called by the event loop that owns both. */
 public interface ClientLink extends Transport {
 
+    /** The heap of a connection without TLS: its socket, its queues, its buffer for responses, and a few watches. */
+    int PLAIN_HEAP_BYTES = 4 << 10;
+
+    /** An estimate for the connection, without further watches and identities. */
+    default int heapBytes() {
+        return PLAIN_HEAP_BYTES;
+    }
+
+    /** The open connections from this client's address, including this one. */
+    default int connectionsOfAddress() {
+        return 1;
+    }
+
+    /** Makes {@link #close} behave as {@link #closeOutput}, because the client must receive the last response. */
+    default void lingerOnClose() {}
+
     /** Queues a copy of these bytes. */
     void send(byte[] bytes, int from, int length);
 

@@ -26,6 +26,22 @@ public interface LimitListener {
 
     default void largeRequestRefused() {}
 
+    /** Connections and watches have risen above 80 % of their memory. */
+    default void clientStateHigh() {}
+
+    /** @param bytes of the connection's watches and identities */
+    default void watchRefusedForMemory(Connection connection, long bytes) {}
+
+    default void watchRefusedForCount(Connection connection, long watchesMax) {}
+
+    default void connectionRefusedForMemory(Connection connection) {}
+
+    /** @param bytes of the connection's watches and identities */
+    default void closedForMemory(Connection connection, long bytes) {}
+
+    /** The transport has closed and logged a socket without a session, or one with an incomplete request. */
+    default void socketClosedForMemory() {}
+
     /** A write has failed without a transaction, because the ensemble's disks allow only deletes. */
     default void writeRefusedForDisk() {}
 

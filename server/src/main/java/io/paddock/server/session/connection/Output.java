@@ -35,6 +35,13 @@ public final class Output implements Consumer<Slice> {
         referencedBytes += bytes.length();
     }
 
+    /** Drops the references that were appended after the buffer had this size. */
+    public void dropReferencesAfter(int offset) {
+        while (references != null && !references.isEmpty() && references.get(references.size() - 1).offset > offset) {
+            referencedBytes -= references.remove(references.size() - 1).bytes.length();
+        }
+    }
+
     public long length() {
         return buffer.size() + referencedBytes;
     }

@@ -41,36 +41,62 @@ public final class WatchRequests {
     private final WatchTable<Connection> watches;
     private final RecentChanges recent;
     private final WorkBudget work;
+    private final ClientStateLimit limit;
+    private final ErrorCode refusal;
     private final Map<Connection, WithheldEvents> withheld = new HashMap<>();
 
     /** The setWatches requests that are known to have missed many events. The check is expensive, and repeats while a request waits. */
     private final Map<Connection, SetWatches> missedMany = new HashMap<>();
 
     public WatchRequests(
-            Tree tree, AclRules acls, WatchTable<Connection> watches, RecentChanges recent, WorkBudget work) {
+            Tree tree,
+            AclRules acls,
+            WatchTable<Connection> watches,
+            RecentChanges recent,
+            WorkBudget work,
+            ClientStateLimit limit,
+            ErrorCode refusal) {
         this.tree = tree;
         this.acls = acls;
         this.watches = watches;
         this.recent = recent;
         this.work = work;
+        this.limit = limit;
+        this.refusal = refusal;
     }
 
-    /** Sets the watch that a read of a znode asks for, if its result allows one. Needs no tree. */
-    public void watchAfter(Request read, ErrorCode err) {
+    /** Sets the watch that a read of a znode asks for, if its result allows one. Returns the result, or the error of a refused watch. Needs no tree. */
+    public ErrorCode watchAfter(Request read, ErrorCode err) {
         ClientRequest body = read.body();
         if (body instanceof Exists exists) {
             if (exists.watch() && (err == ErrorCode.OK || err == ErrorCode.NO_NODE)) {
-                watches.add(body.path(), read.connection(), WatchKind.DATA);
+                return tryAdd(read, WatchKind.DATA, err);
             }
         } else if (err == ErrorCode.OK) {
             if (body instanceof GetData get && get.watch()) {
-                watches.add(body.path(), read.connection(), WatchKind.DATA);
+                return tryAdd(read, WatchKind.DATA, err);
             } else if ((body instanceof GetChildren get && get.watch())
                     || (body instanceof GetChildren2 withStat && withStat.watch())
                     || (body instanceof GetChildrenPage page && page.watch())) {
-                watches.add(body.path(), read.connection(), WatchKind.CHILD);
+                return tryAdd(read, WatchKind.CHILD, err);
             }
         }
+        return err;
+    }
+
+    /** Clients register a watch only if its request succeeds, so both sides agree after a refusal. */
+    private ErrorCode tryAdd(Request request, WatchKind kind, ErrorCode result) {
+        Path path = request.body().path();
+        if (!limit.allowsWatch(request.connection(), path)) {
+            return refusal;
+        }
+        watches.add(path, request.connection(), kind);
+        return result;
+    }
+
+    /** Returns false if the server has no memory for these watches. The connection must then be closed. */
+    public boolean allowsRestore(Connection connection, SetWatches set) {
+        return limit.allowsRestore(connection, set);
     }
 
     /** Serves addWatch, checkWatches and removeWatches, and writes the body of the response. Needs no tree. */
@@ -78,9 +104,8 @@ public final class WatchRequests {
         ClientRequest body = request.body();
         if (body instanceof AddWatch add) {
             boolean recursive = add.mode() == AddWatchMode.PERSISTENT_RECURSIVE;
-            watches.add(add.path(), request.connection(), recursive ? WatchKind.RECURSIVE : WatchKind.PERSISTENT);
             out.int32(0);
-            return ErrorCode.OK;
+            return tryAdd(request, recursive ? WatchKind.RECURSIVE : WatchKind.PERSISTENT, ErrorCode.OK);
         } else if (body instanceof CheckWatches check) {
             return watches.holds(check.path(), request.connection(), check.type())
                     ? ErrorCode.OK
@@ -174,6 +199,7 @@ public final class WatchRequests {
         WithheldEvents events = withheld.get(authentication.connection());
         if (events != null && !events.tell(authentication.identities(), acls, NO_ZXID, out)) {
             withheld.remove(authentication.connection());
+            limit.charge(authentication.connection(), -events.heapBytes());
         }
     }
 
@@ -194,8 +220,10 @@ public final class WatchRequests {
         if (acls.allows(acl, Acl.READ, request.identities())) {
             Replies.event(out, type, path, NO_ZXID);
         } else {
-            withheld.computeIfAbsent(request.connection(), first -> new WithheldEvents())
-                    .add(type, path, acl);
+            WithheldEvents events = withheld.computeIfAbsent(request.connection(), first -> new WithheldEvents());
+            long before = events.heapBytes();
+            events.add(type, path, acl);
+            limit.charge(request.connection(), events.heapBytes() - before);
         }
     }
 }

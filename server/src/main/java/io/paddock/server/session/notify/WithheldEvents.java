@@ -40,6 +40,11 @@ final class WithheldEvents {
         }
     }
 
+    /** The heap of the kept events, at most. */
+    long heapBytes() {
+        return Math.min(bytes, BYTES_MAX) * 3 / 2;
+    }
+
     /** Writes those that these identities may read. False if none are kept any more. */
     boolean tell(List<AuthId> identities, AclRules acls, long zxid, WireOutput out) {
         List<Event> left = new ArrayList<>();

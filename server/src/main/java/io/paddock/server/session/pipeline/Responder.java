@@ -108,6 +108,10 @@ public final class Responder {
         WireOutput out = output.buffer();
         Request.Decision decision = request.decision();
         SetWatches set = decision == null && request.body() instanceof SetWatches body ? body : null;
+        if (set != null && !watches.allowsRestore(request.connection(), set)) {
+            refuseRestore(request, set, out);
+            return false;
+        }
         boolean replayedAll = set != null && watches.restore(request, set, out); // The events precede the response.
         long zxid = zxidOf(decision, found);
         boolean sasl = request.type() == OpCode.SASL; // Only a SASL response has both an error and a body.
@@ -124,6 +128,7 @@ public final class Responder {
             out.truncate(start);
             return false;
         } else if (err != ErrorCode.OK) {
+            output.dropReferencesAfter(start);
             Replies.fail(out, start, err.code());
         } else if (set != null && set.changesSince() >= 0) {
             out.int32(replayedAll ? 1 : 0);
@@ -139,6 +144,15 @@ public final class Responder {
             watches.onAuthenticated(request, out);
         }
         return true;
+    }
+
+    /**
+     * A client restores its watches in several requests, and takes the zxid of each response as the newest that it has seen. This response sets that
+     * zxid back. Otherwise the next server would not report the changes that the remaining watches have missed.
+     */
+    private static void refuseRestore(Request request, SetWatches set, WireOutput out) {
+        Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), ErrorCode.QUOTA_EXCEEDED.code()));
+        request.connection().link().lingerOnClose();
     }
 
     private long zxidOf(Request.Decision decision, DeferredRead.Result found) {
@@ -167,7 +181,7 @@ public final class Responder {
                 work.addSteps(nodes.takePagingSteps());
             }
             if (NodeReads.mayWatch(body, err, out.array(), out.size())) {
-                watches.watchAfter(request, err);
+                return watches.watchAfter(request, err);
             }
             return err;
         } else if (body instanceof WhoAmI) {
@@ -190,7 +204,7 @@ public final class Responder {
             output.buffer().raw(found.body());
         }
         if (NodeReads.mayWatch(read.body(), found.err(), found.body(), found.body().length)) {
-            watches.watchAfter(read, found.err());
+            return watches.watchAfter(read, found.err());
         }
         return found.err();
     }

@@ -41,14 +41,19 @@ class WaitingRoomTest {
     @Test
     void aFullHeapStillBearsABurst() {
         room.onTreeReceived(199 * MB);
-        assertMegabytes(48);
+        assertMegabytes(37.5);
+    }
+
+    @Test
+    void watchesAndConnectionsCountToo() {
+        assertThat((double) room.bytesBeside(tree, 40 * MB) / MB).isCloseTo(80, within(0.1));
     }
 
     private void writeTwoMegabytes() {
-        tree.setData(tree.find(Path.ROOT), new byte[2 * MB], 1, 1, 0);
+        tree.setData(tree.find(Path.ROOT), new byte[2 * MB - 1000], 1, 1, 0);
     }
 
     private void assertMegabytes(double expected) {
-        assertThat((double) room.bytesBeside(tree) / MB).isCloseTo(expected, within(0.1));
+        assertThat((double) room.bytesBeside(tree, 0) / MB).isCloseTo(expected, within(0.1));
     }
 }

@@ -1,0 +1,84 @@
+package io.paddock.server.clientport;
+
+import io.paddock.server.flow.ClientMemory;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Limits the memory of one event loop's sockets that no session accounts for: sockets without a session, and incomplete requests. At either limit the
+ * loop closes the socket that has waited longest. So a new client or a four-letter command always gets in. Owned by the event loop.
+ */
+final class SocketMemory {
+
+    /** A loop keeps this many sockets without a session even if the memory is full, so that each has time to send its first bytes. */
+    static final int SESSIONLESS_MIN = 64;
+
+    private final ClientMemory memory;
+    private final long inputBytesMax;
+    private final long ownInputBytesMin;
+    private final AtomicLong allInputBytes;
+
+    /** With their bytes. The oldest is first. */
+    private final Map<SocketLink, Integer> sessionless = new LinkedHashMap<>();
+
+    /** The sizes of the input buffers. The socket that has received nothing for the longest time is first. */
+    private final Map<SocketLink, Integer> inputs = new LinkedHashMap<>();
+
+    private long ownInputBytes;
+
+    /** @param allInputBytes shared by all loops */
+    SocketMemory(ClientPortOptions options, AtomicLong allInputBytes) {
+        this.memory = options.memory();
+        this.inputBytesMax = options.inputBytesMax();
+        this.ownInputBytesMin = inputBytesMax / 2 / options.ioThreads();
+        this.allInputBytes = allInputBytes;
+    }
+
+    void addSessionless(SocketLink link) {
+        int bytes = link.heapBytes();
+        sessionless.put(link, bytes);
+        memory.addSessionless(bytes);
+        while (sessionless.size() > SESSIONLESS_MIN && memory.usedBytes() > memory.limitBytes()) {
+            SocketLink oldest = sessionless.keySet().iterator().next();
+            removeSessionless(oldest);
+            oldest.closeForMemory(
+                    "it has not asked for a session, and connections and watches have reached their limit of "
+                            + memory.limitBytes() + " bytes (maxClientStateBytes)");
+        }
+    }
+
+    /** The socket has asked for a session, or is closed. */
+    void removeSessionless(SocketLink link) {
+        Integer bytes = sessionless.remove(link);
+        if (bytes != null) {
+            memory.addSessionless(-bytes);
+        }
+    }
+
+    /** The socket keeps a buffer of this size until more bytes arrive. This never closes that socket itself. */
+    void keepInput(SocketLink link, int bytes) {
+        releaseInput(link);
+        inputs.put(link, bytes);
+        addInput(bytes);
+        // A loop with little input leaves the closing to the loops that have more.
+        while (allInputBytes.get() > inputBytesMax && ownInputBytes > ownInputBytesMin && inputs.size() > 1) {
+            SocketLink stalled = inputs.keySet().iterator().next();
+            releaseInput(stalled);
+            stalled.closeForMemory("it has sent only part of a request, and all incomplete requests together exceed "
+                    + inputBytesMax + " bytes; send fewer large requests at a time, or give the server more memory");
+        }
+    }
+
+    void releaseInput(SocketLink link) {
+        Integer bytes = inputs.isEmpty() ? null : inputs.remove(link);
+        if (bytes != null) {
+            addInput(-bytes);
+        }
+    }
+
+    private void addInput(long bytes) {
+        ownInputBytes += bytes;
+        allInputBytes.addAndGet(bytes);
+    }
+}

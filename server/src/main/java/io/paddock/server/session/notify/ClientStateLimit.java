@@ -1,0 +1,347 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.common.AuthId;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.WatchType;
+import io.paddock.server.flow.ClientMemory;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.LimitListener;
+import io.paddock.server.session.connection.ShardClock;
+import io.paddock.server.watch.WatchTable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the connections of one shard and their <em>state</em> (watches, identities and withheld events) within the server's {@link ClientMemory}. The
+ * clients that use the most are stopped first. A connection is <em>large</em> if it has at least half the state of the server's largest connection.
+ *
+ * <ol>
+ *   <li>Above 85 % of the limit, large connections get no further state. The rest is a reserve for the other clients.
+ *   <li>Above 90 %, large connections are closed, which refills the reserve.
+ *   <li>Above 95 %, only connections with a few watches get further state. Their watches are never refused.
+ * </ol>
+ *
+ * <p>If the connections themselves take most of the memory, closing the large ones would punish the wrong clients. Then new connections are refused
+ * instead: above 85 % from addresses that have many, and above 95 % from all. Above 100 % the newest are closed.
+ *
+ * <p>Owned by the event loop.
+ */
+public final class ClientStateLimit {
+
+    /** Below this, no connection is compared with another. */
+    private static final int RELAXED_PERCENT = 75;
+
+    private static final int REFUSE_LARGE_PERCENT = 85;
+    private static final int CLOSE_LARGE_PERCENT = 90;
+    private static final int REFUSE_ALL_PERCENT = 95;
+
+    /** About ten watches. The estimate of a connection has space for them. */
+    private static final int SMALL_STATE_BYTES = 1 << 10;
+
+    private static final int FEW_CONNECTIONS = 8;
+
+    /** An identity's record, its strings, and its entries in the connection's list. */
+    private static final int IDENTITY_BYTES = 200;
+
+    /** Far below the limit, the shard adds this much before it looks at the other loops again. */
+    private static final int UNCHECKED_BYTES = 16 << 10;
+
+    /** A comparison visits every connection. */
+    private static final long COMPARISON_INTERVAL_MS = 50;
+
+    private static final class Account {
+        long connectionBytes;
+
+        /** The state that is not in the watch table. */
+        long otherBytes;
+
+        int identities;
+        boolean restoredWatches;
+    }
+
+    private final ClientMemory memory;
+    private final ClientMemory.Part part;
+    private final long watchesPerSession;
+    private final WatchTable<Connection> watches;
+    private final Departures departures;
+    private final ShardClock clock;
+    private final LimitListener listener;
+    private final Consumer<Connection> close;
+
+    /** The oldest connection is first. */
+    private final Map<Connection, Account> accounts = new LinkedHashMap<>();
+
+    private long connectionBytes;
+    private long otherBytes;
+    private long uncheckedBytesLeft;
+    private long nextComparisonMs = Long.MIN_VALUE;
+
+    /** @param close disconnects at once, and closes the transport after the next flush */
+    public ClientStateLimit(
+            ClientStateOptions options,
+            WatchTable<Connection> watches,
+            Departures departures,
+            ShardClock clock,
+            LimitListener listener,
+            Consumer<Connection> close) {
+        this.memory = options.memory();
+        this.part = memory.newPart();
+        this.watchesPerSession = options.watchesPerSession();
+        this.watches = watches;
+        this.departures = departures;
+        this.clock = clock;
+        this.listener = listener;
+        this.close = close;
+    }
+
+    // Connections.
+
+    /** A client asks for a session. Returns false if its connection must be closed. */
+    public boolean tryAdmit(Connection connection) {
+        long bytes = connection.link().heapBytes();
+        if (memory.exceeds(REFUSE_LARGE_PERCENT, bytes)
+                && memory.isMostlyConnections()
+                && (memory.exceeds(REFUSE_ALL_PERCENT, bytes)
+                        || connection.link().connectionsOfAddress() > FEW_CONNECTIONS)) {
+            listener.connectionRefusedForMemory(connection);
+            return false;
+        }
+        Account account = new Account();
+        account.connectionBytes = bytes;
+        account.identities = connection.identities().size();
+        accounts.put(connection, account);
+        connectionBytes += bytes;
+        report();
+        return true;
+    }
+
+    /** Charges the identities that the connection has gained. Returns false if the connection must be closed. */
+    public boolean tryKeepIdentities(Connection connection) {
+        Account account = accounts.get(connection);
+        List<AuthId> identities = connection.identities();
+        long bytes = 0;
+        for (; account.identities < identities.size(); account.identities++) {
+            bytes += IDENTITY_BYTES
+                    + 2L * identities.get(account.identities).id().length();
+        }
+        boolean fits = bytes == 0 || fits(connection, bytes, REFUSE_LARGE_PERCENT);
+        charge(connection, bytes);
+        if (!fits) {
+            listener.closedForMemory(connection, stateOf(connection));
+        }
+        return fits;
+    }
+
+    /** Adds state that is not in the watch table, or takes it back. */
+    void charge(Connection connection, long bytes) {
+        accounts.get(connection).otherBytes += bytes;
+        otherBytes += bytes;
+    }
+
+    public void onDisconnected(Connection connection) {
+        Account account = accounts.remove(connection);
+        if (account != null) {
+            connectionBytes -= account.connectionBytes;
+            otherBytes -= account.otherBytes;
+            report();
+        }
+    }
+
+    /** The term has ended, and all connections are closed. */
+    public void close() {
+        part.close();
+    }
+
+    // Watches.
+
+    /** Returns false if the request that asks for this watch must fail. */
+    boolean allowsWatch(Connection connection, Path path) {
+        if (watchesPerSession != ClientMemory.NO_LIMIT
+                && watches.pathCountOf(connection) >= watchesPerSession
+                && !watches.holds(path, connection, WatchType.ANY)) {
+            listener.watchRefusedForCount(connection, watchesPerSession);
+            return false;
+        }
+        long bytes = WatchTable.heapBytesOfWatch(path.length());
+        if (fitsUnchecked(bytes)
+                || watches.holds(path, connection, WatchType.ANY)
+                || fits(connection, bytes, REFUSE_LARGE_PERCENT)) {
+            return true;
+        }
+        listener.watchRefusedForMemory(connection, stateOf(connection));
+        return false;
+    }
+
+    /**
+     * Returns false if the connection must be closed: clients ignore an error of this request. A large connection may restore more than it could
+     * set, so that a client that has reached the limit can still change servers.
+     */
+    boolean allowsRestore(Connection connection, SetWatches set) {
+        Account account = accounts.get(connection);
+        long evictedBytes = account.restoredWatches ? 0 : memory.evictedBytes(connection.sessionId(), clock.nowMs());
+        if (evictedBytes > 0 && memory.exceeds(CLOSE_LARGE_PERCENT, evictedBytes)) {
+            // The client reconnects about once a second. Each attempt would otherwise fill the table and empty it
+            // again.
+            listener.closedForMemory(connection, evictedBytes);
+            return false;
+        }
+        account.restoredWatches = true;
+        long bytes = Stream.of(set.data(), set.exist(), set.child(), set.persistent(), set.recursive())
+                .flatMap(List::stream)
+                .mapToLong(path -> WatchTable.heapBytesOfWatch(path.length()))
+                .sum();
+        if (fitsUnchecked(bytes) || fits(connection, bytes, CLOSE_LARGE_PERCENT)) {
+            return true;
+        }
+        onEvicted(connection, bytes);
+        return false;
+    }
+
+    private boolean fitsUnchecked(long bytes) {
+        if (bytes > uncheckedBytesLeft) {
+            report();
+            uncheckedBytesLeft = memory.exceeds(RELAXED_PERCENT, UNCHECKED_BYTES) ? 0 : UNCHECKED_BYTES;
+        }
+        boolean fits = bytes <= uncheckedBytesLeft;
+        uncheckedBytesLeft -= fits ? bytes : 0;
+        return fits;
+    }
+
+    private boolean fits(Connection connection, long bytes, int percentIfLarge) {
+        report();
+        long state = stateOf(connection) + bytes;
+        if (state <= SMALL_STATE_BYTES) {
+            return true;
+        } else if (memory.exceeds(percentIfLarge, bytes) && isLarge(state)) {
+            return false;
+        } else if (memory.exceeds(REFUSE_ALL_PERCENT, bytes)) {
+            memory.requestEviction();
+            return false;
+        }
+        if (state > part.largest()) {
+            part.setLargest(state);
+        }
+        return true;
+    }
+
+    // Closing connections.
+
+    /** Reports the shard's use, and closes connections if the server's use is too high. Returns true if the caller must flush. */
+    public boolean enforce() {
+        report();
+        if (!memory.exceeds(RELAXED_PERCENT, 0) || clock.nowMs() < nextComparisonMs) {
+            return false;
+        }
+        return compareAndClose();
+    }
+
+    /** As {@link #enforce}. Call periodically. */
+    public boolean onTick() {
+        report();
+        if (memory.takeWarning()) {
+            listener.clientStateHigh();
+        }
+        if (memory.exceeds(RELAXED_PERCENT, 0)) {
+            return compareAndClose();
+        }
+        findLargest();
+        memory.takeEvictionRequest();
+        return false;
+    }
+
+    private boolean compareAndClose() {
+        if (memory.takeWarning()) {
+            listener.clientStateHigh();
+        }
+        int before = accounts.size();
+        if (memory.exceeds(REFUSE_LARGE_PERCENT, 0)) {
+            freeRemovedWatches();
+        }
+        findLargest();
+        if (!memory.isMostlyConnections()) {
+            boolean requested = part.largest() >= memory.largest() && memory.takeEvictionRequest();
+            if (requested || memory.exceeds(CLOSE_LARGE_PERCENT, 0)) {
+                closeLargest();
+            }
+        } else if (memory.exceeds(100, 0)) {
+            closeNewest();
+        }
+        nextComparisonMs = clock.nowMs() + COMPARISON_INTERVAL_MS;
+        return accounts.size() < before;
+    }
+
+    private void closeLargest() {
+        List<Connection> bySize = new ArrayList<>(accounts.keySet());
+        bySize.sort(Comparator.comparingLong(this::stateOf).reversed());
+        for (Connection connection : bySize) {
+            part.setLargest(stateOf(connection));
+            if (part.largest() <= SMALL_STATE_BYTES || !isLarge(part.largest())) {
+                break;
+            }
+            evict(connection);
+            memory.takeEvictionRequest();
+            if (!memory.exceeds(REFUSE_LARGE_PERCENT, 0) || memory.isMostlyConnections()) {
+                break;
+            }
+        }
+        findLargest();
+    }
+
+    /** The older connections were there before the flood. Each loop closes at most 1/8 of its own at a time, so that all loops take part. */
+    private void closeNewest() {
+        List<Connection> byAge = new ArrayList<>(accounts.keySet());
+        Collections.reverse(byAge);
+        for (int i = 0; i < byAge.size() / 8 && memory.exceeds(CLOSE_LARGE_PERCENT, 0); i++) {
+            evict(byAge.get(i));
+        }
+    }
+
+    private void evict(Connection connection) {
+        onEvicted(connection, 0);
+        close.accept(connection);
+        freeRemovedWatches();
+    }
+
+    private void onEvicted(Connection connection, long refusedBytes) {
+        long state = stateOf(connection) + refusedBytes;
+        if (state > SMALL_STATE_BYTES && isLarge(state)) {
+            // Paths share their beginnings, so the whole table may be smaller than the estimate for one connection.
+            long bytes = Math.min(watches.heapBytesOf(connection), watches.heapBytes()) + refusedBytes;
+            memory.onEvicted(connection.sessionId(), bytes, clock.nowMs());
+        }
+        listener.closedForMemory(connection, state);
+    }
+
+    private void freeRemovedWatches() {
+        departures.removeAll();
+        watches.trim();
+        report();
+    }
+
+    private void findLargest() {
+        long largest = 0;
+        for (Map.Entry<Connection, Account> each : accounts.entrySet()) {
+            largest = Math.max(largest, watches.heapBytesOf(each.getKey()) + each.getValue().otherBytes);
+        }
+        part.setLargest(largest);
+    }
+
+    private boolean isLarge(long state) {
+        return 2 * state >= memory.largest();
+    }
+
+    private long stateOf(Connection connection) {
+        return watches.heapBytesOf(connection) + accounts.get(connection).otherBytes;
+    }
+
+    private void report() {
+        part.report(connectionBytes, watches.heapBytes() + otherBytes);
+    }
+}

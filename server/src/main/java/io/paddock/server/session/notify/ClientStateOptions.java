@@ -1,0 +1,15 @@
+package io.paddock.server.session.notify;
+
+import io.paddock.server.flow.ClientMemory;
+
+/**
+ * The limits on connections and watches.
+ *
+ * @param watchesPerSession the paths that one session may watch; {@link ClientMemory#NO_LIMIT} for any number
+ */
+public record ClientStateOptions(ClientMemory memory, long watchesPerSession) {
+
+    public static ClientStateOptions unlimited() {
+        return new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
+    }
+}
