@@ -35,8 +35,8 @@ public final class SpaceLog {
     private final SpaceMessages messages;
     private final Map<SpaceRefusal.Limit, Repetition> refusals = new EnumMap<>(SpaceRefusal.Limit.class);
 
-    /** The last tick at which this server did not serve. */
-    private long notServingNanos;
+    /** The last tick at which this server did not serve, or knew its leader's limit. A whole leader change can fall between two ticks. */
+    private long unannouncedSinceNanos;
 
     /** The usage in the last warning; null if there was none, or if it has cleared. */
     private SpaceUsage warned;
@@ -51,7 +51,7 @@ public final class SpaceLog {
         this.usage = usage;
         this.subtrees = subtrees;
         this.messages = new SpaceMessages(error);
-        this.notServingNanos = nowNanos;
+        this.unannouncedSinceNanos = nowNanos;
     }
 
     /**
@@ -73,12 +73,11 @@ public final class SpaceLog {
     }
 
     void onTick(boolean serves, long nowNanos) {
-        if (!serves) {
-            notServingNanos = nowNanos;
-            return;
-        }
         SpaceUsage now = usage.get();
-        if (now.enforced() == null && nowNanos - notServingNanos < ANNOUNCEMENT_NANOS) {
+        if (!serves || now.enforced() != null) {
+            unannouncedSinceNanos = nowNanos;
+        }
+        if (!serves || (now.enforced() == null && nowNanos - unannouncedSinceNanos < ANNOUNCEMENT_NANOS)) {
             return;
         }
         double share = (double) now.treeBytes() / now.treeLimitBytes();

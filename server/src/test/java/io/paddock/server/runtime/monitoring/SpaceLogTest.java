@@ -80,6 +80,14 @@ class SpaceLogTest {
     }
 
     @Test
+    void aLeaderChangeBetweenTwoTicksIsNotTakenForALeaderWithoutALimit() {
+        tick(10, 90, OWN);
+        tick(11, 90, null);
+        tick(12, 90, OWN);
+        assertThat(log.lines()).hasSize(1);
+    }
+
+    @Test
     void aNewLeaderWithoutALimitIsReported() {
         tick(10, 90, OWN);
         space.onTick(false, SECONDS.toNanos(11));
