@@ -9,8 +9,14 @@ import java.util.List;
  * before UPTODATE says that the leader is established, for a directory with data in it looks like one that may vote.
  * Afterwards the peer looks for the leader again, with its vote; what came behind the snapshot stays outstanding until that
  * leader has confirmed it once more.
+ *
+ * <p>The transactions that this server may have acknowledged before its loss come before NEWLEADER, and it keeps them all. It keeps later
+ * transactions until they reach a heap limit, and gets the rest when it reconnects (hazard H47).
  */
 public final class Restoring implements EnsembleRole {
+
+    /** The limit is this part of the heap for waiting transactions. The received tree and the DIFF of the next connection need the rest. */
+    private static final int PARTS_OF_WAITING_HEAP = 4;
 
     private final Self self;
     private final History history;
@@ -19,6 +25,12 @@ public final class Restoring implements EnsembleRole {
     private final long epoch;
     private long snapshotEnd = -1;
     private final List<Proposal> received = new ArrayList<>();
+    private long receivedBytes;
+    private boolean hasInitialHistory;
+
+    /** A transaction was dropped, so no later one can be kept. */
+    private boolean full;
+
     private boolean writing;
     private long lastHeardMs;
 
@@ -60,7 +72,10 @@ public final class Restoring implements EnsembleRole {
                     receive(Proposal.received(Activation.inform(packet)));
                 }
             }
-            case NEW_LEADER -> effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
+            case NEW_LEADER -> {
+                hasInitialHistory = true;
+                effects.send(link, QuorumPacket.of(PacketType.ACK, Zxid.of(epoch, 0)));
+            }
             case UP_TO_DATE -> write(effects);
             default -> {} // COMMIT among them: an observer is only sent what is committed.
         }
@@ -69,6 +84,10 @@ public final class Restoring implements EnsembleRole {
 
     /** A hole ends the link now: later, when the snapshot is being written, there is no way back. */
     private void receive(Proposal proposal) {
+        full |= hasInitialHistory && receivedBytes > history.lag().roomBytes() / PARTS_OF_WAITING_HEAP;
+        if (full) {
+            return;
+        }
         long last = received.isEmpty()
                 ? snapshotEnd
                 : received.get(received.size() - 1).zxid();
@@ -77,6 +96,7 @@ public final class Restoring implements EnsembleRole {
                     "transaction " + Zxid.toHex(proposal.zxid()) + " came after " + Zxid.toHex(last));
         }
         received.add(proposal);
+        receivedBytes += TxnFootprint.outstanding(proposal.payload());
     }
 
     private void write(EnsembleEffects effects) {

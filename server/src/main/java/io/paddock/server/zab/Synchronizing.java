@@ -140,6 +140,10 @@ public final class Synchronizing implements EnsembleRole {
             case PING -> onPing(packet.zxid(), effects);
             default -> {}
         }
+        if (held == null && isOverrun()) { // One step can bring megabytes of small transactions.
+            effects.unlink(link, NO_ROOM);
+            progress = Progress.OVERRUN;
+        }
         return this;
     }
 
@@ -299,6 +303,9 @@ public final class Synchronizing implements EnsembleRole {
         ArrayDeque<QuorumPacket> waiting = held;
         held = null;
         for (QuorumPacket packet : waiting) {
+            if (progress == Progress.OVERRUN) {
+                break;
+            }
             onPacket(packet, nowMs, effects); // UPTODATE is not among them: NEWLEADER has not been acknowledged.
         }
         return this;

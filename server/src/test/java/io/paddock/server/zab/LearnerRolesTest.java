@@ -145,6 +145,41 @@ class LearnerRolesTest {
     }
 
     @Test
+    void aServerWithoutDataKeepsOnlyTheLaterTransactionsThatFitIntoItsHeap() {
+        history = new History(0, 0, -1, new RecentTxns(500, 0, Zab.txns()));
+        history.allowWaiting(1);
+        role = new Restoring(Zab.self(1, 3, history), Master.leading(3), LINK, 2, 0);
+        receive(PacketType.SNAP, "2.5");
+        inform("2.6");
+        inform("2.7");
+        receive(PacketType.NEW_LEADER, "2.0");
+        inform("2.8");
+        history.allowWaiting(1 << 20);
+        inform("2.9");
+        receive(PacketType.UP_TO_DATE, "-1");
+        assertThat(history.end())
+                .as("all before NEWLEADER, and nothing after a dropped transaction")
+                .isEqualTo(z("2.7"));
+    }
+
+    @Test
+    void aLearnerStopsAtItsHeapLimitBetweenTwoTicks() {
+        history.allowWaiting(1);
+        synchronize();
+        receive(PacketType.DIFF, "1.3");
+        receive(PacketType.NEW_LEADER, "2.0");
+        world.take();
+        receive(proposal(z("2.1")));
+        receive(PacketType.COMMIT, "2.1");
+        receive(proposal(z("2.2")));
+        assertThat(world.take()).containsExactly("append 2.1", "unlink 5");
+    }
+
+    private void inform(String zxid) {
+        receive(QuorumPacket.of(PacketType.INFORM, z(zxid), Zab.txn(z(zxid)).payload()));
+    }
+
+    @Test
     void aLinkThatEndsBeforeTheLeaderSpeaksIsDialledAgainAndNotForEver() {
         discover();
         int dials = 1;

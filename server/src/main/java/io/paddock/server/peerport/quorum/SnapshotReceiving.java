@@ -34,10 +34,13 @@ final class SnapshotReceiving {
         void wantMore();
     }
 
-    /** So much may wait for the helper; then nothing is read of the connection, until it is down to the other. */
-    private static final long WAITING_BYTES_MAX = 4 << 20;
+    /**
+     * Reading pauses when this much waits for the helper. The packets that wait at the end of the snapshot reach the replica at once, and take
+     * several times their size there.
+     */
+    private static final long WAITING_BYTES_MAX = 1 << 20;
 
-    private static final long WAITING_BYTES_RESUME = 1 << 20;
+    private static final long WAITING_BYTES_RESUME = 512 << 10;
 
     private static final ByteBuf END = Unpooled.unreleasableBuffer(Unpooled.buffer(0, 0));
 
