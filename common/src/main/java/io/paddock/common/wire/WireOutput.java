@@ -125,7 +125,8 @@ public final class WireOutput {
         return this;
     }
 
-    private void reserve(int count) {
+    /** Grows the array now, unless this many more bytes fit. */
+    public void reserve(int count) {
         if (bytes.length - size < count) {
             int wanted = Math.addExact(size, count);
             long roomy = Math.max(2L * bytes.length, (long) wanted + TRAILER_BYTES);

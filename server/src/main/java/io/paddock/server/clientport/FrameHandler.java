@@ -10,6 +10,7 @@ import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.tls.FirstByte;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,11 +22,21 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     /** A TLS handshake begins with its record type and the major version 3. No frame is that long. */
     private static final int TLS_PREFIX = (FirstByte.HANDSHAKE << Byte.SIZE) | 3;
 
+    /** A longer frame needs memory that all connections share. It asks when the first part is here, so a bare length reserves nothing. */
+    private static final int LONG_FRAME_BYTES = 64 << 10;
+
+    private static final int FIRST_PART_BYTES = 2 << 10;
+
+    /** Netty reads all of a socket that the client has closed. A connection that waits for memory is closed when this much more has arrived. */
+    private static final int UNWANTED_BYTES_MAX = 128 << 10;
+
     private final LoopServices loop;
     private final SocketLink link;
     private final int frameBytesMax;
     private final boolean plaintextPort;
+    private final Runnable onMemory = this::resumeOnMemory;
     private ChannelHandlerContext context;
+    private int unwantedBytes;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
     FrameHandler(LoopServices loop, SocketLink link, int frameBytesMax, boolean plaintextPort) {
@@ -60,9 +71,14 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         loop.meter().bytesReceived(incoming.readableBytes());
         if (link.credit() != null) {
             link.credit().onBytesRead(incoming.readableBytes());
+            unwantedBytes = link.credit().waitsForMemory() ? unwantedBytes + incoming.readableBytes() : 0;
         }
         buffered = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), buffered, incoming);
         deliverFrames();
+        if (unwantedBytes > UNWANTED_BYTES_MAX && link.credit().waitsForMemory()) {
+            link.reject("the client has disconnected while its requests were waiting for memory");
+            releaseBuffer();
+        }
         updateReading();
     }
 
@@ -79,11 +95,12 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             int length = buffered.getInt(buffered.readerIndex());
             if (!link.tryJoinShard()) {
                 link.refuseNotServing();
-            } else if (link.credit().tryTakeFrame(length)) {
+            } else if (link.credit().tryTakeFrame(length) && link.credit().tryReserveHeap(length, onMemory)) {
                 byte[] frame = loop.scratch(length);
                 buffered.skipBytes(Integer.BYTES).readBytes(frame, 0, length);
                 loop.tookFrame();
                 link.deliver(frame, length);
+                link.credit().onFrameDelivered();
             } else {
                 break;
             }
@@ -104,11 +121,24 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             link.reject(
                     "invalid packet length " + length + "; expected 0 to " + frameBytesMax + " bytes (jute.maxbuffer)");
         } else if (buffered.readableBytes() - Integer.BYTES < length) {
-            LongFrames.makeRoom(buffered, (long) Integer.BYTES + length);
+            if (length > LONG_FRAME_BYTES && buffered.readableBytes() >= FIRST_PART_BYTES) {
+                prepareLongFrame(length);
+            }
         } else {
             return true;
         }
         return false;
+    }
+
+    private void prepareLongFrame(int length) {
+        if (!link.tryJoinShard()) {
+            link.refuseNotServing();
+            return;
+        }
+        link.credit().reserveBuffer(length, onMemory);
+        if (!link.credit().waitsForMemory()) {
+            LongFrames.makeRoom(buffered, (long) Integer.BYTES + length);
+        }
     }
 
     private void keepRest() {
@@ -149,10 +179,23 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
 
     private void resumeReading() {
         if (link.credit().tryResumeReading()) {
-            deliverFrames();
-            updateReading();
-            channelReadComplete(context);
+            offerWaitingFrames();
         }
+    }
+
+    /** Any thread may call this. */
+    private void resumeOnMemory() {
+        try {
+            context.executor().execute(() -> loop.run(this::offerWaitingFrames));
+        } catch (RejectedExecutionException stopped) {
+            // The event loop has ended, and has closed this connection.
+        }
+    }
+
+    private void offerWaitingFrames() {
+        deliverFrames();
+        updateReading();
+        channelReadComplete(context);
     }
 
     @Override

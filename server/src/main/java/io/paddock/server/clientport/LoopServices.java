@@ -10,9 +10,6 @@ import java.util.function.Consumer;
 /** What the connections of one event loop share. It tells the loop's shard when a burst ends and when a deadline has passed. Owned by that loop. */
 final class LoopServices {
 
-    /** The longest frame that is allowed by default. */
-    private static final int SCRATCH_BYTES_KEPT = 1 << 20;
-
     /**
      * After this many frames the shard works before the burst ends, so that the replica gets writes while the loop reads on. An overloaded shard does
      * not: each part would take its full time, and the last socket would wait for all parts.
@@ -99,11 +96,12 @@ final class LoopServices {
 
     /** Returns an array of at least this length, valid until the next call. */
     byte[] scratch(int length) {
-        if (length > SCRATCH_BYTES_KEPT) {
-            return new byte[length];
-        }
         if (scratch.length < length) {
-            scratch = new byte[Math.max(length, Math.min(2 * scratch.length, SCRATCH_BYTES_KEPT))];
+            int bytesKept = shard == null ? 0 : shard.flow().memory().loopBufferBytes() / 2;
+            if (length > bytesKept) {
+                return new byte[length];
+            }
+            scratch = new byte[Math.max(length, Math.min(2 * scratch.length, bytesKept))];
         }
         return scratch;
     }

@@ -7,6 +7,7 @@ package io.paddock.server.flow;
  * <ul>
  *   <li><em>Paused:</em> not read, because too many requests are outstanding.
  *   <li><em>Suspended:</em> not read, because the session is opening, authenticating or closing.
+ *   <li><em>Waiting for memory:</em> not read, because the requests of all connections use too much memory.
  *   <li><em>Blocked:</em> its reads wait for its client or for outbound memory. A blocked connection is still read until it is paused.
  * </ul>
  *
@@ -27,6 +28,7 @@ public final class Credit {
     private final Transport transport;
     private final ReadQuota quota;
     private final OutboundAccount outbound;
+    private final RequestAccount memory;
 
     private int outstanding;
     private int weight;
@@ -50,6 +52,7 @@ public final class Credit {
         this.transport = transport;
         this.outbound = outbound;
         this.quota = new ReadQuota(flow, transport);
+        this.memory = new RequestAccount(flow);
     }
 
     // Reading. The transport calls these methods.
@@ -57,7 +60,10 @@ public final class Credit {
     /** Returns whether the transport should read from the socket, given the bytes that it has read and not delivered. */
     public boolean wantsBytes(int bufferedBytes) {
         boolean farAhead = quota.hasWaitingFrames() && bufferedBytes >= flow.readBytes();
-        return framesWanted && !farAhead && (bytesReadWhileFull < READ_WHILE_FULL_BYTES || transport.isWritable());
+        return framesWanted
+                && !farAhead
+                && !memory.isWaiting()
+                && (bytesReadWhileFull < READ_WHILE_FULL_BYTES || transport.isWritable());
     }
 
     public void onBytesRead(int bytes) {
@@ -69,6 +75,30 @@ public final class Credit {
     /** Returns false if this frame and all later ones must wait for {@link #tryResumeReading}. */
     public boolean tryTakeFrame(int frameBytes) {
         return quota.tryTake(frameBytes);
+    }
+
+    /**
+     * A long frame has begun to arrive. If there is no memory for the rest, the connection is not read. The transport calls this method again after
+     * {@code onMemory}, which may run on any thread.
+     */
+    public void reserveBuffer(int frameBytes, Runnable onMemory) {
+        if (framesWanted || memory.isWaiting()) {
+            memory.reserveBuffer(frameBytes, onMemory);
+        }
+    }
+
+    /** Returns false if this complete frame must wait for {@code onMemory}, which may run on any thread. */
+    public boolean tryReserveHeap(int frameBytes, Runnable onMemory) {
+        return memory.tryReserveHeap(frameBytes, onMemory);
+    }
+
+    /** The transport has delivered the frame for which it has reserved memory. */
+    public void onFrameDelivered() {
+        memory.releaseTickets();
+    }
+
+    public boolean waitsForMemory() {
+        return memory.isWaiting();
     }
 
     /** The transport has offered all frames that have arrived. */
@@ -125,6 +155,11 @@ public final class Credit {
         add(-1, -weigh(xid, frameBytes), 0);
     }
 
+    /** Charges the heap of a request, or releases it if the number is negative. */
+    public void addRequestBytes(long bytes) {
+        memory.add(bytes);
+    }
+
     public void addWaiting(int requests) {
         add(0, 0, requests);
     }
@@ -154,6 +189,7 @@ public final class Credit {
         paused = false;
         flow.paused(blocked).remove(this);
         add(-outstanding, -weight, -waiting);
+        memory.releaseAll();
         if (largeBytes > 0) {
             releaseLarge(largeBytes);
         }
@@ -186,7 +222,7 @@ public final class Credit {
 
     /** Call periodically. Returns true if the client has received queued output since the previous call. May abort the connection. */
     public boolean checkProgress() {
-        return outbound.checkProgress();
+        return outbound.checkProgress(memory.delaysOthers());
     }
 
     /** As in ZooKeeper, requests with a reserved xid do not count against the limit. */

@@ -33,6 +33,9 @@ public final class FlowControl {
     /** The loop borrows at least this many requests at a time, so that loops seldom contend for the pool. */
     private static final int LOAN_REQUESTS = 64;
 
+    /** The loop reports the memory of its requests in steps of this size, for the same reason. */
+    private static final int REPORT_BYTES = 16 << 10;
+
     private final FlowLimits limits;
     private final LongSupplier nanos;
     private final Consumer<Hold> holds;
@@ -53,6 +56,15 @@ public final class FlowControl {
 
     /** Connections that have delivered new frames in this iteration. */
     private int arrivedReaders;
+
+    /** Connections that are not read because their next frame waits for memory. */
+    private int readersWithoutMemory;
+
+    private long requestBytes;
+    private long reportedRequestBytes;
+
+    /** Reserved for huge responses, until the next flush. */
+    private long responseBytes;
 
     private boolean stopped;
 
@@ -92,7 +104,14 @@ public final class FlowControl {
     }
 
     public boolean allowsLargeResponse() {
-        return limits.outbound().allowsLargeResponse();
+        return limits.outbound().allowsLargeResponse() && !memory().responses().isFull();
+    }
+
+    /** Reserves the heap for a huge response until the next flush. Returns false if the read must wait. */
+    public boolean tryReserveResponse(long bytes) {
+        boolean reserved = memory().responses().tryAcquire(bytes);
+        responseBytes += reserved ? bytes : 0;
+        return reserved;
     }
 
     /** Returns true if one client may be sent megabytes that its socket cannot accept. */
@@ -102,7 +121,7 @@ public final class FlowControl {
 
     /** The size of one socket read, and the most that is read ahead of the quota. The rest stays in the socket, where TCP slows the client. */
     public int readBytes() {
-        int each = ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + paused.size());
+        int each = ITERATION_BYTES / (1 + scheduledReaders + arrivedReaders + readersWithoutMemory + paused.size());
         return Math.max(READ_BYTES_MIN, Math.min(READ_BYTES_MAX, each));
     }
 
@@ -112,6 +131,10 @@ public final class FlowControl {
 
     /** Resumes the paused connections that are within the limit again, and returns unused loans. */
     public void afterFlush() {
+        if (responseBytes > 0) {
+            memory().responses().add(-responseBytes);
+            responseBytes = 0;
+        }
         if (!paused.isEmpty() && isWithinLimit()) {
             List.copyOf(paused).forEach(Credit::resumeIfWithinLimit);
         }
@@ -162,6 +185,23 @@ public final class FlowControl {
 
     void addScheduledReaders(int count) {
         scheduledReaders += count;
+    }
+
+    void addReadersWithoutMemory(int count) {
+        readersWithoutMemory += count;
+    }
+
+    void addRequestBytes(long bytes) {
+        requestBytes += bytes;
+        long unreported = requestBytes - reportedRequestBytes;
+        if (Math.abs(unreported) >= REPORT_BYTES || (requestBytes == 0 && unreported != 0)) {
+            reportedRequestBytes = requestBytes;
+            memory().requests().add(unreported);
+        }
+    }
+
+    public TrafficMemory memory() {
+        return limits.memory();
     }
 
     void add(int requests, int weight, int waiting, boolean blocked) {

@@ -7,4 +7,8 @@ package io.paddock.server.flow;
  * @param spareRequests lets a busy loop exceed its share; without it, more cores would mean shorter pipelines for a single client
  */
 public record FlowLimits(
-        int outstandingMax, SharedPool spareRequests, LargeRequestLimit largeRequests, OutboundLimit outbound) {}
+        int outstandingMax,
+        SharedPool spareRequests,
+        LargeRequestLimit largeRequests,
+        OutboundLimit outbound,
+        TrafficMemory memory) {}

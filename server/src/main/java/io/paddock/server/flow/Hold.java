@@ -6,6 +6,8 @@ public enum Hold {
     READ_QUOTA,
     /** The loop has too many outstanding requests, so it stops reading the connection. */
     OUTSTANDING_LIMIT,
+    /** Requests in flight use too much memory, so the loop stops reading the connection. */
+    REQUEST_MEMORY,
     /** The request arrived before the session was open, or during a SASL step. */
     HANDSHAKE,
     /** A read waits until its client has received the earlier responses. */

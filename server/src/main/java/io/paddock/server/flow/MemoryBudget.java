@@ -17,6 +17,9 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     private static final long MIB = 1 << 20;
 
+    /** Twice the largest data that is allowed by default. */
+    public static final int LOOP_BUFFER_BYTES_MAX = 2 << 20;
+
     /** An estimate of the fixed heap buffers of one busy event loop: deferred reads, a spare output array and a request. */
     private static final long EVENT_LOOP_BYTES = 7 * MIB;
 
@@ -78,6 +81,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return (int) Math.max(Math.min(4 * MIB, heapBytes / 256), longResponseBytes() / eventLoops);
     }
 
+    /** The output buffers that one event loop keeps, because allocating them costs more than sending them. It keeps half as much for input. */
+    public int loopBufferBytes() {
+        return (int) Math.max(64 << 10, Math.min(LOOP_BUFFER_BYTES_MAX, heapBytes / 64 / eventLoops));
+    }
+
     /** Responses that event loops borrow together, so that writes can pass reads. At the limit writes wait. Less than one client's outbound share. */
     public int deferredReadBytes() {
         return longResponseBytes() / 2;
@@ -120,6 +128,17 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      */
     public int multiReadBytes() {
         return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, heapBytes / 2 / eventLoops));
+    }
+
+    /** Responses above {@link #loopBufferBytes} that event loops are building. At the limit large reads wait. */
+    public long hugeResponseBytes() {
+        return heapBytes / 32;
+    }
+
+    /** One list of children beside a tree of that size. The list is built on the heap and then copied. At the limit the server closes the connection. */
+    public int responseBytes(long usedTreeBytes) {
+        long ofHeap = Math.max(heapBytes / 16, (heapBytes - usedTreeBytes) / 4);
+        return (int) Math.min(1024 * MIB, Math.min(ofHeap, directBytes / 2));
     }
 
     /**
@@ -193,6 +212,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      */
     public long inputBytes() {
         return directBytes <= heapBytes / 2 ? heapBytes / 8 : directBytes / 3;
+    }
+
+    /** Long frames that are being received or wait for {@link #requestBytes}. At the limit further long frames stay in their sockets. */
+    public long frameBytes() {
+        return directBytes / 16;
     }
 
     /** Chunks in flight to observers, once for snapshots and once for DIFFs from the log. At the limit further observers wait. */

@@ -42,8 +42,12 @@ final class OutboundAccount {
         }
     }
 
-    /** Returns true if the client has received queued output since the previous call. */
-    boolean checkProgress() {
+    /**
+     * Returns true if the client has received queued output since the previous call.
+     *
+     * @param delaysRequests other connections may be waiting for the memory of this connection's requests
+     */
+    boolean checkProgress(boolean delaysRequests) {
         boolean progress = transport.madeProgress();
         if (progress) {
             progressNanos = nanos.getAsLong();
@@ -54,6 +58,9 @@ final class OutboundAccount {
             if (!limit.allowsLargeResponse()) {
                 abort("the client has read none of " + queuedBytes + " bytes for " + STUCK_SECONDS
                         + " s, and large responses to other clients are waiting for that memory");
+            } else if (delaysRequests) {
+                abort("the client has read none of " + queuedBytes + " bytes for " + STUCK_SECONDS
+                        + " s, and other clients are waiting for the memory of its requests");
             }
         }
         return progress;

@@ -73,7 +73,7 @@ public final class DeferredReadLookup {
             return null;
         }
         scratch.clear();
-        ErrorCode err = nodes.serve(read.request, read.sessionId, read.identities, scratch, null);
+        ErrorCode err = nodes.serve(read.request, read.sessionId, read.identities, scratch, null, Integer.MAX_VALUE);
         long growth = growth(read, scratch.size());
         DeferredRead.Result result = null;
         if (err != null && (left >= 0 || growth == 0)) {

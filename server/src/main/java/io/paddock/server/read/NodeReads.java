@@ -126,26 +126,32 @@ public final class NodeReads {
     }
 
     /**
-     * Writes the body of the response, unless the result is an error. Returns null if a multiRead response would exceed its limit.
+     * Writes the body of the response, unless the result is an error. Returns null if a list of children or a multiRead response would exceed its limit.
      *
      * @param largeData takes the large data of a getData in place of a copy at the current end of {@code out}; null to always copy
+     * @param bytesMax the limit; a multiRead has its own limit too
      */
     public ErrorCode serve(
-            ClientRequest request, long sessionId, List<AuthId> caller, WireOutput out, Consumer<Slice> largeData) {
+            ClientRequest request,
+            long sessionId,
+            List<AuthId> caller,
+            WireOutput out,
+            Consumer<Slice> largeData,
+            int bytesMax) {
         if (request instanceof GetData get) {
-            return getData(caller, get.path(), largeData, out);
+            return getData(caller, get.path(), largeData, out, Integer.MAX_VALUE);
         } else if (request instanceof Exists exists) {
             return exists(caller, exists.path(), out);
         } else if (request instanceof GetChildren get) {
-            return getChildren(caller, get.path(), false, out);
+            return getChildren(caller, get.path(), false, out, bytesMax);
         } else if (request instanceof GetChildren2 get) {
-            return getChildren(caller, get.path(), true, out);
+            return getChildren(caller, get.path(), true, out, bytesMax);
         } else if (request instanceof GetChildrenPage get) {
             return getChildrenPage(caller, get, out);
         } else if (request instanceof GetAcl get) {
             return getAcl(caller, get.path(), out);
         } else if (request instanceof MultiRead multi) {
-            return multiRead(caller, multi, out);
+            return multiRead(caller, multi, out, bytesMax);
         } else if (request instanceof GetAllChildrenNumber get) {
             return countDescendants(caller, get.path(), out);
         } else if (request instanceof GetEphemerals get) {
@@ -156,11 +162,13 @@ public final class NodeReads {
         return ErrorCode.OK;
     }
 
-    private ErrorCode getData(List<AuthId> caller, Path path, Consumer<Slice> largeData, WireOutput out) {
+    private ErrorCode getData(List<AuthId> caller, Path path, Consumer<Slice> largeData, WireOutput out, int bytesMax) {
         int node = tree.find(path);
         ErrorCode err = access(caller, node);
         if (err == ErrorCode.OK) {
-            if (largeData != null && tree.dataLength(node) >= BY_REFERENCE_BYTES_MIN) {
+            if (tree.dataLength(node) > bytesMax) {
+                return null;
+            } else if (largeData != null && tree.dataLength(node) >= BY_REFERENCE_BYTES_MIN) {
                 out.int32(tree.dataLength(node));
                 largeData.accept(tree.lendData(node));
             } else {
@@ -187,10 +195,13 @@ public final class NodeReads {
         return err;
     }
 
-    private ErrorCode getChildren(List<AuthId> caller, Path path, boolean stat, WireOutput out) {
+    private ErrorCode getChildren(List<AuthId> caller, Path path, boolean stat, WireOutput out, int bytesMax) {
         int node = tree.find(path);
         ErrorCode err = access(caller, node);
         if (err == ErrorCode.OK) {
+            if (tree.childrenBytes(node) > bytesMax) {
+                return null;
+            }
             listings.write(node, out);
             if (stat) {
                 tree.writeStat(node, out);
@@ -256,18 +267,20 @@ public final class NodeReads {
                 .toList();
     }
 
-    private ErrorCode multiRead(List<AuthId> caller, MultiRead multi, WireOutput out) {
+    private ErrorCode multiRead(List<AuthId> caller, MultiRead multi, WireOutput out, int bytesMax) {
         int from = out.size();
         for (ClientRequest op : multi.ops()) {
             int start = out.size();
-            if (start - from > multiReadBytesMax) {
+            if (start - from > Math.min(bytesMax, multiReadBytesMax)) {
                 return null;
             }
             out.int32(op.op().code()).bool(false).int32(0);
             ErrorCode err = op instanceof GetData get
-                    ? getData(caller, get.path(), null, out)
-                    : getChildren(caller, ((GetChildren) op).path(), false, out);
-            if (err != ErrorCode.OK) {
+                    ? getData(caller, get.path(), null, out, bytesMax - (start - from))
+                    : getChildren(caller, ((GetChildren) op).path(), false, out, bytesMax - (start - from));
+            if (err == null) {
+                return null;
+            } else if (err != ErrorCode.OK) {
                 out.truncate(start);
                 out.int32(OpCode.ERROR.code()).bool(false).int32(err.code()).int32(err.code());
             }

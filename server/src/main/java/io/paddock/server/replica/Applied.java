@@ -7,14 +7,18 @@ import java.util.List;
  * What one step did that others can see: a link of the stream that the replica extends, behind the gate, and that every
  * client loop follows with a cursor of its own.
  *
- * <p>Immutable but for {@link #next}, which is written behind the gate: who is inside sees the stream end where the tree does.
+ * <p>Immutable but for {@link #forgetContents} and {@link #next}, which is written behind the gate: who is inside sees the stream end where the tree does.
  */
 public final class Applied {
 
+    /** A batch with more changes holds megabytes of requests and results, which should be freed soon. */
+    private static final int LARGE_CHANGES = 4096;
+
     private final long lastZxid;
-    private final List<Change> changes;
+    private List<Change> changes;
     private final List<SessionOpened> opened;
-    private final List<Answer> answers;
+    private List<Answer> answers;
+    private final int answerCount;
     private final List<Long> closedSessions;
     private final List<Revocation> revoked;
     private final RecentChanges recent;
@@ -32,6 +36,7 @@ public final class Applied {
         this.changes = changes;
         this.opened = opened;
         this.answers = answers;
+        this.answerCount = answers.size();
         this.closedSessions = closedSessions;
         this.revoked = revoked;
         this.recent = recent;
@@ -65,6 +70,11 @@ public final class Applied {
         return answers;
     }
 
+    /** Still valid after {@link #forgetContents}. */
+    public int answerCount() {
+        return answerCount;
+    }
+
     /** Sessions that ended, by request or by expiry. */
     public List<Long> closedSessions() {
         return closedSessions;
@@ -90,6 +100,16 @@ public final class Applied {
         Applied following = next;
         next = null;
         return following;
+    }
+
+    public boolean isLarge() {
+        return changes.size() > LARGE_CHANGES;
+    }
+
+    /** Frees the changes and answers. Any thread may call this, once every cursor has passed this batch. */
+    public void forgetContents() {
+        changes = List.of();
+        answers = List.of();
     }
 
     void link(Applied following) {

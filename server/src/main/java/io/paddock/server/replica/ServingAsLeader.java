@@ -249,17 +249,23 @@ final class ServingAsLeader implements Serving {
             int timeoutMs = request.readBody().int32();
             return () -> sequencer.openSession(request.sessionId(), timeoutMs, new SessionOwner.AtLearner(link));
         } else if (type != null && (type.kind() == OpCode.Kind.WRITE || type == OpCode.CHECK)) {
-            WriteRequest write = new WriteRequest(
-                    null,
-                    request.sessionId(),
-                    request.cxid(),
-                    type,
-                    body(type, request.readBody()),
-                    packet.identities() == null ? List.of() : packet.identities());
+            // Decoded only when it is proposed: a held multi would take many times its size.
             return () -> sequencer.write(
-                    write, new SessionOwner.AtLearner(link), usesMarkers() ? packet.zxid() : SessionMarker.NO_TOKEN);
+                    decode(type, request, packet),
+                    new SessionOwner.AtLearner(link),
+                    usesMarkers() ? packet.zxid() : SessionMarker.NO_TOKEN);
         }
         return null;
+    }
+
+    private static WriteRequest decode(OpCode type, ForwardedRequest request, QuorumPacket packet) {
+        return new WriteRequest(
+                null,
+                request.sessionId(),
+                request.cxid(),
+                type,
+                body(type, request.readBody()),
+                packet.identities() == null ? List.of() : packet.identities());
     }
 
     private static ClientRequest body(OpCode type, WireInput in) {

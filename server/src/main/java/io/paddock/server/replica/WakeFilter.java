@@ -83,7 +83,7 @@ public final class WakeFilter {
                 return true;
             }
         }
-        return mayWatch && mayFire(batch.changes());
+        return batch.isLarge() || (mayWatch && mayFire(batch.changes()));
     }
 
     private boolean mayFire(List<Change> changes) {

@@ -60,7 +60,7 @@ final class Heartbeats {
 
     private boolean waitsForThisServer(Connection connection) {
         Credit credit = connection.credit();
-        return credit.isPaused()
+        return (credit.isPaused() || credit.waitsForMemory())
                 && (!credit.isBlocked()
                         || (ready.waitsForMemory(connection)
                                 && connection.link().isWritable()));

@@ -66,7 +66,7 @@ public final class SessionShard {
     private final ShardServices services;
     private final ShardClock clock;
     private final Set<Connection> connections = new LinkedHashSet<>();
-    private final Outbox outbox = new Outbox();
+    private final Outbox outbox;
     private final WorkBudget work = new WorkBudget();
     private final FlowControl flow;
     private final WatchTable<Connection> watches;
@@ -97,6 +97,7 @@ public final class SessionShard {
                 tree, services.acls(), limits.frameBytesMax(), limits.multiReadBytesMax(), limits.listingCacheBytes());
         DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());
         clock = services.clock();
+        outbox = new Outbox(options.flow().memory().loopBufferBytes());
         flow = new FlowControl(options.flow(), clock::nanos, listener::held);
         watches = new WatchTable<>(services.hashSeed());
         wakeFilter = new WakeFilter(watches);
@@ -113,7 +114,7 @@ public final class SessionShard {
                 cursor,
                 new DeferredReads(nodes, flow, work, limits, listener),
                 submissions,
-                new Responder(tree, nodes, watchRequests, outbox, work, services, limits.frameBytesMax()),
+                new Responder(tree, nodes, watchRequests, outbox, work, services, limits),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
                 options.deletesOnly(),
                 options.spaceError());

@@ -7,6 +7,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Outbox;
@@ -108,7 +109,7 @@ class SlowClientsTest {
     void whatIsFlushedTogetherDoesNotWaitBehindItself() {
         ClientPortBench.ClientChannel channel = port.connected();
         channel.room = 0;
-        Outbox outbox = new Outbox();
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         for (int i = 0; i < 10; i++) {
             outbox.of(connection(0)).accept(Slice.of(new byte[ClientPortBench.UNTAKEN_BYTES_MAX]));
         }
@@ -150,7 +151,7 @@ class SlowClientsTest {
 
     /** Something that nobody has to ask for. */
     private void push(int client, int bytes) {
-        Outbox outbox = new Outbox();
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         outbox.of(connection(client)).accept(Slice.of(new byte[bytes]));
         outbox.flush(closed -> {});
     }

@@ -10,15 +10,82 @@ class FlowControlTest {
 
     private static final int OUTSTANDING_MAX = 10;
     private static final int CLIENT_BYTES = 100_000;
+    private static final int MEGABYTE = 1 << 20;
     private static final long SIX_SECONDS = 6_000_000_000L;
 
     private final OutboundLimit outbound = new OutboundLimit(CLIENT_BYTES, 8 * CLIENT_BYTES);
     private final List<Hold> holds = new ArrayList<>();
+    private final TrafficMemory memory = new TrafficMemory(
+            new ByteSemaphore(MEGABYTE), new ByteSemaphore(2 * MEGABYTE), new ByteSemaphore(MEGABYTE), MEGABYTE);
     private long nanos;
     private final FlowControl flow = new FlowControl(
-            new FlowLimits(OUTSTANDING_MAX, new SharedPool(0), new LargeRequestLimit(), outbound),
+            new FlowLimits(OUTSTANDING_MAX, new SharedPool(0), new LargeRequestLimit(), outbound, memory),
             () -> nanos,
             holds::add);
+
+    @Test
+    void largeRequestsWaitForMemoryInTheOrderOfArrivalAndSmallOnesPass() {
+        List<String> resumed = new ArrayList<>();
+        Client greedy = new Client();
+        Client first = new Client();
+        Client second = new Client();
+        greedy.credit.addRequestBytes(2 * MEGABYTE);
+
+        assertThat(first.credit.tryReserveHeap(MEGABYTE, () -> resumed.add("first")))
+                .isFalse();
+        assertThat(second.credit.tryReserveHeap(MEGABYTE, () -> resumed.add("second")))
+                .isFalse();
+        assertThat(first.credit.wantsBytes(0)).isFalse();
+        assertThat(new Client().credit.tryReserveHeap(1000, () -> {})).isTrue();
+        assertThat(holds).containsExactly(Hold.REQUEST_MEMORY, Hold.REQUEST_MEMORY);
+
+        greedy.credit.addRequestBytes(-MEGABYTE);
+        assertThat(resumed).containsExactly("first");
+        assertThat(greedy.credit.tryReserveHeap(1000, () -> resumed.add("greedy")))
+                .isFalse();
+        assertThat(first.credit.tryReserveHeap(MEGABYTE, () -> {})).isTrue();
+        first.credit.onFrameDelivered();
+        assertThat(resumed).containsExactly("first", "second");
+
+        greedy.credit.releaseRequests();
+        second.credit.releaseRequests();
+        assertThat(memory.requests().usedBytes()).isZero();
+    }
+
+    @Test
+    void aLongFrameStaysInItsSocketWhileOthersUseTheBuffers() {
+        Client first = new Client();
+        Client second = new Client();
+        first.credit.reserveBuffer(MEGABYTE, () -> {});
+        second.credit.reserveBuffer(MEGABYTE, () -> second.credit.reserveBuffer(MEGABYTE, () -> {}));
+        assertThat(first.credit.wantsBytes(0)).isTrue();
+        assertThat(second.credit.wantsBytes(0)).isFalse();
+
+        first.credit.releaseRequests();
+        assertThat(second.credit.wantsBytes(0)).isTrue();
+    }
+
+    @Test
+    void aClientThatReadsNothingLosesItsConnectionIfItsRequestsFillTheMemory() {
+        Client stuck = new Client().queue(1000);
+        stuck.credit.addRequestBytes(MEGABYTE);
+        nanos += SIX_SECONDS;
+        stuck.credit.checkProgress();
+        assertThat(stuck.abortedFor).isNull();
+
+        stuck.credit.addRequestBytes(MEGABYTE);
+        stuck.credit.checkProgress();
+        assertThat(stuck.abortedFor).contains("waiting for the memory of its requests");
+    }
+
+    @Test
+    void largeReadsWaitUntilAHugeResponseIsFlushed() {
+        assertThat(flow.tryReserveResponse(3 * MEGABYTE)).isTrue();
+        assertThat(flow.tryReserveResponse(3 * MEGABYTE)).isFalse();
+        assertThat(flow.allowsLargeResponse()).isFalse();
+        flow.afterFlush();
+        assertThat(flow.allowsLargeResponse()).isTrue();
+    }
 
     private final class Client implements Transport {
         final Credit credit = flow.open(this);

@@ -2,9 +2,12 @@ package io.paddock.server.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Path;
+import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.server.flow.Hold;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Outbox;
 import java.nio.charset.StandardCharsets;
@@ -55,9 +58,12 @@ class LongRepliesTest {
 
     @Test
     void anArrayBeyondTheLimitIsNotKept() {
-        Outbox outbox = new Outbox();
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         Connection connection = bench.connected().connection;
-        outbox.of(connection).buffer().raw(new byte[Outbox.SPARE_BYTES_MAX + 1]).clear();
+        outbox.of(connection)
+                .buffer()
+                .raw(new byte[MemoryBudget.LOOP_BUFFER_BYTES_MAX + 1])
+                .clear();
         outbox.flush(ended -> {});
 
         assertThat(outbox.of(connection).buffer().array().length).isLessThan(1000);
@@ -65,7 +71,7 @@ class LongRepliesTest {
 
     @Test
     void allArraysThatAreKeptStayWithinTheLimit() {
-        Outbox outbox = new Outbox();
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         List<Connection> connections = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             connections.add(bench.connected().connection);
@@ -77,7 +83,8 @@ class LongRepliesTest {
         int bytes = connections.stream()
                 .mapToInt(each -> outbox.of(each).buffer().array().length)
                 .sum();
-        assertThat(bytes).isBetween(Outbox.SPARE_BYTES_MAX / 2, Outbox.SPARE_BYTES_MAX + 30 * 1000);
+        assertThat(bytes)
+                .isBetween(MemoryBudget.LOOP_BUFFER_BYTES_MAX / 2, MemoryBudget.LOOP_BUFFER_BYTES_MAX + 30 * 1000);
     }
 
     @Test
@@ -196,6 +203,27 @@ class LongRepliesTest {
 
         assertThat(bench.shard.isOverloaded()).isTrue();
         assertThat(patient.takenFrames()).hasSize(1);
+    }
+
+    @Test
+    void aHugeListOfChildrenIsBuiltInOneArrayAndOneAboveTheLimitClosesItsConnection() {
+        ShardBench limited = new ShardBench(new ShardSettings().responseBytesMax(3_500_000));
+        Client client = limited.connected();
+        client.ok(Client.create("/p"));
+        for (int i = 0; i < 30; i++) {
+            client.ok(Client.create("/p/" + i + "x".repeat(100_000)));
+        }
+        GetChildren list = new GetChildren(Path.of("/p"), false);
+        client.ok(list);
+        assertThat(client.lastSentFrom.length).isBetween(3_000_000, 3_001_000);
+
+        client.ok(Client.create("/p/" + "x".repeat(600_000)));
+        Client inMultiRead = limited.connected();
+        inMultiRead.send(new MultiRead(List.of(list)));
+        client.send(list);
+        limited.settle();
+        assertThat(client.connection.isDisconnected()).isTrue();
+        assertThat(inMultiRead.connection.isDisconnected()).isTrue();
     }
 
     private Client reader(String path, int bytes) {

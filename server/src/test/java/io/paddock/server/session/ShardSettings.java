@@ -6,6 +6,7 @@ import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.OutboundPressure;
 import io.paddock.server.flow.SharedPool;
+import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
@@ -38,6 +39,8 @@ public final class ShardSettings {
     private OutboundLimit outbound = new OutboundPressure().limit();
     private int frameBytesMax = Integer.MAX_VALUE;
     private int multiReadBytesMax = Integer.MAX_VALUE;
+    private int responseBytesMax = Integer.MAX_VALUE;
+    private TrafficMemory memory = TrafficMemory.unlimited();
     private LimitListener listener = LimitListener.NOBODY;
     private ClientStateOptions clientState = ClientStateOptions.unlimited();
 
@@ -136,6 +139,16 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings memory(TrafficMemory value) {
+        memory = value;
+        return this;
+    }
+
+    public ShardSettings responseBytesMax(int value) {
+        responseBytesMax = value;
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -148,8 +161,9 @@ public final class ShardSettings {
                 spaceError,
                 admission,
                 throttle,
-                new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound),
-                new ResponseLimits(frameBytesMax, multiReadBytesMax, 4 << 20, spareDeferredBytes),
+                new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound, memory),
+                new ResponseLimits(
+                        frameBytesMax, multiReadBytesMax, treeBytes -> responseBytesMax, 4 << 20, spareDeferredBytes),
                 clientState);
     }
 

@@ -10,6 +10,7 @@ import io.paddock.server.flow.Hold;
 import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
+import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.CloseReason;
 import io.paddock.server.replica.HoldResult;
@@ -137,8 +138,14 @@ final class SimClientPort {
                 ErrorCode.QUOTA_EXCEEDED,
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
-                new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound),
-                new ResponseLimits(Integer.MAX_VALUE, budgets.replyBytes(), LISTING_BYTES, spareReplyBytes),
+                new FlowLimits(
+                        budgets.outstanding(), spareRequests, largeRequests, outbound, TrafficMemory.unlimited()),
+                new ResponseLimits(
+                        Integer.MAX_VALUE,
+                        budgets.replyBytes(),
+                        treeBytes -> Integer.MAX_VALUE,
+                        LISTING_BYTES,
+                        spareReplyBytes),
                 ClientStateOptions.unlimited());
     }
 

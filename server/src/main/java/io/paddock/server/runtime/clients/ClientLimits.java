@@ -11,6 +11,7 @@ import io.paddock.server.flow.LargeRequestLimit;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
+import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.session.Admission;
@@ -116,10 +117,12 @@ final class ClientLimits {
         int outstandingMax = config.limits().outstandingRequestsMax();
         // One loop may have all of globalOutstandingLimit. All loops together have less than twice that.
         SharedPool spareRequests = new SharedPool(outstandingMax > 0 ? outstandingMax - share(outstandingMax) : 0);
-        FlowLimits flow = new FlowLimits(share(outstandingMax), spareRequests, largeRequests, outbound);
+        FlowLimits flow =
+                new FlowLimits(share(outstandingMax), spareRequests, largeRequests, outbound, TrafficMemory.of(memory));
         ResponseLimits responses = new ResponseLimits(
                 config.limits().recordBytesMax(),
                 memory.multiReadBytes(),
+                memory::responseBytes,
                 memory.listingCacheBytes(),
                 new SharedPool(memory.deferredReadBytes()));
         ServingMode mode = readOnly

@@ -129,6 +129,7 @@ final class LimitReports implements LimitListener {
                     case OUTSTANDING_LIMIT -> Metric.HOLDS_FOR_OUTSTANDING_LIMIT;
                     case HANDSHAKE -> Metric.HOLDS_FOR_HANDSHAKE;
                     case SLOW_CLIENT -> Metric.HOLDS_FOR_SLOW_CLIENT;
+                    case REQUEST_MEMORY -> Metric.HOLDS_FOR_REQUEST_MEMORY;
                     case OUTPUT_MEMORY -> Metric.HOLDS_FOR_OUTPUT_MEMORY;
                     case EVENT_BACKLOG -> Metric.HOLDS_FOR_EVENT_BACKLOG;
                     case WORK_BUDGET -> Metric.HOLDS_FOR_WORK_BUDGET;
@@ -177,7 +178,7 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void replyRefused(int bytes) {
-        longReplies.warn("Closed a connection whose multiRead response would exceed " + bytes
+        longReplies.warn("Closed a connection whose multiRead or getChildren response would take about " + bytes
                 + " bytes. Read less in one request, or give the server a larger heap.");
     }
 

@@ -27,7 +27,22 @@ final class StreamCursors {
     /** Where a loop reports how far it is. Any thread, once for each loop. */
     Consumer<Applied> ofNextLoop() {
         int loop = given.getAndIncrement();
-        return reached -> cursors.setRelease(loop, reached);
+        return reached -> {
+            cursors.setRelease(loop, reached);
+            if (reached.isLarge()) {
+                forgetIfPassedByAll(reached);
+            }
+        };
+    }
+
+    /** Cursors keep their last batch, and the next multi may be as large. */
+    private void forgetIfPassedByAll(Applied batch) {
+        for (int loop = 0; loop < cursors.length(); loop++) {
+            if (cursors.get(loop) != batch) {
+                return;
+            }
+        }
+        batch.forgetContents();
     }
 
     void unlinkPassed() {

@@ -56,8 +56,8 @@ final class StepMeter implements StepListener {
     @Override
     public void onApplied(Applied applied) {
         long tookMs = ms(System.nanoTime() - applyStartNanos);
-        counters.add(Metric.REQUEST_COMMIT_QUEUED, applied.answers().size());
-        counters.record(Metric.WRITE_COMMIT_PROC_ISSUED, applied.answers().size());
+        counters.add(Metric.REQUEST_COMMIT_QUEUED, applied.answerCount());
+        counters.record(Metric.WRITE_COMMIT_PROC_ISSUED, applied.answerCount());
         counters.record(Metric.WRITE_BATCH_TIME_IN_COMMIT_PROCESSOR, tookMs);
         counters.record(Metric.COMMIT_PROCESS_TIME, tookMs);
         long queued = replica.get().changesQueued();

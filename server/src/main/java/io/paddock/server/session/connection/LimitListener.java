@@ -75,7 +75,7 @@ public interface LimitListener {
     /**
      * A multiRead asks for more than this server can hold; its connection is closed.
      *
-     * @param bytes of the reply so far
+     * @param bytes an estimate of the whole response
      */
     default void replyRefused(int bytes) {}
 

@@ -9,9 +9,6 @@ import java.util.function.Consumer;
 /** Collects a shard's output until the tree lock is released, then sends it and closes connections. Owned by the event loop. */
 public final class Outbox {
 
-    /** Twice the largest data that is allowed by default. Allocating such a buffer costs more than sending it. */
-    public static final int SPARE_BYTES_MAX = 2 << 20;
-
     /** A connection keeps a buffer up to this size. Lending small buffers would cost each response two GC write barriers. */
     public static final int OWN_BYTES_MAX = 4 << 10;
 
@@ -20,9 +17,14 @@ public final class Outbox {
     /** Larger buffers, lent until the flush. The most recently used is first, because it may still be in the processor's cache. */
     private final ArrayDeque<WireOutput> spare = new ArrayDeque<>();
 
+    private final int spareBytesMax;
     private long spareBytes;
     private final List<Connection> withOutput = new ArrayList<>();
     private final List<Connection> closing = new ArrayList<>();
+
+    public Outbox(int spareBytesMax) {
+        this.spareBytesMax = spareBytesMax;
+    }
 
     /** Returns the place for this connection's next bytes. Valid until {@link #flush}. */
     public Output of(Connection connection) {
@@ -89,12 +91,12 @@ public final class Outbox {
     }
 
     private void keep(WireOutput buffer) {
-        if (buffer.array().length > SPARE_BYTES_MAX) {
+        if (buffer.array().length > spareBytesMax) {
             return;
         }
         spare.addFirst(buffer);
         spareBytes += buffer.array().length;
-        while (spareBytes > SPARE_BYTES_MAX) {
+        while (spareBytes > spareBytesMax) {
             spareBytes -= spare.removeLast().array().length;
         }
     }

@@ -28,6 +28,7 @@ public final class Request {
     private final ClientRequest body;
     private final List<AuthId> identities;
     private final int frameBytes;
+    private final long heapBytes;
     private final long receivedNanos;
 
     /** Counted in the limit on large requests. An operator may change the threshold before the response. */
@@ -53,6 +54,7 @@ public final class Request {
         this.body = body;
         this.identities = connection.identities();
         this.frameBytes = frameBytes;
+        this.heapBytes = RequestFootprint.of(body, frameBytes);
         this.large = large;
         this.receivedNanos = receivedNanos;
     }
@@ -82,6 +84,11 @@ public final class Request {
 
     public int frameBytes() {
         return frameBytes;
+    }
+
+    /** An estimate of the heap that the request takes. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     public boolean isLarge() {

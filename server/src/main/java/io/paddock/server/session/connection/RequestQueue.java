@@ -56,14 +56,18 @@ public final class RequestQueue {
 
     public void hold(byte[] frame) {
         held.add(frame);
+        credit.addRequestBytes(frame.length);
     }
 
     /** Returns null if no frame is held. */
     public byte[] takeHeld() {
-        return held.poll();
+        byte[] frame = held.poll();
+        credit.addRequestBytes(frame == null ? 0 : -frame.length);
+        return frame;
     }
 
     public void receive(Request request) {
+        credit.addRequestBytes(request.heapBytes());
         credit.onReceived(request.xid(), request.frameBytes());
     }
 
@@ -216,11 +220,14 @@ public final class RequestQueue {
         return broken;
     }
 
-    /** Drops all requests, and passes each deferred read to the consumer. Writes in flight still take effect. */
+    /** Drops all requests, and passes each deferred read to the consumer. Writes in flight still take effect, and their heap stays charged. */
     public void clear(Consumer<DeferredRead> deferredReads) {
+        long bytesAtReplica = 0;
         for (Request request : inFlight) {
             if (request.deferred() != null) {
                 deferredReads.accept(request.deferred());
+            } else if (request.answer() == null) {
+                bytesAtReplica += request.heapBytes();
             }
         }
         broken |= hasWaitingWrite();
@@ -231,6 +238,7 @@ public final class RequestQueue {
         waitingWrites = 0;
         deferredBytes = 0;
         credit.releaseRequests();
+        credit.addRequestBytes(bytesAtReplica);
     }
 
     private Request takeFirstWaiting() {
@@ -241,6 +249,7 @@ public final class RequestQueue {
     }
 
     private void release(Request request) {
+        credit.addRequestBytes(-request.heapBytes());
         credit.onAnswered(request.xid(), request.frameBytes());
         if (request.isLarge()) {
             credit.releaseLarge(request.frameBytes());

@@ -102,6 +102,7 @@ public final class RequestOrder {
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
         if (connection.isDisconnected()) {
+            connection.credit().addRequestBytes(request.heapBytes());
             submissions.addWrite(request, List.of());
         } else {
             connection.requests().admit(request);
@@ -230,21 +231,29 @@ public final class RequestOrder {
             ready.add(connection);
             return false;
         } else if (!flow.allowsLargeResponse() && responder.mayBeLarge(read)) {
-            ready.waitForMemory(connection);
-            connection.credit().setBlocked(true);
+            waitForMemory(connection);
+            return false;
+        }
+        Responder.Result result = responder.read(read, flow);
+        if (result == Responder.Result.NO_MEMORY) {
+            waitForMemory(connection);
+            return false;
+        } else if (result == Responder.Result.TOO_LARGE) {
+            close.accept(connection);
             return false;
         }
         RequestQueue queue = connection.requests();
         removeRead(queue);
-        if (!responder.read(read)) {
-            close.accept(connection);
-            return false;
-        }
         if (queue.firstInFlight() != null) {
             queue.raiseSyncs(cursor.deliveredZxid());
             respondToWrites(connection);
         }
         return true;
+    }
+
+    private void waitForMemory(Connection connection) {
+        ready.waitForMemory(connection);
+        connection.credit().setBlocked(true);
     }
 
     /** A ping shows nothing of the tree. But a client may take its zxid to mean that it has all events up to there. */
@@ -320,6 +329,7 @@ public final class RequestOrder {
         if (write.answer() != null) {
             return; // A sync that a later write has completed.
         } else if (connection.isDisconnected()) {
+            connection.credit().addRequestBytes(-write.heapBytes());
             listener.replyStale();
             return;
         }

@@ -8,11 +8,13 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.read.NodeReads;
@@ -33,6 +35,14 @@ import java.util.List;
 /** Writes the response to a request that is due, and records it in the statistics. Owned by the event loop. */
 public final class Responder {
 
+    /** What has become of a read. */
+    enum Result {
+        RESPONDED,
+        /** Other event loops are building huge responses. */
+        NO_MEMORY,
+        TOO_LARGE
+    }
+
     private final Tree tree;
     private final NodeReads nodes;
     private final WatchRequests watches;
@@ -43,6 +53,7 @@ public final class Responder {
     private final ShardMeter meter;
     private final LimitListener listener;
     private final FrameLimitWatch frameLimit;
+    private final ResponseLimits limits;
 
     public Responder(
             Tree tree,
@@ -51,7 +62,7 @@ public final class Responder {
             Outbox outbox,
             WorkBudget work,
             ShardServices services,
-            int frameBytesMax) {
+            ResponseLimits limits) {
         this.tree = tree;
         this.nodes = nodes;
         this.watches = watches;
@@ -61,7 +72,8 @@ public final class Responder {
         this.clock = services.clock();
         this.meter = services.meter();
         this.listener = services.listener();
-        this.frameLimit = new FrameLimitWatch(frameBytesMax, listener);
+        this.frameLimit = new FrameLimitWatch(limits.frameBytesMax(), listener);
+        this.limits = limits;
     }
 
     /** Returns true if the response, with its events, may be more than a socket accepts at once. Requires the tree lock. */
@@ -90,21 +102,44 @@ public final class Responder {
         onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
     }
 
-    /** Responds to a read or a decided request. Returns false if the response would exceed its limit. Requires the tree lock. */
-    boolean read(Request read) {
+    /** Responds to a read or a decided request. Requires the tree lock. */
+    Result read(Request read, FlowControl flow) {
         Output output = outbox.of(read.connection());
         long before = output.length();
-        boolean responded = respond(read, output, null);
+        Result result = respond(read, output, null, flow.memory().loopBufferBytes())
+                ? Result.RESPONDED
+                : readHuge(read, output, flow);
         work.addRequest(output.length() - before);
-        return responded;
+        return result;
+    }
+
+    /** A huge response needs memory that all event loops share. Its buffer is allocated once, because a buffer that doubles as it grows takes three times the response. */
+    private Result readHuge(Request read, Output output, FlowControl flow) {
+        long expectedBytes = nodes.expectedBytes(read.body());
+        int bytesMax = limits.responseBytesMax().applyAsInt(tree.heapBytes());
+        long bytes = read.body() instanceof MultiRead
+                ? Math.min(
+                        Math.min(expectedBytes, bytesMax), (long) limits.multiReadBytesMax() + limits.frameBytesMax())
+                : expectedBytes;
+        if (bytes <= bytesMax) {
+            if (!flow.tryReserveResponse(bytes)) {
+                return Result.NO_MEMORY;
+            }
+            output.buffer().reserve((int) bytes);
+            if (respond(read, output, null, bytesMax)) {
+                return Result.RESPONDED;
+            }
+        }
+        listener.replyRefused((int) Math.min(Integer.MAX_VALUE, expectedBytes));
+        return Result.TOO_LARGE;
     }
 
     /** Responds to a deferred read with what the replica has found. Needs no tree. */
     void deferredRead(Request read, DeferredRead.Result found) {
-        respond(read, outbox.of(read.connection()), found);
+        respond(read, outbox.of(read.connection()), found, Integer.MAX_VALUE);
     }
 
-    private boolean respond(Request request, Output output, DeferredRead.Result found) {
+    private boolean respond(Request request, Output output, DeferredRead.Result found, int bytesMax) {
         WireOutput out = output.buffer();
         Request.Decision decision = request.decision();
         SetWatches set = decision == null && request.body() instanceof SetWatches body ? body : null;
@@ -121,10 +156,10 @@ public final class Responder {
                 request.type() == OpCode.PING ? RequestHeader.PING_XID : request.xid(),
                 zxid,
                 sasl ? decision.err().code() : 0);
-        ErrorCode err =
-                found != null && found.body() != null ? copyBody(request, found, output) : writeBody(request, output);
+        ErrorCode err = found != null && found.body() != null
+                ? copyBody(request, found, output)
+                : writeBody(request, output, bytesMax);
         if (err == null) {
-            listener.replyRefused(out.size() - start);
             out.truncate(start);
             return false;
         } else if (err != ErrorCode.OK) {
@@ -163,7 +198,7 @@ public final class Responder {
     }
 
     /** Returns null if the body would exceed its limit. */
-    private ErrorCode writeBody(Request request, Output output) {
+    private ErrorCode writeBody(Request request, Output output, int bytesMax) {
         ClientRequest body = request.body();
         WireOutput out = output.buffer();
         if (request.type() == OpCode.SASL) {
@@ -176,7 +211,7 @@ public final class Responder {
             if (body instanceof GetEphemerals) {
                 work.addSteps(nodes.steps(body, sessionId)); // The response may show none of the visited znodes.
             }
-            ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output);
+            ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output, bytesMax);
             if (body instanceof GetChildrenPage) {
                 work.addSteps(nodes.takePagingSteps());
             }

@@ -14,12 +14,15 @@ import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.WordPort;
+import io.paddock.server.flow.ByteSemaphore;
+import io.paddock.server.flow.TrafficMemory;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -30,7 +33,11 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +122,8 @@ class ClientSocketsTest {
     }
 
     private final Rig rig = new Rig(tree -> {});
+    private final TrafficMemory memory =
+            new TrafficMemory(new ByteSemaphore(1), new ByteSemaphore(200_000), new ByteSemaphore(1), 64 << 10);
     private ClientPort port;
     private InetSocketAddress address;
     private boolean closed;
@@ -129,7 +138,7 @@ class ClientSocketsTest {
                 500,
                 wire -> {},
                 broken -> rig.fatal.compareAndSet(null, broken));
-        port.serve(meter -> rig.shard());
+        port.serve(meter -> rig.shard(memory));
         rig.start(() -> port.onApplied(filter -> filter.matches(rig.newestLink())));
         address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
@@ -158,6 +167,36 @@ class ClientSocketsTest {
 
     private static GetData getData(String path) {
         return new GetData(Path.of(path), false);
+    }
+
+    @Test
+    void largeWritesOfManyClientsTakeTurnsAndClientsThatLeaveReturnTheirMemory() throws Exception {
+        List<Callable<Integer>> clients = new ArrayList<>();
+        for (int c = 0; c < 12; c++) {
+            boolean leaves = c % 3 == 0;
+            clients.add(() -> {
+                try (SocketClient client = connected()) {
+                    for (int i = 0; i < 8; i++) {
+                        client.send(new SetData(Path.of("/"), new byte[i % 2 == 0 ? 300_000 : 3_000], -1));
+                    }
+                    client.out.flush();
+                    int errors = 0;
+                    for (int i = 0; i < 8 && !leaves; i++) {
+                        errors += client.reply().err() == 0 ? 0 : 1;
+                    }
+                    return errors;
+                }
+            });
+        }
+        ExecutorService threads = Executors.newCachedThreadPool();
+        for (Future<Integer> errors : threads.invokeAll(clients)) {
+            assertThat(errors.get()).isZero();
+        }
+        threads.shutdown();
+        while (memory.requests().usedBytes() != 0 || memory.frames().usedBytes() != 0) {
+            assertThat(Thread.interrupted()).as("the test has timed out").isFalse();
+            Thread.onSpinWait();
+        }
     }
 
     @Test

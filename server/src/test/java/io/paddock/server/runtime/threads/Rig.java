@@ -2,6 +2,7 @@ package io.paddock.server.runtime.threads;
 
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Applied;
@@ -98,7 +99,12 @@ final class Rig {
 
     /** It sees everything since the start. */
     SessionShard shard() {
+        return shard(TrafficMemory.unlimited());
+    }
+
+    SessionShard shard(TrafficMemory memory) {
         return new ShardSettings()
+                .memory(memory)
                 .timeoutMsMin(4000)
                 .timeoutMsMax(40_000)
                 .shard(

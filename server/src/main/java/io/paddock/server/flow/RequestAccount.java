@@ -1,0 +1,99 @@
+package io.paddock.server.flow;
+
+import io.paddock.server.flow.ByteSemaphore.Ticket;
+
+/**
+ * One connection's part of the {@link TrafficMemory} for requests. The next frame may have to wait twice: a long frame before it is received, and any
+ * frame before it is decoded. The connection is not read while it waits. Owned by the event loop.
+ */
+final class RequestAccount {
+
+    /** A connection may always have this much in flight, so a client with a few small requests never waits for other clients' large ones. */
+    static final int FREE_BYTES = 16 << 10;
+
+    /** Pings and most reads. They never wait, because the limit on outstanding requests bounds them. */
+    private static final int SHORT_FRAME_BYTES = 128;
+
+    /** A multi of tiny operations takes this many times its frame. The ticket for a frame assumes that, until the frame is decoded. */
+    private static final int DECODED_FACTOR = 8;
+
+    private final FlowControl flow;
+    private long heldBytes;
+
+    /** Both belong to the next frame, and are null if it has needed none. */
+    private Ticket receiving;
+
+    private Ticket decoding;
+
+    /** The transport has been refused, and has not asked again with success. */
+    private boolean waiting;
+
+    RequestAccount(FlowControl flow) {
+        this.flow = flow;
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    /** Returns true if other connections may be waiting for memory that this one holds. */
+    boolean delaysOthers() {
+        return (heldBytes > FREE_BYTES || decoding != null)
+                && flow.memory().requests().isFull();
+    }
+
+    void reserveBuffer(int frameBytes, Runnable onGranted) {
+        if (receiving == null) {
+            receiving = flow.memory().frames().acquire(frameBytes, onGranted);
+        }
+        setWaiting(!receiving.isGranted());
+    }
+
+    boolean tryReserveHeap(int frameBytes, Runnable onGranted) {
+        if (decoding == null && needsTicket(frameBytes)) {
+            decoding = flow.memory().requests().acquire((long) DECODED_FACTOR * frameBytes, onGranted);
+        }
+        setWaiting(decoding != null && !decoding.isGranted());
+        return !waiting;
+    }
+
+    private boolean needsTicket(int frameBytes) {
+        return frameBytes > FREE_BYTES
+                || (frameBytes > SHORT_FRAME_BYTES
+                        && heldBytes + frameBytes > FREE_BYTES
+                        && flow.memory().requests().isFull());
+    }
+
+    /** The next frame is decoded or dropped. */
+    void releaseTickets() {
+        setWaiting(false);
+        if (receiving != null) {
+            flow.memory().frames().release(receiving);
+            receiving = null;
+        }
+        if (decoding != null) {
+            flow.memory().requests().release(decoding);
+            decoding = null;
+        }
+    }
+
+    void add(long bytes) {
+        heldBytes += bytes;
+        flow.addRequestBytes(bytes);
+    }
+
+    void releaseAll() {
+        add(-heldBytes);
+        releaseTickets();
+    }
+
+    private void setWaiting(boolean value) {
+        if (waiting != value) {
+            waiting = value;
+            flow.addReadersWithoutMemory(value ? 1 : -1);
+            if (value) {
+                flow.onHold(Hold.REQUEST_MEMORY);
+            }
+        }
+    }
+}

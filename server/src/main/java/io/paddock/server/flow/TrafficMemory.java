@@ -1,0 +1,29 @@
+package io.paddock.server.flow;
+
+/**
+ * The memory for requests and responses that the event loops of one term share. Thread-safe.
+ *
+ * @param frames long frames that are being received or wait to be decoded
+ * @param requests decoded requests that have no response yet
+ * @param responses huge responses that are built and not yet flushed
+ * @param loopBufferBytes see {@link MemoryBudget#loopBufferBytes}
+ */
+public record TrafficMemory(
+        ByteSemaphore frames, ByteSemaphore requests, ByteSemaphore responses, int loopBufferBytes) {
+
+    public static TrafficMemory of(MemoryBudget budget) {
+        return new TrafficMemory(
+                new ByteSemaphore(budget.frameBytes()),
+                new ByteSemaphore(budget.requestBytes()),
+                new ByteSemaphore(budget.hugeResponseBytes()),
+                budget.loopBufferBytes());
+    }
+
+    public static TrafficMemory unlimited() {
+        return new TrafficMemory(
+                ByteSemaphore.unlimited(),
+                ByteSemaphore.unlimited(),
+                ByteSemaphore.unlimited(),
+                MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+    }
+}
