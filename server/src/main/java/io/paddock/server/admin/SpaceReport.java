@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public record SpaceReport(List<Row> rows, String restriction) {
 
-    /** The tree's share of its limit at which the server warns. */
+    /** The share of a memory limit at which the server warns. */
     public static final double WARN_SHARE = 0.8;
 
     /** Uncollected garbage alone can take a healthy heap to about 80 %. */
@@ -47,6 +47,15 @@ public record SpaceReport(List<Row> rows, String restriction) {
                 Metric.TREE_LIMIT_BYTES,
                 WARN_SHARE,
                 isIgnored ? "not enforced" : ""));
+        if (metrics.gaugeNow(Metric.CLIENT_STATE_BYTES) != null) {
+            rows.add(memory(
+                    metrics,
+                    "Watches and connections",
+                    Metric.CLIENT_STATE_BYTES,
+                    Metric.CLIENT_STATE_LIMIT_BYTES,
+                    WARN_SHARE,
+                    ""));
+        }
         rows.add(memory(
                 metrics, "Heap after GC", Metric.HEAP_AFTER_GC_BYTES, Metric.HEAP_LIMIT_BYTES, HEAP_WARN_SHARE, ""));
         addDisks(metrics, rows);

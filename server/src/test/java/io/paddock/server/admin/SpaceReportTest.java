@@ -29,6 +29,8 @@ class SpaceReportTest {
         set(Metric.TREE_BYTES, 20 * MB);
         set(Metric.TREE_LIMIT_BYTES, 100 * MB);
         set(Metric.TREE_LIMIT_ENFORCED, 1);
+        set(Metric.CLIENT_STATE_BYTES, MB);
+        set(Metric.CLIENT_STATE_LIMIT_BYTES, 50 * MB);
         set(Metric.HEAP_AFTER_GC_BYTES, 64 * MB);
         set(Metric.HEAP_LIMIT_BYTES, 256 * MB);
         set(Metric.DISK_TOTAL_BYTES, 10240 * MB, 10240 * MB);
@@ -40,6 +42,7 @@ class SpaceReportTest {
     void aSharedDiskIsShownOnce() {
         assertThat(SpaceReport.of(metrics).text()).isEqualTo("""
                 Tree: 20.0 MB of 100 MB (20%)
+                Watches and connections: 1.0 MB of 50.0 MB (2%)
                 Heap after GC: 64.0 MB of 256 MB (25%)
                 Disk: 5.0 GB of 10.0 GB (50%), 5.0 GB free, reserve 300 MB
                 """);
