@@ -37,8 +37,11 @@ public final class Footprint {
                 + (owned ? OWNER_BYTES : 0);
     }
 
-    /** Equal ACLs count once in a tree. */
+    /**
+     * Equal ACLs count once in a tree. The open ACL is free: one server's table may have an entry for it where another's has none, and an operator
+     * may need it to make a subtree deletable.
+     */
     public static long ofAcl(List<Acl> acl) {
-        return ACL_ENTRY_BYTES + AclSizes.heap(acl);
+        return acl.equals(Acl.OPEN) ? 0 : ACL_ENTRY_BYTES + AclSizes.heap(acl);
     }
 }

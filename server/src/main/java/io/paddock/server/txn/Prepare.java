@@ -124,6 +124,7 @@ public final class Prepare {
     /** A new session, which no request of a client asks for. */
     public LoggedTxn createSession(long sessionId, int timeoutMs, long newZxid, long newTimeMs) {
         TxnHeader header = new TxnHeader(sessionId, 0, newZxid, newTimeMs, OpCode.CREATE_SESSION);
+        space.onCreateSession(newZxid);
         return new LoggedTxn(header, new Txn.CreateSession(timeoutMs), digest());
     }
 

@@ -44,6 +44,8 @@ final class SpaceAccount {
     private final Tree tree;
     private final ArrayDeque<Growth> proposed = new ArrayDeque<>();
     private long proposedBytes;
+    /** The zxids of the sessions that are proposed and not applied. */
+    private final ArrayDeque<Long> proposedSessions = new ArrayDeque<>();
 
     // The request that is being prepared.
     private long requestBytes;
@@ -85,9 +87,8 @@ final class SpaceAccount {
         return Footprint.ofZnode(path.length() - path.lastSlash() - 1, node.dataLength, node.owner != 0);
     }
 
-    /** The open ACL is free: it exists once at most, and an operator may need it to make a subtree deletable. */
     private long bytesOfNew(List<Acl> acl) {
-        return tree.hasAcl(acl) || acl.equals(Acl.OPEN) ? 0 : Footprint.ofAcl(acl);
+        return tree.hasAcl(acl) ? 0 : Footprint.ofAcl(acl);
     }
 
     private void add(Path path, long bytes, Reserve allowed) {
@@ -116,7 +117,8 @@ final class SpaceAccount {
     }
 
     private long excessBytes(long addedBytes, Capacity capacity) {
-        return tree.heapBytes() + proposedBytes + addedBytes - capacity.treeBytes();
+        long sessionBytes = (long) proposedSessions.size() * Footprint.SESSION_BYTES;
+        return tree.heapBytes() + proposedBytes + sessionBytes + addedBytes - capacity.treeBytes();
     }
 
     /** The most that small ephemerals and containers could take. By this measure, locks also work on a tree that starts far above its limit. */
@@ -126,8 +128,14 @@ final class SpaceAccount {
     }
 
     boolean hasSpaceForSession(Capacity capacity) {
+        long sessions = (long) tree.sessions().size() + proposedSessions.size();
         return excessBytes(Footprint.SESSION_BYTES, capacity) <= 0
-                || (long) tree.sessions().size() * Footprint.SESSION_BYTES < capacity.sessionBytes();
+                || sessions * Footprint.SESSION_BYTES < capacity.sessionBytes();
+    }
+
+    /** That transaction opens a session. */
+    void onCreateSession(long zxid) {
+        proposedSessions.add(zxid);
     }
 
     /** The request has become that transaction. */
@@ -149,6 +157,9 @@ final class SpaceAccount {
     void applied(long zxid) {
         while (!proposed.isEmpty() && proposed.peek().zxid <= zxid) {
             proposedBytes -= proposed.remove().bytes;
+        }
+        while (!proposedSessions.isEmpty() && proposedSessions.peek() <= zxid) {
+            proposedSessions.remove();
         }
     }
 }
