@@ -28,13 +28,14 @@ final class EnsembleCapacity {
         this.learners = learners;
     }
 
-    /** @param report null if the server sends none, which replaces what it reported before a downgrade */
+    /**
+     * Keeps the reports of other connected servers too, because a reconfiguration can give them a vote without a new connection.
+     *
+     * @param report null if the server sends none, which replaces what it reported before a downgrade
+     */
     void onReport(long sid, Capacity report) {
-        if (report == null || !self.quorums().isVoter(sid)) {
-            reports.remove(sid);
-        } else {
-            reports.put(sid, report);
-        }
+        reports.keySet().removeIf(other -> !self.quorums().isVoter(other) && learners.anybody(other) == null);
+        reports.put(sid, report == null ? Capacity.UNLIMITED : report);
     }
 
     Capacity decide() {
