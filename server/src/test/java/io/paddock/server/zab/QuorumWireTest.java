@@ -9,9 +9,15 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.QuorumFixture;
 import io.paddock.server.QuorumFixture.Message;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
 import io.paddock.server.txn.LoggedTxn;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +113,78 @@ class QuorumWireTest {
         assertThatThrownBy(() -> ForwardedRequest.read(new byte[15])).isInstanceOf(MalformedRecord.class);
         assertThatThrownBy(() -> Touch.readAll(new byte[13])).isInstanceOf(MalformedRecord.class);
         assertThatThrownBy(() -> Revalidation.Answer.read(new byte[8])).isInstanceOf(MalformedRecord.class);
+    }
+
+    private static final LearnerInfo WITH_CAPACITY =
+            new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 3, true, 4, true, new Capacity(5, DiskLevel.DELETES_ONLY));
+
+    @Test
+    void aCapacityFollowsTheFieldsThatOlderReleasesRead() {
+        String capacity = "0000000000000005" + "00000002";
+        String older =
+                "0000000000000002" + "00010000" + "0000000000000003" + "50414431" + "0000000000000004" + "00000001";
+        byte[] data = WITH_CAPACITY.toBytes();
+        assertThat(HexFormat.of().formatHex(data)).isEqualTo(older + capacity);
+        assertThat(LearnerInfo.read(data)).isEqualTo(WITH_CAPACITY);
+        assertThat(LearnerInfo.read(Arrays.copyOf(data, data.length + 9))).isEqualTo(WITH_CAPACITY);
+        for (int length = 20; length < data.length; length++) {
+            assertThat(LearnerInfo.read(Arrays.copyOf(data, length)).capacity()).isNull();
+        }
+
+        QuorumPacket packet = CapacityPacket.of(WITH_CAPACITY.capacity());
+        assertThat(packet.code()).isEqualTo(120);
+        assertThat(HexFormat.of().formatHex(packet.data())).isEqualTo(capacity);
+    }
+
+    @Test
+    void aCapacityMayHaveALaterReleasesLevelAndFieldsButNoInvalidValue() {
+        assertThat(readCapacity("7fffffffffffffff" + "00000009" + "ff"))
+                .isEqualTo(new Capacity(Capacity.NO_LIMIT, DiskLevel.DELETES_ONLY));
+        for (String invalid : List.of(
+                "",
+                "0000000000000005",
+                "0000000000000000" + "00000000",
+                "ffffffffffffffff" + "00000000",
+                "0000000000000005" + "ffffffff")) {
+            assertThatThrownBy(() -> readCapacity(invalid)).as(invalid).isInstanceOf(MalformedRecord.class);
+        }
+        assertThatThrownBy(() -> CapacityPacket.read(QuorumPacket.of(PacketType.CAPACITY, 0)))
+                .isInstanceOf(MalformedRecord.class);
+    }
+
+    private static Capacity readCapacity(String hex) {
+        return CapacityPacket.read(
+                QuorumPacket.of(PacketType.CAPACITY, 0, HexFormat.of().parseHex(hex)));
+    }
+
+    @Test
+    void corruptLearnerInfoAndCapacityAreReadConsistentlyOrReportedAsMalformed() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            byte[] info = corrupt(WITH_CAPACITY.toBytes(), random);
+            readsBackOrIsMalformed(info, LearnerInfo::read, LearnerInfo::toBytes);
+            readsBackOrIsMalformed(
+                    corrupt(CapacityPacket.of(WITH_CAPACITY.capacity()).data(), random),
+                    data -> CapacityPacket.read(QuorumPacket.of(PacketType.CAPACITY, 0, data)),
+                    capacity -> CapacityPacket.of(capacity).data());
+        }
+    }
+
+    private static byte[] corrupt(byte[] data, Random random) {
+        for (int changes = random.nextInt(4); changes > 0; changes--) {
+            data[random.nextInt(data.length)] = (byte) random.nextInt();
+        }
+        return random.nextBoolean() ? data : Arrays.copyOf(data, random.nextInt(data.length + 8));
+    }
+
+    private static <T> void readsBackOrIsMalformed(byte[] data, Function<byte[], T> read, Function<T, byte[]> write) {
+        T value;
+        try {
+            value = read.apply(data);
+        } catch (MalformedRecord reported) {
+            return;
+        }
+        assertThat(read.apply(write.apply(value))).isEqualTo(value);
     }
 
     private static QuorumPacket read(Message message) {
