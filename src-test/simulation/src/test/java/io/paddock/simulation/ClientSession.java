@@ -169,7 +169,7 @@ final class ClientSession {
         };
         Write write = null;
         if (body.op().kind() == OpCode.Kind.WRITE) {
-            write = history.onSent(id, xid, lastWrite);
+            write = history.onSent(id, xid, lastWrite, body, socket.peer().space());
             lastWrite = write;
         }
         Request request = new Request(xid, body, write, world.workload().highestAnswered(), callback);
@@ -234,7 +234,11 @@ final class ClientSession {
         }
         OpCode op = request.body.op();
         Response response = new Response(zxid, header.err(), header.err() == 0 ? ServerReply.read(op, in) : null);
-        if (request.write == null) {
+        if (request.write != null && response.isRefusalWithoutTxn()) {
+            request.write.onRefusedWithoutTxn();
+            request.callback.accept(response);
+            return;
+        } else if (request.write == null) {
             checkAgainstOwnWrites(request, zxid);
         }
         see(zxid, request);

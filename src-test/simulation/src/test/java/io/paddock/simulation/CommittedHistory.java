@@ -4,6 +4,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Every version of every znode, and the watch events of every committed transaction. Built from the transactions alone, without
@@ -43,9 +45,28 @@ final class CommittedHistory {
         /** An older connection of the session has sent a write with the same xid, which the leader must refuse. */
         private boolean reusesXid;
 
-        private Write(Write previous, int xid) {
+        private final ClientRequest body;
+        /** Whether its server has refused any write without a transaction since this one was sent. */
+        private final BooleanSupplier serverHasRefused;
+
+        private boolean refusedWithoutTxn;
+
+        private Write(Write previous, int xid, ClientRequest body, BooleanSupplier serverHasRefused) {
             this.previous = previous;
             this.xid = xid;
+            this.body = body;
+            this.serverHasRefused = serverHasRefused;
+        }
+
+        private boolean mayBeRefusedWithoutTxn() {
+            return committed == null && SpaceChecker.storesData(body) && serverHasRefused.getAsBoolean();
+        }
+
+        void onRefusedWithoutTxn() {
+            if (!mayBeRefusedWithoutTxn()) {
+                throw new Broken(committed == null ? "Q3" : "Q4", body + " is refused without a transaction");
+            }
+            refusedWithoutTxn = true;
         }
 
         /** Null unless the write is committed. */
@@ -57,6 +78,7 @@ final class CommittedHistory {
     private record RequestId(long sessionId, int xid) {}
 
     private final Witness witness;
+    private final SpaceChecker space;
     private final Map<Long, LoggedTxn> proposed = new HashMap<>();
     private final Map<Long, Long> sessionEnds = new HashMap<>();
     private final Map<Long, Broken> forbidden = new HashMap<>();
@@ -67,10 +89,15 @@ final class CommittedHistory {
     private final TreeMap<Long, List<Event>> events = new TreeMap<>();
     private GhostNode applied;
 
-    CommittedHistory(Witness witness) {
+    CommittedHistory(Witness witness, SpaceChecker space) {
+        this.space = space;
         this.witness = witness;
         this.applied = witness.root();
         put(Path.ROOT, 0, new Znode(new byte[0], 0, 0, 0, 0, 0));
+    }
+
+    SpaceChecker space() {
+        return space;
     }
 
     void onProposed(LoggedTxn txn) {
@@ -82,8 +109,9 @@ final class CommittedHistory {
         forbidden.put(zxid, violation);
     }
 
-    Write onSent(long sessionId, int xid, Write previous) {
-        Write write = new Write(previous, xid);
+    Write onSent(long sessionId, int xid, Write previous, ClientRequest body, ServerSpace server) {
+        long refusals = server.refusals();
+        Write write = new Write(previous, xid, body, () -> server.refusals() > refusals);
         write.reusesXid = writes.put(new RequestId(sessionId, xid), write) != null;
         return write;
     }
@@ -108,7 +136,10 @@ final class CommittedHistory {
                 throw forbidden.get(zxid);
             }
             LoggedTxn txn = proposed.remove(zxid);
-            checkOrder(txn);
+            Write write = writes.get(
+                    new RequestId(txn.header().sessionId(), txn.header().cxid()));
+            checkOrder(txn, write);
+            space.onCommitted(txn, write == null ? null : write.body, witness.node(zxid));
             if (errorOf(txn.txn()) == 0) {
                 apply(txn.header(), txn.txn());
             }
@@ -127,18 +158,23 @@ final class CommittedHistory {
         return txn instanceof Txn.Failure failure ? failure.err() : 0;
     }
 
-    private void checkOrder(LoggedTxn txn) {
+    private void checkOrder(LoggedTxn txn, Write write) {
         TxnHeader header = txn.header();
-        Write write = writes.get(new RequestId(header.sessionId(), header.cxid()));
         if (write == null || (write.reusesXid && errorOf(txn.txn()) == ErrorCode.SESSION_MOVED.code())) {
             return;
         }
         String which = "write " + write.xid + " of session " + Zxid.toHex(header.sessionId());
         if (write.committed != null) {
             throw new Broken("C2", which + " is committed twice");
+        } else if (write.refusedWithoutTxn) {
+            throw new Broken("Q4", which + " is committed after its refusal, or after a later write");
         }
         write.committed = txn;
         Write previous = write.previous;
+        while (previous != null && errorOf(txn.txn()) == 0 && previous.mayBeRefusedWithoutTxn()) {
+            previous.refusedWithoutTxn = true; // Its client may never receive the refusal.
+            previous = previous.previous;
+        }
         boolean gap = previous != null
                 && (previous.committed == null || errorOf(previous.committed.txn()) == ErrorCode.SESSION_MOVED.code());
         // As in ZooKeeper, a connection that has lost its session to another one may still close it.

@@ -24,6 +24,7 @@ final class GhostNode {
     Long digest;
 
     int sessions;
+    long heapBytes;
     /** A standalone server restarted here. Like a new leader, it may know only the times that a snapshot keeps. */
     private boolean endsRun;
 

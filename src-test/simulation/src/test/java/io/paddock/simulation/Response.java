@@ -1,5 +1,6 @@
 package io.paddock.simulation;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
 
@@ -9,6 +10,10 @@ import io.paddock.common.protocol.ServerReply;
  * @param body null if the header has an error
  */
 record Response(long zxid, int err, ServerReply body) {
+
+    boolean isRefusalWithoutTxn() {
+        return zxid == 0 && err == ErrorCode.QUOTA_EXCEEDED.code();
+    }
 
     /** The error of the header, or of the failed part of a multi; otherwise 0. */
     int errOfAnyPart() {

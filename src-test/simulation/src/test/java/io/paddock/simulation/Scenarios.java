@@ -27,6 +27,7 @@ final class Scenarios {
             MembersScenarioTest.class,
             ObserverScenarioTest.class,
             TransferScenarioTest.class,
+            SpaceScenarioTest.class,
             OracleScenarioTest.class);
 
     private Scenarios() {}

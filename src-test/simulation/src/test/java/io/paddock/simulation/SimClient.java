@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
@@ -19,6 +20,7 @@ import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
@@ -43,6 +45,8 @@ final class SimClient {
     private static final String[] ZNODES = {"/r0", "/r1", "/r2", "/lock", "/m0", "/m1"};
     private static final String[] WATCHED = {"/r0", "/r1", "/r2", "/lock", "/m0", "/m1", "/q", "/e0", "/"};
     private static final int PIPELINE_MAX = 16;
+    private static final int FILLERS = 24;
+    private static final int CONTAINER = 4;
 
     private final int number;
     private final SimWorld world;
@@ -60,6 +64,10 @@ final class SimClient {
 
     private boolean closingSession;
     private boolean stopped;
+    private boolean fillsTree;
+    /** When the session sent the newest write that has a transaction and a response. */
+    private long loggedWriteMs;
+
     private long answers;
     private int values;
 
@@ -78,6 +86,7 @@ final class SimClient {
         session = new ClientSession("client " + number, world, luck.fork(), timeoutMs, ClientSession.ANYBODY);
         sessionRecorded = false;
         closingSession = false;
+        loggedWriteMs = Long.MIN_VALUE;
     }
 
     ClientSession session() {
@@ -87,6 +96,11 @@ final class SimClient {
     void start() {
         world.agenda().after(luck.between(0, 500), this::next);
         world.agenda().after(timeoutMs / 4, this::ping);
+    }
+
+    /** Half of the writes create, resize and delete znodes of all kinds, so that the tree reaches its limits. */
+    void fillTree() {
+        fillsTree = true;
     }
 
     /** Sends nothing more, but keeps its connection. */
@@ -197,7 +211,37 @@ final class SimClient {
         }
     }
 
+    private void sendFillingWrite() {
+        int index = luck.below(FILLERS);
+        String path = "/f" + index;
+        String value = value();
+        byte[] text = bytes(value, 0);
+        byte[] data = Arrays.copyOf(text, text.length + luck.below(luck.chance(0.5) ? 50 : 3_000));
+        List<Acl> acl =
+                luck.chance(0.7) ? Acl.OPEN : List.of(Acl.OPEN.get(0), new Acl(Acl.READ, new AuthId("digest", value)));
+        int flags = new int[] {0, 1, 1, CONTAINER}[luck.below(4)];
+        Create create = new Create(
+                flags == CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE, Path.of(path), data, acl, flags, 0);
+        Call.Create created = new Call.Create(path, value, flags == 1, false);
+        switch (luck.below(10)) {
+            case 0, 1 -> delete(path);
+            case 2, 3 -> write(new SetData(Path.of(path), data, -1), new Call.SetData(path, value, -1));
+            case 4 -> session.send(new SetAcl(Path.of(path), acl, -1));
+            case 5 -> {
+                String other = "/f" + (index ^ 1); // Pairs keep the search for a linearization small.
+                write(
+                        new Multi(List.of(create, new Delete(Path.of(other), -1))),
+                        new Call.Multi(List.of(created, new Call.Delete(other, -1))));
+            }
+            default -> write(create, created);
+        }
+    }
+
     private void sendWrite() {
+        if (fillsTree && luck.chance(0.5)) {
+            sendFillingWrite();
+            return;
+        }
         switch (luck.below(12)) {
             case 0 -> create(register(), 0);
             case 1 -> create("/e" + number, 1);
@@ -234,9 +278,16 @@ final class SimClient {
                                 : new RemoveWatches(watched, WatchType.ANY));
             default -> {
                 String path = ZNODES[luck.below(ZNODES.length)];
-                getData(path, watch, history.invokePlainRead(session.id(), new Call.Get(path), now()));
+                getData(path, watch, invokePlainRead(new Call.Get(path)));
             }
         }
+    }
+
+    /** A write that is refused without a transaction does not bring its server up to date, so a read cannot rely on writes in flight. */
+    private Operation invokePlainRead(Call call) {
+        return fillsTree
+                ? history.invokeReadBehindSync(session.id(), call, loggedWriteMs, now())
+                : history.invokePlainRead(session.id(), call, now());
     }
 
     private void sync() {
@@ -321,9 +372,12 @@ final class SimClient {
 
     private void write(ClientRequest body, Call call) {
         Operation operation = history.invoke(session.id(), call, now());
+        long sentMs = now();
         CommittedHistory.Write write = session.send(body, response -> {
             answers++;
-            if (response.errOfAnyPart() == ErrorCode.SESSION_EXPIRED.code()) {
+            loggedWriteMs = response.isRefusalWithoutTxn() ? loggedWriteMs : sentMs;
+            int err = response.errOfAnyPart();
+            if (err == ErrorCode.SESSION_EXPIRED.code() || err == ErrorCode.QUOTA_EXCEEDED.code()) {
                 history.forget(operation);
             } else {
                 history.answer(operation, result(response), now());

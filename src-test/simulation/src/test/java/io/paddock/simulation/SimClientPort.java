@@ -134,7 +134,7 @@ final class SimClientPort {
                 /* localSessions= */ false,
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
-                () -> false,
+                () -> peer.process().space().allowsOnlyDeletes(),
                 ErrorCode.QUOTA_EXCEEDED,
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
@@ -283,6 +283,12 @@ final class SimClientPort {
         @Override
         public void largeRequestRefused() {
             world.workload().reached(RarePath.LARGE_REQUEST_REFUSED);
+        }
+
+        @Override
+        public void writeRefusedForDisk() {
+            peer.space().onRefusedWithoutTxn();
+            world.workload().reached(RarePath.REFUSED_WITHOUT_TXN);
         }
 
         @Override

@@ -35,6 +35,7 @@ final class SimPeer implements Party {
     private long waitingBytesMax = Long.MAX_VALUE;
     private final SimClock clock;
     private final GhostLog ghosts;
+    private final ServerSpace space = new ServerSpace(this);
 
     /** As its configuration file says. */
     private Ensemble ensemble;
@@ -209,6 +210,10 @@ final class SimPeer implements Party {
         return longReaders;
     }
 
+    ServerSpace space() {
+        return space;
+    }
+
     SimStorage storage() {
         return storage;
     }
@@ -271,6 +276,7 @@ final class SimPeer implements Party {
         world.network().begun(sid);
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "
                 + epochs.current());
+        space.onStart();
         process = new SimProcess(this, world, luck, storage, clock, ghosts, state, epochs);
         process.tick();
     }
@@ -446,7 +452,7 @@ final class SimPeer implements Party {
 
     @Override
     public void receive(long link, QuorumPacket packet, SimSnapshot stream) {
-        deliver(() -> process.receive(link, packet, stream));
+        deliver(() -> process.receive(link, space.filter(packet), stream));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.StepListener;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -106,6 +107,9 @@ final class SimProcess implements PeerWorld {
     /** The end of its last pause. */
     private long resumedMs;
 
+    /** As of the last tick, as in {@code ReplicaThread}. */
+    private SpaceUsage space;
+
     private boolean memoryRots;
     /** A step is scheduled, and inputs gather until then. */
     private boolean late;
@@ -151,7 +155,8 @@ final class SimProcess implements PeerWorld {
                 world.membersChange(),
                 standard.listEphemerals(),
                 standard.digest(),
-                standard.recordBytesMax());
+                standard.recordBytesMax(),
+                peer.space().options());
         int tickMs = (int) world.zabOptions().tickMs();
         AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
         ReplicaOptions options = new ReplicaOptions(sid, tickMs, 5_000, 1_000_000, 0, true);
@@ -183,12 +188,18 @@ final class SimProcess implements PeerWorld {
                         this,
                         ReplicaListener.NONE,
                         beginning);
+        replica.onDiskLevel(peer.space().capacity().disk());
+        space = replica.space();
         driver.drive(replica);
         leadsSinceMs = clock.localMs();
     }
 
     Replica replica() {
         return replica;
+    }
+
+    SpaceUsage space() {
+        return space;
     }
 
     SimClientPort clientPort() {
@@ -250,6 +261,7 @@ final class SimProcess implements PeerWorld {
         resumedMs = nowMs - lastStepMs > 2 * TICK_INTERVAL_MS ? nowMs : resumedMs;
         servedMs = replica.serves() ? nowMs : servedMs;
         lastStepMs = nowMs;
+        long tickMs = driver.nextTickMs();
         try {
             driver.step(inputs::poll, clock.localMs(), clock.localMs(), clock.wallMs());
         } catch (LeftHistory left) {
@@ -257,6 +269,7 @@ final class SimProcess implements PeerWorld {
             peer.kill(left.getMessage());
             return;
         }
+        space = driver.nextTickMs() == tickMs ? space : replica.space();
         // A leader that hands over may have committed something first.
         if (peer.isUp() && (peer.serves() || led || replica.holdsClients()) && !memoryRots) {
             boolean early = replica.tree().lastZxid() <= leaderAcked;
@@ -416,7 +429,7 @@ final class SimProcess implements PeerWorld {
         } else if (packet.type() == PacketType.FOLLOWER_INFO) {
             world.witness().promises(peer, Zxid.epoch(packet.zxid()), "FOLLOWERINFO");
         }
-        world.network().send(sid, link, packet, null);
+        world.network().send(sid, link, peer.space().filter(packet), null);
     }
 
     @Override
@@ -480,6 +493,13 @@ final class SimProcess implements PeerWorld {
         }
         world.witness().carriesOut(header);
         world.workload().committed().onProposed(proposal.txn());
+        if (leads() && clientPort != null) {
+            SpaceChecker.Limits limits = new SpaceChecker.Limits(
+                    replica.role().capacity(),
+                    peer.space().options(),
+                    replica.tree().lastZxid());
+            world.workload().committed().space().onProposed(header.zxid(), limits);
+        }
         if (header.type() == OpCode.RECONFIG) {
             byte[] members = ((Txn.SetData) proposal.txn().txn()).data();
             world.witness().changes(header.zxid(), EnsembleText.read(new String(members, StandardCharsets.UTF_8)));

@@ -45,6 +45,9 @@ final class Simulation {
     private final List<Vigil> vigils = new ArrayList<>();
     private final SimWorld world;
     private MemberShuffle shuffle;
+    /** Null in a run without space limits. */
+    private SpaceFaults space;
+
     private FaultPlan faults = FaultPlan.NONE;
     private boolean faultsOn;
     private boolean undecided;
@@ -138,6 +141,11 @@ final class Simulation {
         Luck heaps = new Luck(seed ^ 0x4ea9);
         if (heaps.chance(0.3)) {
             simulation.peers.values().forEach(peer -> peer.allowWaiting(heaps.between(4_000, 20_000)));
+        }
+        Luck limits = new Luck(seed ^ 0x5ace);
+        if (limits.chance(0.3)) {
+            simulation.space = new SpaceFaults(simulation, limits);
+            simulation.space.start();
         }
         return simulation;
     }
@@ -403,6 +411,9 @@ final class Simulation {
         if (shuffle != null) {
             shuffle.stop();
         }
+        if (space != null) {
+            space.heal();
+        }
         world.network().mend();
         world.network().faults(0, 0, 4);
         for (SimPeer peer : peers.values()) {
@@ -436,6 +447,9 @@ final class Simulation {
         drainClients();
         judgeHistory();
         rest();
+        if (space != null) {
+            space.requireRecovery();
+        }
         trace.line(0, () -> "healthy after " + (agenda.nowMs() - start) + " ms");
     }
 

@@ -47,10 +47,13 @@ class SimulationTest {
                 RarePath.OUTPUT_MEMORY_FULL, RarePath.SLOW_CLIENT_DISCONNECTED, RarePath.LARGE_REQUEST_REFUSED));
         // This needs an observer master that fails at the right moment. A scenario requires it.
         missing.remove(RarePath.REJOINED_WITH_WRITES);
+        // This needs a thousand sessions. A scenario requires it.
+        missing.remove(RarePath.REFUSED_FOR_SESSIONS);
         for (long seed = 1; seed <= 100 && !missing.isEmpty(); seed++) {
             Simulation simulation = Simulation.of(seed, Trace.Told.NOTHING);
             simulation.bootAll();
             simulation.run(10_000);
+            simulation.world().workload().committed().catchUp();
             missing.removeAll(simulation.world().workload().reached());
         }
         assertThat(missing).isEmpty();

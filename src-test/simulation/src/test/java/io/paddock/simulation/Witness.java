@@ -387,8 +387,12 @@ final class Witness {
         if (shown.digest == null) {
             shown.digest = tree.digest();
             shown.sessions = sessions;
+            shown.heapBytes = tree.heapBytes();
         } else if (shown.digest != tree.digest() || shown.sessions != sessions) {
             throw new Broken("S6", peer + " has another tree at " + shown + " than others had");
+        } else if (shown.heapBytes != tree.heapBytes()) {
+            throw new Broken(
+                    "Q2", peer + " counts " + tree.heapBytes() + " bytes at " + shown + ", others " + shown.heapBytes);
         }
     }
 

@@ -47,7 +47,7 @@ final class Workload {
 
     Workload(TreeMap<Long, SimPeer> peers, Witness witness) {
         this.peers = peers;
-        this.committed = new CommittedHistory(witness);
+        this.committed = new CommittedHistory(witness, new SpaceChecker(reached::add));
     }
 
     /** Servers that start from now on have a client port with these budgets. */
