@@ -2,9 +2,12 @@ package io.paddock.cluster;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.RefusedException;
+import io.paddock.common.ErrorCode;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +77,33 @@ class MixedReleasesTest {
                 acknowledged.forEach(
                         (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
             }
+        }
+    }
+
+    @Test
+    void followersOfTheReleasePassOnARefusalForSpaceAndStayInSync() throws Exception {
+        Installation release = Installation.release();
+        try (TestEnsemble ensemble = TestEnsemble.of(
+                directory,
+                List.of(release, release, Installation.paddock()),
+                0,
+                setup -> setup.config("maxTreeBytes", "150000"))) {
+            ensemble.startLedByTheThird(LIMIT);
+            try (Client client = Client.open(ensemble.server(1).connectString())) {
+                client.create(NewNode.persistent("/first").data(new byte[100_000]))
+                        .join();
+                NewNode second = NewNode.persistent("/second").data(new byte[100_000]);
+                assertThatThrownBy(() -> client.blocking().create(second))
+                        .isInstanceOfSatisfying(
+                                RefusedException.class,
+                                e -> assertThat(e.code()).isEqualTo(ErrorCode.QUOTA_EXCEEDED.code()));
+                client.delete("/first", 0).join();
+                client.create(second).join();
+            }
+            MixedEnsembleTest.expectEqual(ensemble, List.of("/second"));
+            assertThat(count(ensemble, 3, "zk_diff_count") + count(ensemble, 3, "zk_snap_count"))
+                    .as("synchronizations of the two followers")
+                    .isEqualTo(2);
         }
     }
 
