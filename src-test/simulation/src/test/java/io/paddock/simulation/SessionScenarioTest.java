@@ -12,6 +12,7 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.space.HeapRegions;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
@@ -69,7 +70,7 @@ class SessionScenarioTest {
         SimPeer leader = stage.leaderOf(1, 2, 3);
         Probe probe = stage.session(leader);
         byte[] data = new byte[500_000];
-        int room = (int) (SpaceOptions.UNLIMITED.uncommittedBytes() / data.length) + 1;
+        int room = (int) (SpaceOptions.UNLIMITED.uncommittedBytes() / HeapRegions.bytesOfArray(data.length));
         List<Probe.Request> writes = IntStream.range(0, room + 3)
                 .mapToObj(version -> probe.send(OpCode.SET_DATA, new SetData(Path.ROOT, data, version)))
                 .toList();
