@@ -65,28 +65,49 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
         }
         context.channel().config().setAutoRead(false);
         Runnable retry = () -> {
-            if (attempts > 1 && context.channel().isActive()) {
+            if (!context.channel().isActive()) {
+                refuse(context, refusal);
+            } else if (attempts > 1) {
                 tryAdmit(context, remote, attempts - 1);
             } else {
-                LIMIT_WARNINGS.warn(refusal);
-                loop.onConnectionRefused();
-                context.close();
+                replaceDeadConnection(context, remote, refusal);
             }
         };
         context.executor().schedule(() -> loop.run(retry), 0, TimeUnit.NANOSECONDS);
+    }
+
+    private void replaceDeadConnection(ChannelHandlerContext context, InetSocketAddress remote, String refusal) {
+        limits.dead()
+                .closeOne(
+                        remote.getAddress(),
+                        options.sessionlessMs() / 2,
+                        closed -> loop.execute(() -> {
+                            if (closed && context.channel().isActive()) {
+                                tryAdmit(context, remote, ATTEMPTS);
+                            } else {
+                                refuse(context, refusal);
+                            }
+                        }));
+    }
+
+    private void refuse(ChannelHandlerContext context, String refusal) {
+        LIMIT_WARNINGS.warn(refusal);
+        loop.onConnectionRefused();
+        context.close();
     }
 
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
         link = new SocketLink(loop, context, remote, limits, desk, tls);
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addBefore(context.name(), null, new FourLetterHandler(loop, link));
-        pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options.frameBytesMax(), tls == null));
+        pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options, tls == null));
         if (tls == null) {
             link.tryJoinShard(); // With TLS this waits for the first frame, because the handshake may add an identity.
         } else {
             tls.install(pipeline, remote, this::onHandshakeFailed);
             pipeline.addFirst(new SocketWrites());
         }
+        limits.dead().add(link);
         loop.sockets().addSessionless(link);
         closeIfSilentLater(context);
         context.channel().config().setAutoRead(true);
@@ -127,6 +148,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         if (link != null) {
             link.onClosed();
+            limits.dead().remove(link);
             limits.leave(link.peer().getAddress());
         }
     }

@@ -20,9 +20,10 @@ public record ClientPortOptions(
         int ioThreads,
         boolean keepAlive,
         ClientMemory memory,
-        long inputBytesMax) {
+        long inputBytesMax,
+        RequestRates rates) {
 
-    /** Without limits on memory. */
+    /** Without limits on memory and request rates. */
     public ClientPortOptions(
             int frameBytesMax,
             int sessionlessMs,
@@ -40,10 +41,11 @@ public record ClientPortOptions(
                 ioThreads,
                 keepAlive,
                 ClientMemory.unlimited(),
-                Long.MAX_VALUE);
+                Long.MAX_VALUE,
+                RequestRates.UNLIMITED);
     }
 
-    public ClientPortOptions withMemory(ClientMemory shared, long inputBytes) {
+    public ClientPortOptions withLimits(ClientMemory shared, long inputBytes, RequestRates requestRates) {
         return new ClientPortOptions(
                 frameBytesMax,
                 sessionlessMs,
@@ -53,6 +55,7 @@ public record ClientPortOptions(
                 ioThreads,
                 keepAlive,
                 shared,
-                inputBytes);
+                inputBytes,
+                requestRates);
     }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Counts connections, in all and by address. Any thread. Limits of 0 or less are none. */
 final class ConnectionLimits {
 
+    private final DeadConnections dead = new DeadConnections();
     private volatile int perAddressMax;
     private final int totalMax;
     private final AtomicInteger total = new AtomicInteger();
@@ -45,6 +46,10 @@ final class ConnectionLimits {
 
     int countOf(InetAddress address) {
         return byAddress.getOrDefault(address, 0);
+    }
+
+    DeadConnections dead() {
+        return dead;
     }
 
     int total() {

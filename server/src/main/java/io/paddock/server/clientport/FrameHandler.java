@@ -33,22 +33,26 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     private final LoopServices loop;
     private final SocketLink link;
     private final int frameBytesMax;
+    private final RequestRates rates;
     private final boolean plaintextPort;
     private final Runnable onMemory = this::resumeOnMemory;
     private ChannelHandlerContext context;
     private int unwantedBytes;
+    private RequestPacer pacer;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
-    FrameHandler(LoopServices loop, SocketLink link, int frameBytesMax, boolean plaintextPort) {
+    FrameHandler(LoopServices loop, SocketLink link, ClientPortOptions options, boolean plaintextPort) {
         this.loop = loop;
         this.link = link;
-        this.frameBytesMax = frameBytesMax;
+        this.frameBytesMax = options.frameBytesMax();
+        this.rates = options.rates();
         this.plaintextPort = plaintextPort;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
         context = added;
+        pacer = new RequestPacer(rates, loop, added.channel(), this::offerWaitingFrames);
         link.readBy(this);
         ChannelConfig config = added.channel().config();
         config.setRecvByteBufAllocator(BoundedReads.of(config.getRecvByteBufAllocator(), this::readBytesMax));
@@ -91,7 +95,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     }
 
     private void deliverFrames() {
-        while (!link.ignoresInput() && hasCompleteFrame()) {
+        while (!link.ignoresInput() && pacer.allows(link.connection(), buffered) && hasCompleteFrame()) {
             int length = buffered.getInt(buffered.readerIndex());
             if (!link.tryJoinShard()) {
                 link.refuseNotServing();
@@ -99,6 +103,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
                 byte[] frame = loop.scratch(length);
                 buffered.skipBytes(Integer.BYTES).readBytes(frame, 0, length);
                 loop.tookFrame();
+                pacer.onFrameDelivered();
                 link.deliver(frame, length);
                 link.credit().onFrameDelivered();
             } else {
@@ -166,7 +171,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         if (link.credit() != null) {
             context.channel()
                     .config()
-                    .setAutoRead(link.lingers() || link.credit().wantsBytes(buffered.readableBytes()));
+                    .setAutoRead(link.lingers()
+                            || (!pacer.isWaiting() && link.credit().wantsBytes(buffered.readableBytes())));
         }
     }
 
@@ -208,7 +214,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
 
     @Override
     public void channelInactive(ChannelHandlerContext unused) {
-        if (link.credit() != null && link.credit().liftQuota()) {
+        if (link.credit() != null && (link.credit().liftQuota() || pacer.isWaiting())) {
             deliverFrames();
             loop.endBurstLater();
         }

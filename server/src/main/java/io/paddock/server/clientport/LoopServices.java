@@ -4,6 +4,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.paddock.server.replica.WakeFilter;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.ShardMeter;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -174,6 +175,15 @@ final class LoopServices {
             task.run();
         } catch (RuntimeException | Error broken) {
             fail(broken);
+        }
+    }
+
+    /** Runs a task on this loop. Any thread may call this. */
+    void execute(Runnable task) {
+        try {
+            executor.execute(() -> run(task));
+        } catch (RejectedExecutionException stopped) {
+            // The loop has ended, and has closed its connections.
         }
     }
 

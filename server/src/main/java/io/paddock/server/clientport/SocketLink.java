@@ -41,14 +41,15 @@ final class SocketLink implements Located {
     /** Netty does not pool buffers above 1 MB. Each would be new memory, which the JVM clears first. */
     private static final int PIECE_BYTES_MAX = 512 << 10;
 
-    /** The TLS engine with its session and keys, and one incomplete record. */
-    private static final int TLS_HEAP_BYTES = 28 << 10;
+    /** The TLS engine with its session and keys takes about 8 KB. The rest is for an incomplete record. */
+    private static final int TLS_HEAP_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketLink.class);
     private static final OccasionalWarning PROTOCOL_WARNINGS = new OccasionalWarning(LOG);
     private static final OccasionalWarning SLOW_CLIENT_WARNINGS = new OccasionalWarning(LOG);
 
     private static final OccasionalWarning MEMORY_WARNINGS = new OccasionalWarning(LOG);
+    private static final OccasionalWarning DEAD_WARNINGS = new OccasionalWarning(LOG);
 
     private final LoopServices loop;
     private final ChannelHandlerContext context;
@@ -56,6 +57,7 @@ final class SocketLink implements Located {
     private final ConnectionLimits limits;
     private final LoginDesk desk;
     private final ClientTls tls;
+    private final long acceptedNanos;
     private Reader reader;
 
     /** Both are null until the connection has joined a shard. */
@@ -97,6 +99,7 @@ final class SocketLink implements Located {
         this.limits = limits;
         this.desk = desk;
         this.tls = tls;
+        this.acceptedNanos = context.executor().ticker().nanoTime();
     }
 
     // From the handlers.
@@ -118,6 +121,16 @@ final class SocketLink implements Located {
     /** Returns null until the connection has joined a shard. */
     Credit credit() {
         return connection == null ? null : connection.credit();
+    }
+
+    /** Returns null until the connection has joined a shard. */
+    Connection connection() {
+        return connection;
+    }
+
+    /** Any thread may call this. */
+    LoopServices loop() {
+        return loop;
     }
 
     /** Returns true if neither a frame nor a command has arrived. */
@@ -168,6 +181,37 @@ final class SocketLink implements Located {
         reader.releaseBuffer();
         context.close();
         loop.guarded(serving -> serving.services().listener().socketClosedForMemory());
+    }
+
+    /**
+     * Returns true if the client is gone. Clients ping after 1/3 of the session timeout, and give up the connection themselves after 2/3. Time in
+     * which the server does not read the connection counts as activity.
+     */
+    boolean isDead(long unusedMsMax) {
+        if (!context.channel().isActive()) {
+            return false;
+        } else if (isUnused()) {
+            long ageNanos = context.executor().ticker().nanoTime() - acceptedNanos;
+            return TimeUnit.NANOSECONDS.toMillis(ageNanos) > unusedMsMax
+                    && (tls == null || !tls.isAwaited(context, unusedMsMax));
+        }
+        return connection != null
+                && connection.phase() == Connection.Phase.OPEN
+                && shard.services().clock().nowMs() - connection.lastActiveMs() > 2L * connection.timeoutMs() / 3;
+    }
+
+    void afterNextPoll(Runnable task) {
+        // A scheduled task that is due at once may run before the poll.
+        context.executor().schedule(() -> loop.run(task), 1, TimeUnit.MILLISECONDS);
+    }
+
+    void closeAsDead() {
+        DEAD_WARNINGS.warn(
+                closingFor(
+                        "it has been silent for too long, and a new connection from its address needs its place (maxClientCnxns, maxCnxns)"));
+        ignoreInput();
+        context.pipeline().firstContext().close(); // Bypasses TLS, which would wait until it has sent its last message.
+        loop.guarded(serving -> serving.services().listener().deadConnectionClosed());
     }
 
     void refuseNotServing() {

@@ -17,7 +17,6 @@ public final class ClientMemory {
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
     private static final int WARNING_PERCENT = 80;
-    private static final int WARNING_CLEARED_PERCENT = 70;
 
     /** How long the server remembers that the watches of a session did not fit. */
     private static final long EVICTION_MS = 30_000;
@@ -119,10 +118,14 @@ public final class ClientMemory {
 
     /** Returns true for one caller each time the use rises above 80 %. */
     public boolean takeWarning() {
-        if (!exceeds(WARNING_CLEARED_PERCENT, 0)) {
-            warned.set(false);
-        }
+
         return exceeds(WARNING_PERCENT, 0) && !warned.getAndSet(true);
+    }
+
+    /** The use is well below the limit. */
+    public void onRelaxed() {
+        warned.set(false);
+        evictionRequested.set(false);
     }
 
     /** Asks the loop that has the largest connection to close it. */

@@ -2,6 +2,8 @@ package io.paddock.server.flow;
 
 /** The reasons for which an event loop delays a request on purpose. Each has a metric. The request throttle has ZooKeeper's metrics instead. */
 public enum Hold {
+    /** The client's address or identity has exceeded its requests per second. */
+    RATE_LIMIT,
     /** The connection has used its read quota for this iteration of the event loop. */
     READ_QUOTA,
     /** The loop has too many outstanding requests, so it stops reading the connection. */

@@ -215,9 +215,9 @@ public final class WatchTable<W> {
         return PATH_BYTES + PAIR_BYTES + LongPaths.heapBytesOf(pathBytes);
     }
 
-    /** Frees the memory of removed paths if they are the majority. The table does this by itself only when it is almost empty. */
+    /** Frees the memory of removed paths if they are more than a quarter. The table does this by itself only when it is almost empty. */
     public void trim() {
-        if (paths.size() < paths.limit() / 2) {
+        if (paths.size() < paths.limit() / 4 * 3) {
             shrink();
         }
     }

@@ -43,6 +43,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -111,15 +112,15 @@ final class ClientPortBench implements AfterEachCallback {
         }
     }
 
-    private static final class Still implements ShardClock {
+    private final class Still implements ShardClock {
         @Override
         public long nowMs() {
-            return 0;
+            return nowMs;
         }
 
         @Override
         public long nanos() {
-            return 0;
+            return nowMs * 1_000_000;
         }
 
         @Override
@@ -138,6 +139,7 @@ final class ClientPortBench implements AfterEachCallback {
 
     final Tree tree = new Tree(1);
     private long appended;
+    long nowMs;
     private final AccessRules rules = new AccessRules(AuthOptions.DEFAULT);
     private final Replica replica = Replica.alone(
             tree,
@@ -152,8 +154,8 @@ final class ClientPortBench implements AfterEachCallback {
     long clientStateBytesMax = ClientMemory.NO_LIMIT;
     final ClientMemory memory = new ClientMemory(() -> clientStateBytesMax);
     private final AtomicLong inputBytes = new AtomicLong();
-    private final ClientPortOptions options =
-            new ClientPortOptions(FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true, memory, INPUT_BYTES_MAX);
+    ClientPortOptions options = new ClientPortOptions(
+            FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true, memory, INPUT_BYTES_MAX, RequestRates.UNLIMITED);
     final SessionShard shard = new ShardSettings()
             .clientState(new ClientStateOptions(memory, ClientMemory.NO_LIMIT))
             .outbound(outbound)
@@ -183,6 +185,17 @@ final class ClientPortBench implements AfterEachCallback {
                 words,
                 failures::add);
         loop.use(shard);
+    }
+
+    /** Advances the clocks of the shard and of all channels, a millisecond at a time. */
+    void pass(long ms) {
+        for (long i = 0; i < ms; i++) {
+            nowMs++;
+            for (EmbeddedChannel channel : channels) {
+                channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+                channel.runPendingTasks();
+            }
+        }
     }
 
     void stopServing() {
@@ -216,7 +229,11 @@ final class ClientPortBench implements AfterEachCallback {
     }
 
     ClientChannel connected() {
-        ClientChannel channel = channel();
+        return connected("127.0.0.1");
+    }
+
+    ClientChannel connected(String address) {
+        ClientChannel channel = channel(address);
         channel.writeInbound(frame(knock()));
         settle();
         ByteBuf response = channel.readOutbound();

@@ -141,6 +141,8 @@ public final class Keys {
     public static final Key MAX_CHILDREN = property(Form.LONG, "maxChildrenPerZnode", "0");
     public static final Key MAX_CLIENT_STATE_BYTES = property(Form.LONG, "maxClientStateBytes", "0");
     public static final Key MAX_WATCHES = property(Form.LONG, "maxWatchesPerSession", "0");
+    public static final Key MAX_ADDRESS_RATE = property(Form.LONG, "maxRequestsPerSecondPerAddress", "0");
+    public static final Key MAX_IDENTITY_RATE = property(Form.LONG, "maxRequestsPerSecondPerIdentity", "0");
     public static final Key SPACE_LIMIT_ERROR = property(Form.TEXT, "spaceLimitError", "QuotaExceeded");
 
     public static final Key MAX_CNXNS = property(Form.INT, "maxCnxns", "0");

@@ -9,11 +9,15 @@ import io.paddock.server.config.parse.Settings;
  *
  * @param stateBytes for connections and watches: {@link SpaceConfig#FROM_HEAP} or a number of bytes
  */
-public record ClientConfig(long stateBytes, long watchesPerSession) {
+public record ClientConfig(
+        long stateBytes, long watchesPerSession, long requestsPerSecondPerAddress, long requestsPerSecondPerIdentity) {
 
     public static ClientConfig read(Settings settings) {
         return new ClientConfig(
-                SpaceConfig.limit(settings, Keys.MAX_CLIENT_STATE_BYTES), optional(settings, Keys.MAX_WATCHES));
+                SpaceConfig.limit(settings, Keys.MAX_CLIENT_STATE_BYTES),
+                optional(settings, Keys.MAX_WATCHES),
+                optional(settings, Keys.MAX_ADDRESS_RATE),
+                optional(settings, Keys.MAX_IDENTITY_RATE));
     }
 
     private static long optional(Settings settings, Key key) {

@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.clients;
 
 import io.paddock.server.clientport.ConnectionThrottle;
+import io.paddock.server.clientport.RequestRates;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
@@ -39,6 +40,7 @@ final class ClientLimits {
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
     private final ClientMemory clientMemory;
+    private final RequestRates requestRates;
 
     /** Written by one operator at a time, read by any thread. */
     private volatile Tuning tuning;
@@ -52,6 +54,10 @@ final class ClientLimits {
         this.memory = memory;
         this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
         this.clientMemory = new ClientMemory(clientStateLimit());
+        this.requestRates = new RequestRates(
+                config.limits().clients().requestsPerSecondPerAddress(),
+                config.limits().clients().requestsPerSecondPerIdentity(),
+                System::nanoTime);
         this.connectionThrottle = new ConnectionThrottle(
                 config.connectionThrottle(),
                 hasLocalSessions(),
@@ -73,6 +79,10 @@ final class ClientLimits {
 
     private static long orNoLimit(long configured) {
         return configured == SpaceConfig.OFF ? ClientMemory.NO_LIMIT : configured;
+    }
+
+    RequestRates requestRates() {
+        return requestRates;
     }
 
     ClientMemory clientMemory() {

@@ -98,7 +98,8 @@ public final class ClientService {
         this.onFailure = onFailure;
 
         this.limits = new ClientLimits(config, memory, replicaThread::space);
-        this.options = CoreSettings.clientPort(config).withMemory(limits.clientMemory(), memory.inputBytes());
+        this.options = CoreSettings.clientPort(config)
+                .withLimits(limits.clientMemory(), memory.inputBytes(), limits.requestRates());
         limits.register(metrics);
         this.access = access;
         this.clock = new ThreadClock(machine.clock());

@@ -28,6 +28,7 @@ final class LimitReports implements LimitListener {
     private final OccasionalWarning watchRefusals = new OccasionalWarning(LOG);
     private final OccasionalWarning memoryRefusals = new OccasionalWarning(LOG);
     private final OccasionalWarning evictions = new OccasionalWarning(LOG);
+    private final OccasionalWarning highUse = new OccasionalWarning(LOG);
     private final ClientMemory memory;
     private final Counters counters;
     private final int frameBytesMax;
@@ -73,16 +74,18 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void clientStateHigh() {
-        LOG.warn(
-                "Connections and watches use {} bytes, more than 80 % of their limit of {} bytes (maxClientStateBytes). Above 85 % the server refuses the clients that use the most. Look for a client that leaks watches or connections, or raise the heap.",
-                memory.usedBytes(), memory.limitBytes());
+        highUse.warn(
+                "Connections and watches use " + memory.usedBytes() + " bytes, more than 80 % of their limit of "
+                        + memory.limitBytes()
+                        + " bytes (maxClientStateBytes). Above 85 % the server refuses the clients that use the most. Look for a client that leaks watches or connections, or raise the heap.");
     }
 
     @Override
     public void watchRefusedForMemory(Connection connection, long bytes) {
         counters.increment(Metric.CLIENT_STATE_WATCHES_REFUSED);
-        watchRefusals.warn(() -> "Refused a watch of " + describe(connection)
-                + ", whose watches and identities take up to " + bytes + " bytes. " + memoryAdvice());
+        watchRefusals.warn(
+                () -> "Refused a watch of " + describe(connection) + ", whose watches and identities take up to "
+                        + Math.min(bytes, memory.usedBytes()) + " bytes. " + memoryAdvice());
     }
 
     @Override
@@ -112,6 +115,11 @@ final class LimitReports implements LimitListener {
         counters.increment(Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
     }
 
+    @Override
+    public void deadConnectionClosed() {
+        counters.increment(Metric.DEAD_CONNECTIONS_CLOSED);
+    }
+
     private static String describe(Connection connection) {
         return "session 0x" + Long.toHexString(connection.sessionId()) + " at " + ClientPort.remoteOf(connection);
     }
@@ -127,6 +135,7 @@ final class LimitReports implements LimitListener {
                 switch (reason) {
                     case READ_QUOTA -> Metric.HOLDS_FOR_READ_QUOTA;
                     case OUTSTANDING_LIMIT -> Metric.HOLDS_FOR_OUTSTANDING_LIMIT;
+                    case RATE_LIMIT -> Metric.HOLDS_FOR_RATE_LIMIT;
                     case HANDSHAKE -> Metric.HOLDS_FOR_HANDSHAKE;
                     case SLOW_CLIENT -> Metric.HOLDS_FOR_SLOW_CLIENT;
                     case REQUEST_MEMORY -> Metric.HOLDS_FOR_REQUEST_MEMORY;

@@ -42,6 +42,9 @@ public interface LimitListener {
     /** The transport has closed and logged a socket without a session, or one with an incomplete request. */
     default void socketClosedForMemory() {}
 
+    /** The transport has closed and logged a silent connection, to admit another from the same address. */
+    default void deadConnectionClosed() {}
+
     /** A write has failed without a transaction, because the ensemble's disks allow only deletes. */
     default void writeRefusedForDisk() {}
 

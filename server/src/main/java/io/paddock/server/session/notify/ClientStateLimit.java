@@ -236,23 +236,17 @@ public final class ClientStateLimit {
     /** Reports the shard's use, and closes connections if the server's use is too high. Returns true if the caller must flush. */
     public boolean enforce() {
         report();
-        if (!memory.exceeds(RELAXED_PERCENT, 0) || clock.nowMs() < nextComparisonMs) {
-            return false;
-        }
-        return compareAndClose();
+        return memory.exceeds(RELAXED_PERCENT, 0) && clock.nowMs() >= nextComparisonMs && compareAndClose();
     }
 
     /** As {@link #enforce}. Call periodically. */
     public boolean onTick() {
         report();
-        if (memory.takeWarning()) {
-            listener.clientStateHigh();
-        }
         if (memory.exceeds(RELAXED_PERCENT, 0)) {
             return compareAndClose();
         }
         findLargest();
-        memory.takeEvictionRequest();
+        memory.onRelaxed();
         return false;
     }
 
@@ -267,7 +261,7 @@ public final class ClientStateLimit {
         findLargest();
         if (!memory.isMostlyConnections()) {
             boolean requested = part.largest() >= memory.largest() && memory.takeEvictionRequest();
-            if (requested || memory.exceeds(CLOSE_LARGE_PERCENT, 0)) {
+            if (requested || (memory.exceeds(CLOSE_LARGE_PERCENT, 0) && isLarge(part.largest()))) {
                 closeLargest();
             }
         } else if (memory.exceeds(100, 0)) {

@@ -1,0 +1,89 @@
+package io.paddock.server.clientport;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.RequestHeader;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.session.connection.Connection;
+import java.util.concurrent.TimeUnit;
+
+/** Delays the requests of one socket as {@link RequestRates} demands. The socket is not read meanwhile. Owned by the event loop. */
+final class RequestPacer {
+
+    /**
+     * A request waits at most this part of the session timeout, even if the rate is then exceeded. So the server sees the session's activity, and the
+     * client gets responses, although its pings wait behind its requests.
+     */
+    private static final int WAITS_PER_SESSION_TIMEOUT = 8;
+
+    /** With shorter waits, timers and system calls would be most of the work. The next requests use the slots that have passed. */
+    private static final long WAIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final RequestRates rates;
+    private final LoopServices loop;
+    private final Channel channel;
+    private final Runnable resume;
+
+    /** The next frame has its slot. */
+    private boolean reserved;
+
+    private boolean waiting;
+
+    /** @param resume offers the waiting frames again */
+    RequestPacer(RequestRates rates, LoopServices loop, Channel channel, Runnable resume) {
+        this.rates = rates;
+        this.loop = loop;
+        this.channel = channel;
+        this.resume = resume;
+    }
+
+    /**
+     * Returns false if the frame at the buffer's reader index must wait. A long frame waits as soon as its header is here, so it holds no shared memory
+     * meanwhile. A client that has disconnected does not wait, because its last frame may close its session.
+     *
+     * @param connection null before the socket has joined a shard
+     */
+    boolean allows(Connection connection, ByteBuf frames) {
+        if (!rates.isLimited() || connection == null || connection.sessionId() == 0 || !channel.isActive()) {
+            return true;
+        }
+        if (!reserved && counts(frames)) {
+            reserved = true;
+            long waitNanosMax = TimeUnit.MILLISECONDS.toNanos(connection.timeoutMs()) / WAITS_PER_SESSION_TIMEOUT;
+            long waitNanos = rates.reserve(connection.identities(), waitNanosMax);
+            if (waitNanos > 0) {
+                waitFor(Math.max(waitNanos, WAIT_NANOS_MIN));
+            }
+        }
+        return !waiting;
+    }
+
+    private static boolean counts(ByteBuf frames) {
+        if (frames.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
+            return false;
+        }
+        int type = frames.getInt(frames.readerIndex() + 2 * Integer.BYTES); // After the length and the xid.
+        return type != OpCode.PING.code() && type != OpCode.CLOSE_SESSION.code();
+    }
+
+    private void waitFor(long nanos) {
+        waiting = true;
+        loop.guarded(shard -> shard.flow().onHold(Hold.RATE_LIMIT));
+        Runnable end = () -> {
+            waiting = false;
+            if (channel.isActive()) {
+                loop.run(resume);
+            }
+        };
+        var unused = channel.eventLoop().schedule(end, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    void onFrameDelivered() {
+        reserved = false;
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+}

@@ -1,0 +1,82 @@
+package io.paddock.server.clientport;
+
+import io.paddock.common.AuthId;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Limits the requests per second of each address and each identity, over all event loops. Each request reserves the next free time slot of its
+ * address and its identities, so their connections take turns. Thread-safe.
+ */
+public final class RequestRates {
+
+    public static final RequestRates UNLIMITED = new RequestRates(0, 0, () -> 0);
+
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A client that was idle may use the slots of this much past time at once. */
+    private static final long BURST_NANOS = SECOND_NANOS;
+
+    /** Bounds the work for a connection with thousands of identities. */
+    private static final int IDENTITIES_MAX = 8;
+
+    private final long addressSlotNanos;
+    private final long identitySlotNanos;
+    private final LongSupplier nanos;
+
+    /** The end of the last reserved slot. An address is an identity of the scheme {@code ip}. */
+    private final ConcurrentHashMap<AuthId, Long> reservedUntil = new ConcurrentHashMap<>();
+
+    private final AtomicLong nextCleanupNanos;
+
+    /** A rate of 0 or less means no limit. The clock must be monotonic. */
+    public RequestRates(long perAddress, long perIdentity, LongSupplier nanos) {
+        this.addressSlotNanos = perAddress > 0 ? SECOND_NANOS / perAddress : 0;
+        this.identitySlotNanos = perIdentity > 0 ? SECOND_NANOS / perIdentity : 0;
+        this.nanos = nanos;
+        this.nextCleanupNanos = new AtomicLong(nanos.getAsLong());
+    }
+
+    boolean isLimited() {
+        return addressSlotNanos > 0 || identitySlotNanos > 0;
+    }
+
+    /** Counts one request. Returns how long it must wait, at most {@code waitNanosMax}. */
+    long reserve(List<AuthId> identities, long waitNanosMax) {
+        long now = nanos.getAsLong();
+        forgetIdle(now);
+        long waitNanos = 0;
+        for (int i = 0; i < Math.min(identities.size(), IDENTITIES_MAX); i++) {
+            AuthId identity = identities.get(i);
+            long slotNanos = identity.scheme().equals("ip") ? addressSlotNanos : identitySlotNanos;
+            if (slotNanos > 0) {
+                waitNanos = Math.max(waitNanos, reserve(identity, slotNanos, now, waitNanosMax));
+            }
+        }
+        return Math.min(waitNanos, waitNanosMax);
+    }
+
+    /** A request that will not wait for its slot reserves none. Otherwise the debt would grow without end. */
+    private long reserve(AuthId identity, long slotNanos, long now, long waitNanosMax) {
+        long until = reservedUntil.compute(identity, (unused, before) -> {
+            long aheadNanos = before == null ? -BURST_NANOS : Math.max(before - now, -BURST_NANOS);
+            return now + aheadNanos + (aheadNanos > waitNanosMax ? 0 : slotNanos);
+        });
+        return until - now;
+    }
+
+    private void forgetIdle(long now) {
+        long due = nextCleanupNanos.get();
+        if (now - due >= 0 && nextCleanupNanos.compareAndSet(due, now + BURST_NANOS)) {
+            reservedUntil.values().removeIf(until -> now - until >= BURST_NANOS);
+        }
+    }
+
+    /** The addresses and identities that have sent requests recently. */
+    int size() {
+        return reservedUntil.size();
+    }
+}
