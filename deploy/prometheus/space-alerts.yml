@@ -37,6 +37,15 @@ groups:
           summary: The leader {{ $labels.instance }} refuses requests at the limit {{ $labels.key }}.
           runbook: docs/operations/troubleshooting.md
 
+      - alert: PaddockClientStateNearLimit
+        expr: client_state_bytes / client_state_limit_bytes > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Watches and connections on {{ $labels.instance }} use {{ $value | humanizePercentage }} of their limit.
+          runbook: docs/operations/limits.md
+
       - alert: PaddockHeapNearLimit
         expr: heap_after_gc_bytes / heap_limit_bytes > 0.9
         for: 10m

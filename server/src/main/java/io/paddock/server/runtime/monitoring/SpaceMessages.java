@@ -75,7 +75,7 @@ final class SpaceMessages {
         return switch (refusal.kind()) {
             case TREE ->
                 write + "the tree would exceed its limit. It uses " + SizeText.usage(usage.treeBytes(), refusal.limit())
-                        + ". " + remedy(usage);
+                        + ", not counting the writes in flight. " + remedy(usage);
             case DISK ->
                 write + "the disk of this server, or of too many voters, is almost full. Deletes still work. See the"
                         + " disk warnings of each server, and free space there.";
