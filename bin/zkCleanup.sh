@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Removes old snapshots and transaction logs: zkCleanup.sh [--config <conf-dir>] -n <snapshots to keep>. A server may run
-# meanwhile.
+# Removes old snapshots and transaction logs: zkCleanup.sh [--config <conf-dir>] -n <snapshots to keep>. For a full disk,
+# --keep-one instead of -n keeps only the newest snapshot that passes verification. A server may run meanwhile.
 
 [ -n "${BASH_VERSION-}" ] || exec bash "$0" "$@" # For "sh zk....sh" where sh is another shell.
 
@@ -16,5 +16,5 @@ find_data
 use_jars
 make_log_folder "$JVMFLAGS"
 set -f # The flags are words, not patterns.
-exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -cp "$CLASSPATH" $JVMFLAGS \
-  org.apache.zookeeper.server.PurgeTxnLog "$data_log_dir" "$data_dir" "$@"
+exec "$JAVA" "-Dzookeeper.log.dir=$ZOO_LOG_DIR" "${quiet_logback[@]}" -XX:TieredStopAtLevel=1 -XX:-UsePerfData \
+  -cp "$CLASSPATH" $JVMFLAGS org.apache.zookeeper.server.PurgeTxnLog "$data_log_dir" "$data_dir" "$@"

@@ -205,8 +205,15 @@ say_where_data_is() {
     "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it." >&2
 }
 
+# A full disk still takes an empty file, so a byte is written as a test. The server may free space there when it starts.
 make_start_file() {
-  mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp
+  local file
+  file=$(mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null) || { mktemp; return; }
+  if { printf x >"$file" && true >"$file"; } 2>/dev/null || ! mktemp 2>/dev/null; then
+    printf '%s\n' "$file"
+  else
+    rm -f "$file"
+  fi
 }
 
 start() {
@@ -237,8 +244,11 @@ start() {
   nohup "${command[@]}" "-Dpaddock.start.report=$report" "-Dpaddock.start.errors=$errors" \
     "${main[@]}" >"$out_file" 2>&1 </dev/null &
   pid=$!
-  printf '%s' "$pid" >"$pid_file"
+  printf '%s' "$pid" >"$pid_file" 2>/dev/null
   await_start "$pid" "$report"
+  # On a full disk, the server has released a part of its reserve file by now.
+  [ -s "$pid_file" ] || printf '%s' "$pid" >"$pid_file" 2>/dev/null \
+    || echo "$pid_file cannot be written, because its disk is full. To stop the server, run: kill $pid" >&2
   if [ -s "$report" ] && ! is_memory_limited $((2 << 30)); then
     # For the starts to come; whoever closes the terminal, or waits for the end of the output, does not wait for it.
     (trap '' HUP && make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal) >/dev/null 2>&1 </dev/null &

@@ -87,6 +87,7 @@ public final class Replica {
 
     private final History history;
     private final OwnCapacity capacity;
+    private final long uncommittedBytesMax;
     private final AppliedStream stream;
     private final TreeCheck check;
     private final LocalSessions locals;
@@ -137,7 +138,8 @@ public final class Replica {
         this.history = self.history();
         this.capacity = self.capacity();
         capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
-        history.limitOutstanding(prepareOptions.space().uncommittedBytes());
+        this.uncommittedBytesMax = prepareOptions.space().uncommittedBytes();
+        history.limitOutstanding(uncommittedBytesMax);
         this.participation =
                 new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
         this.check = new TreeCheck(world::diverged);
@@ -325,6 +327,11 @@ public final class Replica {
     /** Sets the level of this server's own disk. It takes effect with the next tick. */
     public void onDiskLevel(DiskLevel level) {
         capacity.set(new Capacity(capacity.get().treeBytes(), level));
+    }
+
+    /** Lowers a leader's limit on uncommitted transactions below the one from the memory budget, or lifts it back. */
+    public void limitUncommitted(long bytes) {
+        history.limitOutstanding(Math.min(bytes, uncommittedBytesMax));
     }
 
     /** The snapshot that is being saved: some more of it has been written. */

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime;
 
+import io.paddock.server.admin.SizeText;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
@@ -31,8 +32,13 @@ public final class PurgeMain {
             \tcount -- the number of old snaps/logs you want to keep, value should be greater than or equal to 3
             """;
 
+    /** Takes the place of "-n count". A count below 3 stays an error, as in ZooKeeper. */
+    private static final String KEEP_ONE = "--keep-one";
+
     private final PrintStream out;
     private final PrintStream err;
+    private long freedBytes;
+    private int removedFiles;
 
     private PurgeMain(PrintStream out, PrintStream err) {
         this.out = out;
@@ -46,13 +52,19 @@ public final class PurgeMain {
     }
 
     private int run(String[] args) {
-        if (args.length < 3 || args.length > 4) {
+        boolean keepOne = args.length > 0 && args[args.length - 1].equals(KEEP_ONE);
+        int paths = args.length - (keepOne ? 1 : 2);
+        if (paths < 1 || paths > 2) {
             return usage(null);
         }
-        for (int i = 0; i < args.length - 2; i++) {
+        for (int i = 0; i < paths; i++) {
             if (!Files.exists(Path.of(args[i]))) {
                 return usage("Path '" + Path.of(args[i]).toAbsolutePath() + "' does not exist. ");
             }
+        }
+        DataDirs directories = DataDirs.of(Path.of(args[paths - 1]), Path.of(args[0]));
+        if (keepOne) {
+            return purge(directories, 1);
         }
         String count = args[args.length - 1];
         int keep;
@@ -67,7 +79,7 @@ public final class PurgeMain {
         if (!args[args.length - 2].equals("-n")) {
             return usage(null);
         }
-        return purge(DataDirs.of(Path.of(args[args.length - 3]), Path.of(args[0])), keep);
+        return purge(directories, keep);
     }
 
     private int usage(String problem) {
@@ -86,15 +98,28 @@ public final class PurgeMain {
             }
         }
         try {
-            for (Path file :
-                    new Retention(new FileDisk(), directories.snapshots(), directories.logs()).removable(keep)) {
+            Retention retention = new Retention(new FileDisk(), directories.snapshots(), directories.logs());
+            for (Path file : keep == 1 ? retention.removableButOne() : retention.removable(keep)) {
                 remove(file);
             }
+            out.println(summary(keep));
             return 0;
         } catch (IOException e) {
             err.println("Purge stopped: cannot list or read the data files: " + e);
             return 1;
         }
+    }
+
+    private String summary(int keep) {
+        if (removedFiles > 0) {
+            return "Freed " + SizeText.of(freedBytes) + " in " + removedFiles
+                    + (removedFiles == 1 ? " file." : " files.");
+        }
+        return keep == 1
+                ? "Freed nothing. Recovery needs the newest valid snapshot and the logs after it."
+                : "Freed nothing. The newest " + keep
+                        + " valid snapshots and their logs stay. If the disk is full, use " + KEEP_ONE
+                        + " instead of -n " + keep + ".";
     }
 
     private void remove(Path file) {
@@ -103,7 +128,10 @@ public final class PurgeMain {
             String line = "Removing file: " + DateFormat.getDateTimeInstance().format(written) + "\t" + file;
             LOG.info("{}", line);
             out.println(line);
+            long bytes = Files.size(file);
             Files.delete(file);
+            freedBytes += bytes;
+            removedFiles++;
         } catch (NoSuchFileException e) {
             LOG.debug("{} was removed by somebody else", file);
         } catch (IOException e) {

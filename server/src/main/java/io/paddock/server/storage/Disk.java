@@ -11,9 +11,27 @@ import java.util.List;
  */
 public interface Disk {
 
+    /** More than any disk has, and small enough to add to. */
+    long UNKNOWN_FREE_BYTES = Long.MAX_VALUE / 4;
+
     /** Whether only this process can see it. Then nobody else has to be kept out of its directories. */
     default boolean isPrivate() {
         return false;
+    }
+
+    /** The size of the directory's file system, or 0 if it is unknown. */
+    default long totalBytes(Path directory) {
+        return 0;
+    }
+
+    /** What this process may still write to the directory's file system, or {@link #UNKNOWN_FREE_BYTES}. */
+    default long freeBytes(Path directory) {
+        return UNKNOWN_FREE_BYTES;
+    }
+
+    /** Returns true if in doubt. */
+    default boolean isSameFileSystem(Path one, Path other) {
+        return true;
     }
 
     /** Opens an existing file for reading. */

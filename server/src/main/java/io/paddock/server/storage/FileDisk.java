@@ -56,6 +56,30 @@ public final class FileDisk implements Disk {
         return new FileDisk(FileDisk::force, true);
     }
 
+    // File asks the kernel directly. FileStore would parse the mount table, which fails in some containers.
+
+    @Override
+    public long totalBytes(Path directory) {
+        return Math.max(0, Math.min(UNKNOWN_FREE_BYTES, directory.toFile().getTotalSpace()));
+    }
+
+    @Override
+    public long freeBytes(Path directory) {
+        long bytes = directory.toFile().getUsableSpace(); // Also 0 after an error.
+        boolean known = bytes > 0 || (bytes == 0 && totalBytes(directory) > 0);
+        return known ? Math.min(UNKNOWN_FREE_BYTES, bytes) : UNKNOWN_FREE_BYTES;
+    }
+
+    @Override
+    public boolean isSameFileSystem(Path one, Path other) {
+        try {
+            return one.equals(other)
+                    || Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
+        } catch (IOException | UnsupportedOperationException e) {
+            return totalBytes(one) == totalBytes(other);
+        }
+    }
+
     @Override
     public DiskFile read(Path file) throws IOException {
         return new OpenFile(FileChannel.open(file, StandardOpenOption.READ));

@@ -197,7 +197,11 @@ public final class Discovering implements EnsembleRole {
         // -1: synchronize me, but do not count me. We gave this epoch's promise already, or have no right to one.
         long current = promiseCounts ? self.history().currentEpoch() : -1;
         byte[] data = new WireOutput(4).int32((int) current).toByteArray();
-        effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, self.history().claim(), data));
+        // A promise that counts must state the true history, because the leader checks that nobody is ahead of it.
+        long claim = !promiseCounts && self.history().takeSnapshotRequest()
+                ? -1
+                : self.history().claim();
+        effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, claim, data));
         return new Synchronizing(self, master, link, epoch, leader, nowMs);
     }
 

@@ -57,6 +57,7 @@ public final class History {
     private boolean fresh;
 
     private boolean skipsLog;
+    private boolean snapshotRequested;
 
     /** Where the log ends while it is skipped. */
     private long logEnd;
@@ -139,6 +140,17 @@ public final class History {
     /** What a master need not send. */
     long claim() {
         return skipsLog ? end : durable;
+    }
+
+    /** Asks for a snapshot at the next attempt to rejoin: the missing transactions do not fit on the disk, and the tree may. */
+    public void requestSnapshot() {
+        snapshotRequested = true;
+    }
+
+    boolean takeSnapshotRequest() {
+        boolean requested = snapshotRequested;
+        snapshotRequested = false;
+        return requested;
     }
 
     /** No transaction is written from here on. */

@@ -51,10 +51,11 @@ class FullDiskTest {
     }
 
     @Test
-    void aFullDiskEndsTheServerAndLosesNothing() throws IOException, InterruptedException {
+    void withoutAReserveAFullDiskEndsTheServerAndLosesNothing() throws IOException, InterruptedException {
         try (SmallDisk disk = mount(8);
                 ServerProcess server = Servers.quick(directory)
                         .config("dataDir", disk.directory().resolve("data").toString())
+                        .config("diskReserveBytes", "-1")
                         .start()) {
             disk.fillUpTo(3 << 20);
             Workload workload = fillUnderLoad(server);
@@ -103,6 +104,7 @@ class FullDiskTest {
                 ServerProcess server = Servers.quick(directory)
                         .config("dataDir", disk.directory().resolve("data").toString())
                         .config("dataLogDir", directory.resolve("log").toString())
+                        .config("diskReserveBytes", "-1")
                         .property("zookeeper.snapCount", "100")
                         .property("zookeeper.preAllocSize", "64")
                         .start()) {

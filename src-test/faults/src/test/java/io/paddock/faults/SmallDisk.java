@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /** A file system with room for little, in memory. Owned by the test, which unmounts it by closing. */
 final class SmallDisk implements AutoCloseable {
@@ -30,7 +31,8 @@ final class SmallDisk implements AutoCloseable {
     /** Leaves only so many bytes. */
     void fillUpTo(long leftBytes) throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
-        try (OutputStream out = Files.newOutputStream(ballast())) {
+        try (OutputStream out =
+                Files.newOutputStream(ballast(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             while (Files.getFileStore(directory).getUsableSpace() > leftBytes) {
                 out.write(block);
             }

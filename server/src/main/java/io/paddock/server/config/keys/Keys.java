@@ -137,6 +137,7 @@ public final class Keys {
     // Section 3.2: clients and requests.
     // Paddock's space limits.
     public static final Key MAX_TREE_BYTES = property(Form.LONG, "maxTreeBytes", "0");
+    public static final Key DISK_RESERVE = property(Form.LONG, "diskReserveBytes", "0");
     public static final Key MAX_EPHEMERALS = property(Form.LONG, "maxEphemeralsPerSession", "0");
     public static final Key MAX_CHILDREN = property(Form.LONG, "maxChildrenPerZnode", "0");
     public static final Key MAX_CLIENT_STATE_BYTES = property(Form.LONG, "maxClientStateBytes", "0");

@@ -11,8 +11,10 @@ import io.paddock.server.config.parse.Settings;
  * @param treeBytes {@link #FROM_HEAP} or a number of bytes
  * @param ephemeralsPerSession {@link #FROM_HEAP} or a count
  * @param error what a refused request fails with
+ * @param diskReserveBytes the free disk space below which growth is refused; 0 derives it from the tree
  */
-public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childrenPerZnode, ErrorCode error) {
+public record SpaceConfig(
+        long treeBytes, long ephemeralsPerSession, long childrenPerZnode, ErrorCode error, long diskReserveBytes) {
 
     public static final long OFF = -1;
     public static final long FROM_HEAP = 0;
@@ -23,7 +25,8 @@ public record SpaceConfig(long treeBytes, long ephemeralsPerSession, long childr
                 limit(settings, Keys.MAX_TREE_BYTES),
                 limit(settings, Keys.MAX_EPHEMERALS),
                 children == 0 ? OFF : children,
-                error(settings));
+                error(settings),
+                limit(settings, Keys.DISK_RESERVE));
     }
 
     /** Clients before ZooKeeper 3.7 and kazoo 2.10 do not know QuotaExceeded, and kazoo loses its session over it. */

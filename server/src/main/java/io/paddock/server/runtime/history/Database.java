@@ -9,6 +9,8 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.space.DiskUsage;
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
@@ -40,7 +42,7 @@ public final class Database {
     private final Disk disk;
     private final DataDirs directories;
     private final Metrics metrics;
-    private final SnapshotWriter snapshots;
+    private final Retention retention;
 
     /** Held while files of the history are removed or replaced: log and snapshot thread take turns. */
     private final Object files = new Object();
@@ -48,6 +50,9 @@ public final class Database {
     private final HistoryChanges changes = new HistoryChanges();
 
     private DirectoryLock lock;
+    private DiskSpace space;
+    private DiskMonitor monitor;
+    private SpaceReclaimer reclaimer;
     private StorageListener listener;
     private LogThread logThread;
     private SnapshotThread snapshotThread;
@@ -59,26 +64,43 @@ public final class Database {
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
         this.metrics = metrics;
-        this.snapshots = new SnapshotWriter(disk, directories.snapshots(), StorageSettings.snapshots(config));
+        this.retention = new Retention(
+                disk,
+                directories.snapshots(),
+                directories.logs(),
+                config.purge().asked());
     }
 
     /** Throws what the storage room says about a directory or a database that cannot be used. */
     public RecoveredState load() throws IOException {
-        lock = takeDirectories();
-        long startNanos = System.nanoTime();
-        RecoveredState recovered = new DatabaseLoader(config, disk, directories).load(snapshots);
-        StartMetrics.record(metrics.newCounters(), recovered, System.nanoTime() - startNanos);
+        createDirectories();
+        space = new DiskSpace(config, disk, directories);
+        space.releaseForSmallFiles();
+        FullDiskStart fullDisk = new FullDiskStart(disk, directories, space);
+        SnapshotWriter snapshots = new SnapshotWriter(disk, directories.snapshots(), StorageSettings.snapshots(config));
+        RecoveredState recovered;
+        try {
+            lock = disk.isPrivate() ? DirectoryLock.needless() : DirectoryLock.acquire(directories);
+            long startNanos = System.nanoTime();
+            recovered = new DatabaseLoader(config, disk, directories).load(snapshots);
+            StartMetrics.record(metrics.newCounters(), recovered, System.nanoTime() - startNanos);
+        } catch (UnusableDirectory e) {
+            throw new UnusableDirectory(e.getMessage() + fullDisk.adviceIfFull());
+        } catch (StorageFailure e) {
+            throw new StorageFailure(e.getMessage() + fullDisk.adviceIfFull(), e.getCause());
+        }
+        space.onRecovered(TreeSize.of(recovered.tree()), directories.snapshots());
+        fullDisk.freeSpace(snapshots, retention, purges(), config.ensemble() != null);
         return recovered;
     }
 
-    private DirectoryLock takeDirectories() throws IOException {
+    private void createDirectories() throws IOException {
         if (disk.isPrivate()) {
             disk.createDirectories(directories.snapshots());
             disk.createDirectories(directories.logs());
-            return DirectoryLock.needless();
+        } else {
+            directories.prepare(config.storage().createDirectories());
         }
-        directories.prepare(config.storage().createDirectories());
-        return DirectoryLock.acquire(directories);
     }
 
     /**
@@ -89,13 +111,8 @@ public final class Database {
      * @param onFailure told when nothing can be written any more
      */
     public void prepare(RecoveredState recovered, ReplicaThread replicaThread, FailureHandler onFailure) {
-        Retention retention = new Retention(
-                disk,
-                directories.snapshots(),
-                directories.logs(),
-                config.purge().asked());
         snapshotThread = new SnapshotThread(
-                snapshots,
+                new SnapshotWriter(disk, directories.snapshots(), StorageSettings.snapshots(config), space),
                 retention,
                 config.purge().retainSnapshots(),
                 replicaThread::capture,
@@ -110,7 +127,7 @@ public final class Database {
                 recovered.statistics().replayed(),
                 !recovered.removedEphemerals().isEmpty());
         Counters counters = metrics.newCounters();
-        listener = new StorageListener(counters, lock);
+        listener = new StorageListener(counters, lock, space);
         logThread = new LogThread(
                 openLog(recovered.lastZxid()),
                 schedule,
@@ -118,6 +135,29 @@ public final class Database {
                 replicaThread::onLogSynced,
                 onFailure,
                 counters);
+        watchDisk(replicaThread);
+    }
+
+    private void watchDisk(ReplicaThread replicaThread) {
+        reclaimer = new SpaceReclaimer(new SpaceReclaimer.Parts(
+                space,
+                retention,
+                purges() ? config.purge().retainSnapshots() : 0,
+                snapshotThread,
+                schedule,
+                replicaThread,
+                listener::isClosed,
+                () -> logThread.runLater(log -> log)));
+        // Well below the time after which a leader with a slow disk resigns.
+        long waitMsMax = Math.min(1_000, config.sessions().tickMs());
+        monitor =
+                new DiskMonitor(space, reclaimer, replicaThread, changes, new DiskMessages(space, purges()), waitMsMax);
+        logThread.watchBy(monitor::betweenBatches);
+    }
+
+    /** For the one owner that receives from a leader. */
+    public LearnerSpace newLearnerSpace() {
+        return new LearnerSpace(space, monitor, reclaimer);
     }
 
     private TxnLog openLog(long lastZxid) {
@@ -126,7 +166,8 @@ public final class Database {
 
     /** Does to the files what a leader asks for. */
     public HistoryKeeper keeper() {
-        return new HistoryKeeper(config, disk, directories, !purges(), this::openLog, logThread, files);
+        return new HistoryKeeper(
+                config, disk, directories, !purges(), this::openLog, logThread, files, space::releaseForSmallFiles);
     }
 
     /** For a snapshot that an operator gives, on the disk of the data. Whoever asks for it removes it. */
@@ -177,6 +218,8 @@ public final class Database {
     }
 
     public void start() {
+        space.prepareReserveFiles();
+        monitor.start();
         logThread.start();
         PurgeConfig purge = config.purge();
         if (purges()) {
@@ -218,7 +261,7 @@ public final class Database {
 
     /** As of the last check. Any thread; does not wait for the disk. */
     public DiskUsage diskUsage() {
-        return DiskUsage.UNKNOWN;
+        return monitor.usage();
     }
 
     public DataDirs directories() {
@@ -239,6 +282,7 @@ public final class Database {
     public void stop() throws InterruptedException {
         boolean quiet = logThread == null || logThread.stop();
         quiet &= snapshotThread == null || snapshotThread.stop();
+        quiet &= reclaimer == null || reclaimer.stop();
         if (lock != null && quiet) {
             lock.close();
         } else if (lock != null) {

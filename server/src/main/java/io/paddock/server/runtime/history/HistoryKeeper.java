@@ -61,11 +61,13 @@ public final class HistoryKeeper {
     private final Random seeds = new Random();
     private final LogThread logThread;
     private final Object lock;
+    private final Runnable beforeSmallFile;
 
     /**
      * @param keepReplaced move what a leader replaces into a folder, instead of removing it
      * @param logs opens the log that goes on behind a zxid
      * @param lock held while files are removed or replaced: snapshots are written and purged beside it
+     * @param beforeSmallFile makes space for an epoch file or a marker on a full disk
      */
     public HistoryKeeper(
             ServerConfig config,
@@ -74,7 +76,9 @@ public final class HistoryKeeper {
             boolean keepReplaced,
             LongFunction<TxnLog> logs,
             LogThread logThread,
-            Object lock) {
+            Object lock,
+            Runnable beforeSmallFile) {
+        this.beforeSmallFile = beforeSmallFile;
         this.logThread = logThread;
         this.lock = lock;
         this.config = config;
@@ -106,6 +110,7 @@ public final class HistoryKeeper {
         try {
             quarantined = quarantine.reason() != null;
             withoutData = !quarantined && lastZxid == -1;
+            beforeSmallFile.run();
             return epochs.load(lastZxid);
         } catch (IOException e) {
             throw new StorageFailure(
@@ -148,6 +153,7 @@ public final class HistoryKeeper {
 
     private String declare(Declaration declaration, String consequence) {
         try {
+            beforeSmallFile.run();
             declaration.run();
             return consequence;
         } catch (IOException e) {
@@ -194,6 +200,7 @@ public final class HistoryKeeper {
 
     public void persistEpochs(long accepted, long current, Runnable answer) {
         logThread.runLater(log -> {
+            beforeSmallFile.run();
             epochs.write(accepted, current);
             if (restored) {
                 restored = false;

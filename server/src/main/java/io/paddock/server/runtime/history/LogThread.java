@@ -6,6 +6,7 @@ import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.Mailbox;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.GroupCommit;
+import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.zab.Proposal;
 import java.io.IOException;
@@ -31,6 +32,14 @@ public final class LogThread implements Runnable {
         TxnLog run(TxnLog log) throws IOException;
     }
 
+    /** Runs between two batches, and once a second when the log is idle. */
+    @FunctionalInterface
+    interface Watcher {
+
+        /** Takes a fully fsynced log, and the value of {@link #appendedBytes}. */
+        void betweenBatches(TxnLog log, long appendedBytes, boolean afterTask);
+    }
+
     /** Holds each {@link Submission} and {@link Task}, in order. */
     private final Mailbox<Object> mailbox = new Mailbox<>();
 
@@ -47,6 +56,11 @@ public final class LogThread implements Runnable {
     /** How long the current batch has waited for more transactions. */
     private long delayNanos;
 
+    /** The length of all records that this thread has appended. */
+    private long appendedBytes;
+
+    private Watcher watcher = (current, bytes, afterTask) -> {};
+
     /** Only this thread may write to {@code counters}. */
     public LogThread(
             TxnLog log,
@@ -62,6 +76,11 @@ public final class LogThread implements Runnable {
         this.onFailure = onFailure;
         this.counters = counters;
         this.thread = new Thread(this, "paddock-log");
+    }
+
+    /** Call before the start. */
+    void watchBy(Watcher newWatcher) {
+        watcher = newWatcher;
     }
 
     public void start() {
@@ -121,7 +140,11 @@ public final class LogThread implements Runnable {
         }
         if (entry instanceof Task task) {
             runTask(task);
-        } else if (!stopping && mailbox.isEmpty()) {
+        }
+        if (!stopping) {
+            watcher.betweenBatches(log, appendedBytes, entry instanceof Task);
+        }
+        if (!stopping && mailbox.isEmpty()) {
             mailbox.await(IDLE_NANOS);
         }
     }
@@ -133,6 +156,7 @@ public final class LogThread implements Runnable {
             log.append(proposal.zxid(), payload);
             bytes += payload.length;
         }
+        appendedBytes += bytes + (long) submission.proposals().size() * LogFormat.FRAME_BYTES;
         groupCommit.onAppended(submission.proposals().size(), bytes, submission.submittedNanos());
     }
 

@@ -107,6 +107,10 @@ public final class SnapshotSchedule {
         agreed = false;
     }
 
+    synchronized boolean isAgreed() {
+        return agreed;
+    }
+
     /** Whether the log is to be rolled for a snapshot; given is what was written since it was rolled last. */
     synchronized boolean isDue(long records, long bytes) {
         unsaved = true;

@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -238,6 +239,29 @@ public final class SnapshotThread {
             }
         }
         purgeLater();
+    }
+
+    /** Purges now, as {@link Retention#removableForSpace} says. The result is whether a file was removed. Any thread. */
+    CompletableFuture<Boolean> purgeForSpace(int snapshots, LongPredicate isClosed) {
+        try {
+            return CompletableFuture.supplyAsync(() -> tryPurgeForSpace(snapshots, isClosed), executor);
+        } catch (RejectedExecutionException stopped) {
+            return CompletableFuture.failedFuture(stopped);
+        }
+    }
+
+    private boolean tryPurgeForSpace(int snapshots, LongPredicate isClosed) {
+        long history = changes.current();
+        try {
+            List<Path> removable =
+                    history == HistoryChanges.CHANGING ? List.of() : retention.removableForSpace(snapshots, isClosed);
+            return !removable.isEmpty() && tryRemove(removable, history);
+        } catch (IOException | RuntimeException e) {
+            if (changes.isStill(history)) {
+                LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
+            }
+            return false;
+        }
     }
 
     /** False if the history has changed. A few at a time: years of files take longer than a leader waits for its learner. */

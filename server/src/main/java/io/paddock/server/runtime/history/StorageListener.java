@@ -15,6 +15,11 @@ final class StorageListener implements TxnLogListener {
 
     private final Counters counters;
     private final DirectoryLock lock;
+    private final DiskSpace space;
+
+    /** The zxid in the name of the log that may be open, or -1. Written by the log thread before it creates the file. */
+    private volatile long openLog = -1;
+
     /** Written by the log thread, read by any. */
     private volatile long slowForces;
 
@@ -22,14 +27,36 @@ final class StorageListener implements TxnLogListener {
      * @param counters of the log thread
      * @param lock which keeps in mind what logs this server has begun
      */
-    StorageListener(Counters counters, DirectoryLock lock) {
+    StorageListener(Counters counters, DirectoryLock lock, DiskSpace space) {
+        this.space = space;
         this.counters = counters;
         this.lock = lock;
     }
 
     @Override
     public void creating(long zxid) {
+        openLog = zxid;
         lock.beforeLog(zxid);
+    }
+
+    @Override
+    public void ended() {
+        openLog = -1;
+    }
+
+    /** Any thread. */
+    boolean isClosed(long logZxid) {
+        return logZxid != openLog;
+    }
+
+    @Override
+    public void extending(long bytes) {
+        space.log().reserveFile().releaseFor(bytes);
+    }
+
+    @Override
+    public boolean mayPreallocate(long bytes) {
+        return !space.isEnforced() || space.log().reserveFile().availableBytes() >= 3 * bytes;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.QuorumPacket;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +24,15 @@ import java.util.function.Supplier;
  */
 final class LinkEvents implements PeerEvents {
 
+    /** Sees each packet that carries a transaction from a leader, before the replica does. */
+    interface Admission {
+        /** Returns false if it has ended the link instead. */
+        boolean admits(long link, QuorumPacket packet);
+    }
+
     private final ReplicaThread replicaThread;
     private final RoleTimes times;
+    private final Admission admission;
     private final Supplier<Replica> replica;
 
     /** Trees that were received, by link, until they are saved. */
@@ -37,7 +45,8 @@ final class LinkEvents implements PeerEvents {
     private List<Runnable> burst = new ArrayList<>();
 
     /** @param replica asked for when something is told to it */
-    LinkEvents(ReplicaThread replicaThread, RoleTimes times, Supplier<Replica> replica) {
+    LinkEvents(ReplicaThread replicaThread, RoleTimes times, Supplier<Replica> replica, Admission admission) {
+        this.admission = admission;
         this.replicaThread = replicaThread;
         this.times = times;
         this.replica = replica;
@@ -95,9 +104,18 @@ final class LinkEvents implements PeerEvents {
             } else if (snapshot != null) {
                 received.put(link, snapshot);
             }
+            if (carriesTransaction(packet) && dialledLinks.contains(link) && !admission.admits(link, packet)) {
+                return;
+            }
             times.received(packet);
             replica.get().onPacket(link, packet);
         });
+    }
+
+    private static boolean carriesTransaction(QuorumPacket packet) {
+        PacketType type = packet.type();
+        return packet.data() != null
+                && (type == PacketType.PROPOSAL || type == PacketType.INFORM || type == PacketType.INFORM_AND_ACTIVATE);
     }
 
     /** One entry, however many they are: all of it is done in the next step, before more is read. */

@@ -23,6 +23,7 @@ import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.HistoryChanges;
 import io.paddock.server.runtime.history.HistoryKeeper;
+import io.paddock.server.runtime.history.LearnerSpace;
 import io.paddock.server.runtime.history.SnapshotSchedule;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
@@ -73,6 +74,7 @@ final class Membership implements RunMode, PeerWorld {
     private final RoleQuestions questions;
     private final ReplicaThread replicaThread;
     private final HistoryKeeper history;
+    private final LearnerSpace diskSpace;
     private final CatchUpSources catchUps;
     private final HistoryChanges changes;
     private final SnapshotSchedule snapshots;
@@ -128,6 +130,7 @@ final class Membership implements RunMode, PeerWorld {
         this.sid = configuration.serverId();
         this.replicaThread = parts.replicaThread();
         this.history = parts.database().keeper();
+        this.diskSpace = parts.database().newLearnerSpace();
         this.budget = parts.memory();
         this.waitingRoom = new WaitingRoom(budget);
         this.catchUps = new CatchUpSources(configuration, budget, history);
@@ -142,7 +145,7 @@ final class Membership implements RunMode, PeerWorld {
                 new RoleQuestions(sid, memory::current, config.observers().hasMasters(), replicaThread);
         this.self = MemberParts.self(configuration, budget, recovered, history.loadEpochs(recovered.lastZxid()));
         this.times = new RoleTimes(counters, System.nanoTime());
-        this.events = new LinkEvents(replicaThread, times, this::replica);
+        this.events = new LinkEvents(replicaThread, times, this::replica, this::admits);
         // It has threads: behind what can fail.
         this.port = new PeerPort(
                 MemberParts.port(configuration, budget, memory::hosts),
@@ -247,8 +250,8 @@ final class Membership implements RunMode, PeerWorld {
     public void enter() throws IOException {
         replicaThread.afterStep(this::afterStep);
         replicaThread.prepare();
-        SnapshotIntake inHeap = history.intake();
-        SnapshotIntake onDisk = history.spoolingIntake();
+        SnapshotIntake inHeap = diskSpace.limit(history.intake(), false);
+        SnapshotIntake onDisk = diskSpace.limit(history.spoolingIntake(), true);
         port.receiveBy((stream, hashSeed, zxid, recordBytesMax) ->
                 (treeIsLarge ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax));
         port.start();
@@ -311,6 +314,18 @@ final class Membership implements RunMode, PeerWorld {
         if (replica.serves()) {
             snapshots.onAgreed();
         }
+    }
+
+    private boolean admits(long link, QuorumPacket transaction) {
+        if (self.history().skipsLog() || diskSpace.tryAccept(transaction.data().length)) {
+            return true;
+        }
+        if (!replica.serves()) {
+            self.history().requestSnapshot();
+        }
+        unlink(link, LearnerSpace.REASON);
+        replica.onUnlinked(link, LearnerSpace.REASON);
+        return false;
     }
 
     private static boolean keepsTree(EnsembleRole role) {
@@ -378,6 +393,7 @@ final class Membership implements RunMode, PeerWorld {
             gauges.proposed(proposal.payload().length);
             times.proposed();
         }
+        diskSpace.onAppended(proposal.bytes());
         replicaThread.driver().append(proposal.toBeSent()); // The disk may keep it long after it was carried out.
     }
 
@@ -485,6 +501,9 @@ final class Membership implements RunMode, PeerWorld {
             onRoleChanged.run();
         }
         treeIsLarge = replica.tree().heapBytes() > budget.secondTreeBytes();
+        if (to instanceof Discovering) {
+            diskSpace.onConnected();
+        }
         gauges.became(to);
         times.became(from, to, System.nanoTime());
         roleLog.became(from, to, System.nanoTime());

@@ -11,6 +11,7 @@ import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.Proposal;
@@ -181,6 +182,21 @@ public final class ReplicaThread {
     /** As of the last tick. Does not wait for the replica. */
     public SpaceUsage space() {
         return space;
+    }
+
+    /**
+     * Applies a measurement of this server's disk. A new level takes effect at once, because a small disk can fill between two ticks. Owner only.
+     *
+     * @param uncommittedBytes the most that this server should have in flight as the leader
+     */
+    public void onDiskSpace(DiskLevel level, long uncommittedBytes) {
+        Replica replica = replica();
+        replica.limitUncommitted(uncommittedBytes);
+        if (replica.space().own().disk() != level) {
+            replica.onDiskLevel(level);
+            replica.onTick();
+            space = replica.space();
+        }
     }
 
     public long busyNanos() {

@@ -27,6 +27,7 @@ final class LogWriter {
 
     private final Disk disk;
     private final TxnLogOptions options;
+    private final TxnLogListener listener;
     private final LongSupplier nanoClock;
     private final ByteBuffer zeros;
     private final LogBuffer buffer = new LogBuffer();
@@ -42,7 +43,8 @@ final class LogWriter {
 
     private long fastestFsyncNanos = Long.MAX_VALUE;
 
-    LogWriter(Disk disk, TxnLogOptions options, LongSupplier nanoClock) {
+    LogWriter(Disk disk, TxnLogOptions options, TxnLogListener listener, LongSupplier nanoClock) {
+        this.listener = listener;
         this.disk = disk;
         this.options = options;
         this.nanoClock = nanoClock;
@@ -53,6 +55,7 @@ final class LogWriter {
     /** Creates a file and fsyncs its header. The previous file must be closed. */
     void create(Path newPath) throws IOException {
         path = newPath;
+        listener.extending(LogFormat.HEADER_BYTES);
         file = disk.create(path);
         directIoRequested = false;
         file.write(0, LogFormat.header());
@@ -125,6 +128,9 @@ final class LogWriter {
     }
 
     private void writeBuffer() throws IOException {
+        if (writtenBytes + buffer.size() > fileBytes) {
+            listener.extending(writtenBytes + buffer.size() - fileBytes);
+        }
         int count = buffer.writeTo(file, writtenBytes);
         writtenBytes += count;
         fileBytes = Math.max(fileBytes, writtenBytes);
@@ -135,7 +141,8 @@ final class LogWriter {
     }
 
     private void preallocate() throws IOException {
-        if (zeros.capacity() > 0) {
+        if (zeros.capacity() > 0 && listener.mayPreallocate(zeros.capacity())) {
+            listener.extending(zeros.capacity());
             file.write(fileBytes, zeros.clear());
             fileBytes += zeros.capacity();
         }

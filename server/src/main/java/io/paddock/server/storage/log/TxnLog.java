@@ -72,7 +72,7 @@ public final class TxnLog implements Closeable {
         this.forcedZxid = lastZxid;
         this.options = options;
         this.listener = listener;
-        this.writer = new LogWriter(disk, options, nanoClock);
+        this.writer = new LogWriter(disk, options, listener, nanoClock);
     }
 
     /** Copies an encoded transaction into the current batch. It is not durable before {@link #force}. */
@@ -130,6 +130,13 @@ public final class TxnLog implements Closeable {
         rollPending = true;
         recordsSinceRoll = 0;
         bytesOffset = -writer.fileBytes();
+    }
+
+    /** As {@link #roll}, but also closes the file now, so that a purge can remove it. */
+    public void endFile() {
+        roll();
+        closeFile();
+        listener.ended();
     }
 
     public long recordsSinceRoll() {

@@ -8,6 +8,17 @@ public interface TxnLogListener {
     /** A new log file, whose first transaction is this, is about to be made. */
     default void creating(long zxid) {}
 
+    /** The log is about to take this much more disk space. */
+    default void extending(long bytes) {}
+
+    /** Whether the disk can spare this much for zeros. */
+    default boolean mayPreallocate(long bytes) {
+        return true;
+    }
+
+    /** {@link TxnLog#endFile} has closed the current file. */
+    default void ended() {}
+
     /** A batch is durable. */
     default void forced(long records, long tookNanos) {}
 

@@ -2,6 +2,7 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.log.LogExtent;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
@@ -15,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Retention {
 
-    /** Fewer snapshots are never kept. */
+    /** Fewer snapshots are kept only to free a full disk. */
     public static final int KEEP_MIN = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
@@ -42,6 +44,8 @@ public final class Retention {
 
     /** Snapshots that were written or read whole by this process, with their lengths. */
     private final Map<Path, Long> known = new HashMap<>();
+
+    private Map.Entry<LogFile, Long> notCovered;
 
     /** For a removal that somebody asked for. */
     public Retention(Disk disk, Path snapDirectory, Path logDirectory) {
@@ -73,6 +77,49 @@ public final class Retention {
         if (keep < KEEP_MIN) {
             throw new IllegalArgumentException("count should be greater than or equal to " + KEEP_MIN);
         }
+        return removable(keep, zxid -> false);
+    }
+
+    /**
+     * As {@link #removable}, but it may keep a single snapshot. It also removes the log that was written when the oldest kept snapshot began, if
+     * that snapshot holds all of it.
+     *
+     * @param isClosed whether the log with that zxid in its name will never be written again; asked only about the newest log
+     */
+    public List<Path> removableForSpace(int keep, LongPredicate isClosed) throws IOException {
+        List<LogFile> logs = LogFile.list(disk, logDirectory);
+        // Asked after the listing: a log that is created meanwhile counts as open.
+        long newest = logs.isEmpty() ? -1 : logs.get(logs.size() - 1).zxid();
+        long lastClosed = isClosed.test(newest) ? newest : newest - 1;
+        return removable(keep, zxid -> zxid <= lastClosed);
+    }
+
+    /** All that the newest usable snapshot does not need, except for the newest log, which a server of any kind may be writing. */
+    public List<Path> removableButOne() throws IOException {
+        return removableForSpace(1, zxid -> false);
+    }
+
+    /** The sizes of the newest snapshot and of the logs that it needs. */
+    public record Needed(long snapshotBytes, long logBytes) {}
+
+    /** Verifies nothing. Any thread. */
+    public Needed neededBytes() throws IOException {
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
+        long firstLog =
+                snapshots.isEmpty() ? 0 : firstLogNeeded(snapshots.get(0).zxid());
+        long logBytes = 0;
+        for (LogFile log : LogFile.list(disk, logDirectory)) {
+            logBytes += log.zxid() < firstLog ? 0 : disk.size(log.path());
+        }
+        return new Needed(snapshots.isEmpty() ? 0 : disk.size(snapshots.get(0).path()), logBytes);
+    }
+
+    /** Usable or not. Any thread. */
+    public int snapshotCount() throws IOException {
+        return SnapshotFile.list(disk, snapDirectory).size();
+    }
+
+    private List<Path> removable(int keep, LongPredicate isClosed) throws IOException {
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
         known.keySet().retainAll(snapshots.stream().map(SnapshotFile::path).collect(Collectors.toSet()));
         List<Long> zxids = snapshots.stream()
@@ -80,11 +127,12 @@ public final class Retention {
                 .distinct()
                 .limit(keep)
                 .toList();
-        if (zxids.isEmpty() || needlessFrom(zxids.get(zxids.size() - 1), false).isEmpty()) {
+        if (zxids.isEmpty()
+                || needlessFrom(zxids.get(zxids.size() - 1), false, isClosed).isEmpty()) {
             return List.of(); // So none is read.
         }
         long oldestKept = oldestKept(snapshots, keep);
-        return oldestKept < 0 ? List.of() : needlessFrom(oldestKept, true);
+        return oldestKept < 0 ? List.of() : needlessFrom(oldestKept, true, isClosed);
     }
 
     private boolean isCopy(SnapshotFile snapshot, boolean thorough) throws IOException {
@@ -92,7 +140,7 @@ public final class Retention {
     }
 
     /** @param thorough if not, copies that only a reading of all their bytes would show are among them */
-    private List<Path> needlessFrom(long oldestKept, boolean thorough) throws IOException {
+    private List<Path> needlessFrom(long oldestKept, boolean thorough, LongPredicate isClosed) throws IOException {
         List<Path> removable = new ArrayList<>();
         for (String name : disk.list(snapDirectory)) {
             if (SnapshotFile.isNamed(name)
@@ -103,7 +151,8 @@ public final class Retention {
         }
         long firstLog = firstLogNeeded(oldestKept);
         for (LogFile log : LogFile.list(disk, logDirectory)) {
-            if (log.zxid() < firstLog) {
+            if (log.zxid() < firstLog
+                    || (log.zxid() == firstLog && isClosed.test(firstLog) && isCovered(log, oldestKept))) {
                 removable.add(log.path());
             }
         }
@@ -113,6 +162,16 @@ public final class Retention {
             }
         }
         return removable;
+    }
+
+    /** Remembers the last answer no, because a server asks every second while its disk is low. */
+    private boolean isCovered(LogFile log, long snapshotZxid) throws IOException {
+        Map.Entry<LogFile, Long> question = Map.entry(log, snapshotZxid);
+        if (!question.equals(notCovered) && LogExtent.endsBy(disk, log, snapshotZxid)) {
+            return true;
+        }
+        notCovered = question;
+        return false;
     }
 
     /** The folders stay, empty: a server may be about to move files into one. It uses them again. */

@@ -12,6 +12,7 @@ import io.paddock.server.storage.io.FileName;
 import io.paddock.server.storage.io.UncachedOutputStream;
 import io.paddock.server.storage.io.WritePace;
 import io.paddock.server.tree.TreeCapture;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -41,11 +42,17 @@ public final class SnapshotWriter {
     private final Disk disk;
     private final Path directory;
     private final SnapshotOptions options;
+    private final SnapshotGuard guard;
 
     /** Null until it is needed. Kept, since only a garbage collection would free it. */
     private ByteBuffer uncachedPiece;
 
     public SnapshotWriter(Disk disk, Path directory, SnapshotOptions options) {
+        this(disk, directory, options, SnapshotGuard.NONE);
+    }
+
+    public SnapshotWriter(Disk disk, Path directory, SnapshotOptions options, SnapshotGuard guard) {
+        this.guard = guard;
         this.disk = disk;
         this.directory = directory;
         this.options = options;
@@ -94,16 +101,21 @@ public final class SnapshotWriter {
         long startNanos = System.nanoTime();
         removeUnfinished();
         Path unfinished = directory.resolve(FileName.UNFINISHED + snapshot.name());
+        guard.beforeSnapshot();
+        boolean complete = false;
         try {
-            try (OutputStream file = newFile.create(unfinished);
+            try (OutputStream file = new Guarded(newFile.create(unfinished));
                     OutputStream out = options.compression().packing(file, capture::runsShortOfRoom)) {
                 stream(capture, options, out);
             }
             disk.rename(unfinished, snapshot.path());
             disk.forceDirectory(directory);
+            complete = true;
         } catch (IOException | RuntimeException e) {
             removeAfter(unfinished, e);
             throw e;
+        } finally {
+            guard.afterSnapshot(complete);
         }
         LOG.info("Snapshot taken in {} ms", (System.nanoTime() - startNanos) / 1_000_000);
         return snapshot.path();
@@ -143,7 +155,8 @@ public final class SnapshotWriter {
         }
     }
 
-    private void removeUnfinished() throws IOException {
+    /** Removes what a crash has left of snapshots. None may be in progress. */
+    public void removeUnfinished() throws IOException {
         SnapshotDraft.removeAll(disk, directory);
         for (String name : disk.list(directory)) {
             if (name.startsWith(FileName.UNFINISHED)
@@ -160,6 +173,19 @@ public final class SnapshotWriter {
             }
         } catch (IOException e) {
             cause.addSuppressed(e);
+        }
+    }
+
+    /** Asks the guard before each write. */
+    private final class Guarded extends FilterOutputStream {
+        Guarded(OutputStream file) {
+            super(file);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            guard.beforeWrite(length);
+            out.write(bytes, from, length);
         }
     }
 

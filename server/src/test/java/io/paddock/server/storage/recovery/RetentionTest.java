@@ -3,12 +3,21 @@ package io.paddock.server.storage.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.log.TxnLogListener;
+import io.paddock.server.storage.log.TxnLogOptions;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -162,6 +171,28 @@ class RetentionTest {
         assertThatThrownBy(() -> purge(2))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("count should be greater than or equal to 3");
+    }
+
+    @Test
+    void forSpaceALogGoesOnlyIfItIsClosedAndTheSnapshotHoldsAllOfIt() throws IOException {
+        try (TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(4096, true, 1000, -1), TxnLogListener.NONE)) {
+            for (long zxid = 1; zxid <= 3; zxid++) {
+                TxnHeader header = new TxnHeader(1, 1, zxid, 1, OpCode.ERROR);
+                log.append(
+                        zxid,
+                        Proposal.of(new LoggedTxn(header, new Txn.Failure(ErrorCode.NO_NODE), null))
+                                .payload());
+            }
+        }
+        Retention retention = new Retention(disk, SNAPSHOTS, LOGS);
+        Path log = LOGS.resolve("log.1");
+        snapshots(0, 2);
+        assertThat(retention.removableForSpace(1, zxid -> true)).containsExactly(SNAPSHOTS.resolve("snapshot.0"));
+        snapshots(3);
+        assertThat(retention.removableButOne()).hasSize(2).doesNotContain(log);
+        assertThat(retention.removableForSpace(1, zxid -> true)).hasSize(3).contains(log);
+        disk.flip(SNAPSHOTS.resolve("snapshot.3"), 30, 1);
+        assertThat(retention.removableForSpace(1, zxid -> true)).containsExactly(SNAPSHOTS.resolve("snapshot.0"));
     }
 
     private List<String> purge(int keep) throws IOException {

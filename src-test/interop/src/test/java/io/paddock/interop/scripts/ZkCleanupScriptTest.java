@@ -100,6 +100,18 @@ class ZkCleanupScriptTest {
         assertThat(removals(ours, server.data(), logs.getParent()))
                 .isEqualTo(removals(apache, theirSnapshots.getParent(), theirLogs.getParent()))
                 .hasSize(6);
+        assertThat(ours.out().lines()).last().asString().matches("Freed [0-9.]+ (bytes|KB) in 6 files\\.");
+    }
+
+    @Test
+    void keepOneLeavesTheNewestValidSnapshotAndItsLogs() throws IOException {
+        fillDirectories();
+        byte[] damaged = snapshotOf(0x60);
+        damaged[damaged.length / 2] ^= 1;
+        Files.write(snapshots.resolve("snapshot.60"), damaged);
+        assertThat(cleanup("--keep-one").exitCode()).isZero();
+        assertThat(names(snapshots)).containsExactly("snapshot.50", "snapshot.60");
+        assertThat(names(logs)).containsExactly("log.4b", "log.55");
     }
 
     @Test
@@ -201,7 +213,7 @@ class ZkCleanupScriptTest {
     private static List<String> names(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.equals("paddock.lock"))
+                    .filter(name -> !name.startsWith("paddock."))
                     .sorted()
                     .toList();
         }

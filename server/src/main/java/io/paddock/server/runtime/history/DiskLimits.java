@@ -1,0 +1,62 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.space.DiskLevel;
+
+/**
+ * The amounts of free space at which a server acts on one file system.
+ *
+ * @param marginBytes covers the writes in flight while a new level takes effect, and the log's preallocation
+ * @param floorBytes below this, only deletes are accepted; 0 on a file system without the log
+ * @param reserveBytes below this, growth is refused
+ * @param warnBytes below this, the server warns and purges early
+ */
+record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {
+
+    /** Twice the most that a leader has proposed and not committed. */
+    private static final long MARGIN_BYTES_MAX = 32 << 20;
+
+    private static final long MARGIN_BYTES_MIN = 64 << 10;
+
+    /**
+     * Derives the limits.
+     *
+     * @param configured the value of diskReserveBytes
+     * @param snapshotBytes what snapshots need on this file system
+     * @param deleteBytes what the deletes of the whole tree need on it; 0 if it does not hold the log
+     */
+    static DiskLimits of(long configured, long totalBytes, long snapshotBytes, long deleteBytes) {
+        long margin = Math.min(MARGIN_BYTES_MAX, totalBytes / 12);
+        margin = Math.max(MARGIN_BYTES_MIN, configured > 0 ? Math.min(margin, configured / 4) : margin);
+        if (configured == SpaceConfig.OFF) {
+            return new DiskLimits(margin, 0, 0, totalBytes / 5);
+        }
+        long floor = deleteBytes == 0 ? 0 : configured > 0 ? configured / 2 : deleteBytes + margin;
+        long reserve = configured > 0 ? Math.min(configured, totalBytes) : floor + snapshotBytes + margin;
+        return new DiskLimits(margin, floor, reserve, Math.max(totalBytes / 5, reserve + reserve / 4 + margin));
+    }
+
+    /**
+     * Returns the next level. A level improves only with half a margin to spare, so that it does not flap.
+     *
+     * @param freeBytes compared with the reserve
+     * @param logBytes the part of it that the log can use; compared with the floor
+     */
+    DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
+        long spare = marginBytes / 2;
+        if (floorBytes > 0 && logBytes < floorBytes + (current == DiskLevel.DELETES_ONLY ? spare : 0)) {
+            return DiskLevel.DELETES_ONLY;
+        }
+        boolean isShort = reserveBytes > 0 && freeBytes < reserveBytes + (current == DiskLevel.NORMAL ? 0 : spare);
+        return isShort ? DiskLevel.NO_GROWTH : DiskLevel.NORMAL;
+    }
+
+    boolean isLow(boolean wasLow, long freeBytes) {
+        return freeBytes < warnBytes + (wasLow ? marginBytes / 2 : 0);
+    }
+
+    /** Whether writes are refused, or soon will be. */
+    boolean isCritical(long freeBytes) {
+        return freeBytes < reserveBytes + marginBytes;
+    }
+}

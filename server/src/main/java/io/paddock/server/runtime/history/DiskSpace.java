@@ -1,0 +1,248 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.server.admin.SizeText;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.StorageConfig;
+import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.ReserveFile;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotGuard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The file systems of the two data directories, and what the present tree needs on them. It keeps snapshots from taking the log's space.
+ *
+ * <p>Any thread may use it. Each volatile field has one writer at a time.
+ */
+final class DiskSpace implements SnapshotGuard {
+
+    /** A start or an epoch change needs this much, with some hundred sessions to spare. */
+    static final long MINIMUM_BYTES = 32 << 10;
+
+    /** The reserve file on a disk with plenty of space. */
+    private static final long SMALL_FILE_BYTES = 1 << 20;
+
+    /** With less free space than this above the reserve, the reserve file grows to a whole margin. */
+    private static final long PLENTY_BYTES = 1 << 30;
+
+    /** One file system, seen through a data directory. */
+    record FileSystem(Path directory, ReserveFile reserveFile) {}
+
+    private final Disk disk;
+    private final long configuredBytes;
+    private final boolean enforced;
+    private final boolean compresses;
+    private final FileSystem data;
+    private final FileSystem log;
+
+    private volatile TreeSize tree = new TreeSize(0, 0);
+
+    /** A snapshot file's size divided by the estimate. The initial value is a guess for a server without a snapshot. */
+    private volatile double compressionRatio;
+
+    private volatile long newestSnapshotBytes;
+
+    /** Whether snapshots are followed by a purge at once, and so may borrow the space of the deletes. */
+    private volatile boolean compacting;
+
+    // The snapshot that is being written. During a compaction, its written bytes count until the purge is over.
+    private volatile long expectedBytes;
+    private volatile long writtenBytes;
+    private long uncompressedBytes;
+    private long abortBelowBytes;
+
+    /** The directories must exist. */
+    DiskSpace(ServerConfig config, Disk disk, DataDirs directories) {
+        this.disk = disk;
+        this.configuredBytes = config.limits().space().diskReserveBytes();
+        this.compresses = config.storage().compression() != StorageConfig.Compression.NONE;
+        this.compressionRatio = compresses ? 0.25 : 1;
+        this.log = new FileSystem(directories.logs(), new ReserveFile(disk, directories.logs()));
+        this.data = disk.isSameFileSystem(directories.snapshots(), directories.logs())
+                ? log
+                : new FileSystem(directories.snapshots(), new ReserveFile(disk, directories.snapshots()));
+        this.enforced = configuredBytes != SpaceConfig.OFF && totalBytes(data) > 0 && totalBytes(log) > 0;
+    }
+
+    /** False if the reserve is disabled, or if a file system does not report its size. */
+    boolean isEnforced() {
+        return enforced;
+    }
+
+    FileSystem data() {
+        return data;
+    }
+
+    FileSystem log() {
+        return log;
+    }
+
+    boolean isShared() {
+        return data.equals(log);
+    }
+
+    List<FileSystem> fileSystems() {
+        return isShared() ? List.of(log) : List.of(data, log);
+    }
+
+    long totalBytes(FileSystem fileSystem) {
+        return disk.totalBytes(fileSystem.directory);
+    }
+
+    void onRecovered(TreeSize size, Path snapshotDirectory) throws IOException {
+        tree = size;
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapshotDirectory);
+        if (!snapshots.isEmpty()) {
+            onSnapshotFile(disk.size(snapshots.get(0).path()), size.snapshotBytes());
+        }
+    }
+
+    private void onSnapshotFile(long fileBytes, long estimatedBytes) {
+        newestSnapshotBytes = fileBytes;
+        if (compresses) {
+            compressionRatio = Math.min(1, (double) fileBytes / estimatedBytes);
+        }
+    }
+
+    void onTreeSize(TreeSize size) {
+        tree = size;
+    }
+
+    /** The expected size of a snapshot file of the present tree. */
+    long snapshotBytes() {
+        return fileBytesOf(tree.snapshotBytes());
+    }
+
+    long fileBytesOf(long uncompressed) {
+        return (long) (compressionRatio * (double) uncompressed);
+    }
+
+    DiskLimits limits(FileSystem fileSystem) {
+        long snapshot = fileSystem.equals(data) ? snapshotBytes() : 0;
+        if (!isShared()) {
+            // The next snapshot must fit beside this one. On a shared file system, the purged log makes that space.
+            snapshot += Math.max(0, snapshot - newestSnapshotBytes);
+        }
+        return DiskLimits.of(
+                enforced ? configuredBytes : SpaceConfig.OFF,
+                totalBytes(fileSystem),
+                snapshot,
+                fileSystem.equals(log) ? tree.deleteBytes() : 0);
+    }
+
+    /** Space that a snapshot in progress has taken out of the reserve, which is meant for it. */
+    long borrowedBytes(FileSystem fileSystem) {
+        return fileSystem.equals(data) ? writtenBytes : 0;
+    }
+
+    /** Space that a snapshot in progress is still going to take. */
+    long promisedBytes(FileSystem fileSystem) {
+        return fileSystem.equals(data) ? Math.max(0, expectedBytes - writtenBytes) : 0;
+    }
+
+    /** A learner leaves this much unused by its log, so that it can take a snapshot of a smaller tree later. */
+    long rejoinBytes() {
+        return Math.max(MINIMUM_BYTES / 2, log.reserveFile.peakBytes() / 2);
+    }
+
+    /** Makes space for the lock file, an epoch file or the like. */
+    void releaseForSmallFiles() {
+        fileSystems().forEach(fileSystem -> fileSystem.reserveFile.releaseFor(MINIMUM_BYTES));
+    }
+
+    /** Returns the size to which the reserve file should grow now. The result is 0 while the space is needed for other things. */
+    long reserveFileTarget(FileSystem fileSystem, DiskLimits limits, long freeBytes) {
+        long spare = freeBytes - limits.reserveBytes();
+        long target = spare < PLENTY_BYTES ? limits.marginBytes() : Math.min(limits.marginBytes(), SMALL_FILE_BYTES);
+        return enforced && spare + fileSystem.reserveFile.bytes() >= target + limits.marginBytes() ? target : 0;
+    }
+
+    void growReserveFiles(long bytesMax) {
+        for (FileSystem fileSystem : fileSystems()) {
+            ReserveFile file = fileSystem.reserveFile;
+            file.growTo(Math.min(bytesMax, reserveFileTarget(fileSystem, limits(fileSystem), file.freeBytes())));
+        }
+    }
+
+    /** Creates the reserve files at their small size, which does not delay the start. Removes them if the reserve is disabled. */
+    void prepareReserveFiles() {
+        if (enforced) {
+            growReserveFiles(SMALL_FILE_BYTES);
+        } else {
+            fileSystems().forEach(fileSystem -> fileSystem.reserveFile.delete());
+        }
+    }
+
+    void beginCompaction() {
+        compacting = true;
+    }
+
+    void endCompaction() {
+        compacting = false;
+        if (expectedBytes == 0) {
+            writtenBytes = 0;
+        }
+    }
+
+    /** Returns how much of the available space a snapshot must leave. */
+    private long bytesToLeave(long availableBytes, boolean purgeFollows) {
+        DiskLimits limits = limits(data);
+        if (snapshotBytes() <= availableBytes / 8) {
+            return Math.min(limits.floorBytes(), availableBytes / 2);
+        } else if (!isShared()) {
+            return MINIMUM_BYTES;
+        }
+        return purgeFollows
+                ? rejoinBytes() + Math.min(limits.marginBytes() / 2, availableBytes / 8)
+                : limits.floorBytes() + data.reserveFile.bytes();
+    }
+
+    boolean snapshotFits(boolean purgeFollows) {
+        long available = data.reserveFile.availableBytes();
+        return snapshotBytes() <= available - bytesToLeave(available, purgeFollows);
+    }
+
+    @Override
+    public void beforeSnapshot() throws IOException {
+        if (!enforced) {
+            return;
+        }
+        long available = data.reserveFile.availableBytes();
+        long leave = bytesToLeave(available, compacting);
+        if (snapshotBytes() > available - leave) {
+            throw new IOException("it needs about " + SizeText.of(snapshotBytes()) + ", and only "
+                    + SizeText.of(Math.max(0, available - leave)) + " of disk space can be spared");
+        }
+        abortBelowBytes = leave / 2;
+        uncompressedBytes = tree.snapshotBytes();
+        writtenBytes = 0;
+        expectedBytes = snapshotBytes();
+    }
+
+    @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the snapshot thread writes it during a snapshot.
+    public void beforeWrite(int bytes) throws IOException {
+        if (!enforced) {
+            return;
+        } else if (data.reserveFile.availableBytes() - bytes < abortBelowBytes) {
+            throw new IOException("the remaining disk space is needed for the transaction log");
+        }
+        data.reserveFile.releaseFor(bytes);
+        writtenBytes += bytes;
+    }
+
+    @Override
+    public void afterSnapshot(boolean complete) {
+        if (complete && enforced) {
+            onSnapshotFile(writtenBytes, uncompressedBytes);
+        }
+        expectedBytes = 0;
+        if (!complete || !compacting) {
+            writtenBytes = 0;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.server.admin.SizeText;
+import io.paddock.server.runtime.history.DiskSpace.FileSystem;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.LogExtent;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Makes sure that a server which starts can log a session and some deletes, or tells the operator how to get there. */
+final class FullDiskStart {
+
+    private final Disk disk;
+    private final DataDirs directories;
+    private final DiskSpace space;
+
+    FullDiskStart(Disk disk, DataDirs directories, DiskSpace space) {
+        this.disk = disk;
+        this.directories = directories;
+        this.space = space;
+    }
+
+    /**
+     * Call after recovery, before any thread writes. Throws {@link StorageFailure} if there is too little space.
+     *
+     * @param inEnsemble whether the server also writes epoch files
+     */
+    void freeSpace(SnapshotWriter snapshots, Retention retention, boolean purges, boolean inEnsemble)
+            throws IOException {
+        if (!space.isEnforced() || space.fileSystems().stream().noneMatch(this::isCritical)) {
+            return;
+        }
+        snapshots.removeUnfinished();
+        List<LogFile> logs = LogFile.list(disk, directories.logs());
+        if (!logs.isEmpty() && isCritical(space.log())) {
+            LogExtent.trim(disk, logs.get(logs.size() - 1));
+        }
+        for (FileSystem needed : inEnsemble ? space.fileSystems() : List.of(space.log())) {
+            if (isFull(needed) && purges) {
+                retention.remove(retention.removableForSpace(1, zxid -> true));
+            }
+            if (isFull(needed)) {
+                throw new StorageFailure(advice(needed), null);
+            }
+        }
+    }
+
+    private boolean isCritical(FileSystem fileSystem) {
+        return space.limits(fileSystem).isCritical(fileSystem.reserveFile().freeBytes());
+    }
+
+    private static boolean isFull(FileSystem fileSystem) {
+        return fileSystem.reserveFile().availableBytes() < DiskSpace.MINIMUM_BYTES;
+    }
+
+    /** Returns the text to append to the error of a failed start. It is empty if no disk is full. */
+    String adviceIfFull() {
+        return space.fileSystems().stream()
+                .filter(FullDiskStart::isFull)
+                .findFirst()
+                .map(full -> "\n  " + advice(full))
+                .orElse("");
+    }
+
+    private String advice(FileSystem full) {
+        long purgeable = purgeableBytes(full);
+        String problem = "The file system of " + full.directory() + " is full: "
+                + SizeText.of(full.reserveFile().availableBytes()) + " are free. No data is lost.\n  ";
+        if (purgeable >= DiskSpace.MINIMUM_BYTES) {
+            return problem + "Run this command with the server's configuration. It frees " + SizeText.of(purgeable)
+                    + ". Then start the server again:\n    bin/zkCleanup.sh --keep-one";
+        }
+        return problem + "Recovery needs all snapshots and logs there, so zkCleanup.sh cannot help. Do not delete them."
+                + " Free at least "
+                + SizeText.of(Math.max(1 << 20, space.limits(full).floorBytes()))
+                + " by removing other files or enlarging the disk. Or copy the data directories to a larger disk with"
+                + " cp -a, and set dataDir and dataLogDir to the copy. Then start the server again.";
+    }
+
+    private long purgeableBytes(FileSystem full) {
+        try {
+            long bytes = 0;
+            for (Path file : new Retention(disk, directories.snapshots(), directories.logs()).removableButOne()) {
+                bytes += space.isShared() || file.startsWith(full.directory()) ? disk.size(file) : 0;
+            }
+            return bytes;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.server.admin.SizeText;
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.storage.io.ReserveFile;
+import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
+import io.paddock.server.storage.transfer.SnapshotIntake;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a follower or observer from accepting more than its disk holds. The ensemble goes on while a quorum has space, and a failed write would
+ * end this process. So the learner drops the connection to its leader instead, and keeps trying until the missing transactions or a snapshot fit.
+ *
+ * <p>Owned by the replica thread. Snapshots are received on other threads.
+ */
+public final class LearnerSpace {
+
+    public static final String REASON = "this server's disk has no space for more transactions";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LearnerSpace.class);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final DiskSpace space;
+    private final DiskMonitor monitor;
+    private final SpaceReclaimer reclaimer;
+    private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
+
+    /** Counts as {@link LogThread#appendedBytes} does, and is ahead of it by what is queued. */
+    private long appendedBytes;
+
+    /** Received and not yet given to the log, as during a truncation. */
+    private long heldBytes;
+
+    LearnerSpace(DiskSpace space, DiskMonitor monitor, SpaceReclaimer reclaimer) {
+        this.space = space;
+        this.monitor = monitor;
+        this.reclaimer = reclaimer;
+    }
+
+    /** Returns false if the log has no space for a transaction that the leader has sent. */
+    public boolean tryAccept(int payloadBytes) {
+        heldBytes += payloadBytes + LogFormat.FRAME_BYTES;
+        if (appendedBytes + heldBytes <= monitor.logLimitBytes()) {
+            return true;
+        }
+        onRefused(space.log(), "transactions");
+        return false;
+    }
+
+    /** Call for every transaction that goes to the log, in any role. */
+    public void onAppended(int payloadBytes) {
+        appendedBytes += payloadBytes + LogFormat.FRAME_BYTES;
+        heldBytes = 0;
+    }
+
+    /** A new connection to a leader begins. */
+    public void onConnected() {
+        heldBytes = 0;
+    }
+
+    /**
+     * Wraps an intake so that it aborts the transfer of a snapshot that does not fit beside the present files.
+     *
+     * @param spools whether the intake stores the snapshot uncompressed first
+     */
+    public SnapshotIntake limit(SnapshotIntake intake, boolean spools) {
+        if (!space.isEnforced()) {
+            return intake;
+        }
+        return (stream, hashSeed, zxid, recordBytesMax) -> {
+            Limited limited = new Limited(stream, spools);
+            // A draft only saves time, and would fill the disk at each attempt.
+            boolean skipsDraft = !spools && monitor.usage().level() != DiskLevel.NORMAL;
+            ReceivedSnapshot received =
+                    (skipsDraft ? SnapshotIntake.IN_MEMORY : intake).read(limited, hashSeed, zxid, recordBytesMax);
+            // The file may still have to be written.
+            space.data().reserveFile().releaseFor(space.fileBytesOf(limited.bytes));
+            return received;
+        };
+    }
+
+    private void onRefused(DiskSpace.FileSystem full, String what) {
+        reclaimer.onStarved();
+        long next = nextWarningNanos.get();
+        long now = System.nanoTime();
+        if (now - next >= 0 && nextWarningNanos.compareAndSet(next, now + WARNING_INTERVAL_NANOS)) {
+            LOG.warn(
+                    "No disk space for the leader's {}: the file system of {} has {} free. This server stays out of the"
+                            + " quorum, and rejoins by itself when the data fits. Delete znodes, free disk space or"
+                            + " enlarge the disk",
+                    what,
+                    full.directory(),
+                    SizeText.of(full.reserveFile().freeBytes()));
+        }
+    }
+
+    /** Does not close the stream. */
+    private final class Limited extends FilterInputStream {
+        private final ReserveFile reserveFile = space.data().reserveFile();
+        private final long limitBytes = reserveFile.availableBytes() - DiskSpace.MINIMUM_BYTES / 2;
+        private final boolean spools;
+        private long bytes;
+
+        Limited(InputStream stream, boolean spools) {
+            super(stream);
+            this.spools = spools;
+        }
+
+        @Override
+        public int read() throws IOException {
+            int value = in.read();
+            count(value < 0 ? 0 : 1);
+            return value;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            int count = in.read(into, from, length);
+            count(Math.max(0, count));
+            return count;
+        }
+
+        private void count(int more) throws IOException {
+            bytes += more;
+            if ((spools ? bytes : space.fileBytesOf(bytes)) > limitBytes) {
+                onRefused(space.data(), "snapshot");
+                throw new IOException("this server's disk has no space for it");
+            }
+            if (spools) {
+                reserveFile.releaseFor(more);
+            }
+        }
+    }
+}

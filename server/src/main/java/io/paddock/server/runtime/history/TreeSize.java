@@ -1,0 +1,29 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.server.tree.Tree;
+
+/**
+ * What a tree needs on disk, by estimate.
+ *
+ * @param snapshotBytes an uncompressed snapshot
+ * @param deleteBytes the log records that delete every znode
+ */
+record TreeSize(long snapshotBytes, long deleteBytes) {
+
+    private static final long ZNODE_BYTES = 80;
+    private static final long SESSION_BYTES = 12;
+    private static final long DELETE_BYTES = 64;
+
+    /** The tree knows only the sum of paths and data. If paths are longer, the deletes make space for an early snapshot before they run out. */
+    private static final long PATH_BYTES_MAX = 128;
+
+    static TreeSize of(Tree tree) {
+        long znodes = tree.size();
+        return new TreeSize(
+                tree.dataSize()
+                        + znodes * ZNODE_BYTES
+                        + tree.aclBytes()
+                        + tree.sessions().size() * SESSION_BYTES,
+                znodes * DELETE_BYTES + Math.min(tree.dataSize(), znodes * PATH_BYTES_MAX));
+    }
+}

@@ -1,0 +1,127 @@
+package io.paddock.server.storage.io;
+
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file that holds disk space for the time when another program has taken the rest. It gives the space back in small parts, just before each
+ * write that needs one, so the other program gets little of it. Nobody reads the file, and it may be deleted at any time.
+ *
+ * <p>Thread-safe.
+ */
+public final class ReserveFile {
+
+    public static final String NAME = "paddock.reserve";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReserveFile.class);
+
+    /** For the last partial block of a write, and for the file system's metadata. */
+    private static final long SLACK_BYTES = 16 << 10;
+
+    private static final int CHUNK_BYTES = 256 << 10;
+
+    private final Disk disk;
+    private final Path directory;
+    private final Path path;
+
+    // Written under the lock.
+    private volatile long bytes;
+    private volatile long peakBytes;
+
+    public ReserveFile(Disk disk, Path directory) {
+        this.disk = disk;
+        this.directory = directory;
+        this.path = directory.resolve(NAME);
+        try {
+            bytes = disk.exists(path) ? disk.size(path) : 0;
+        } catch (IOException e) {
+            LOG.debug("Cannot read the size of {}: {}", path, e.toString());
+        }
+        peakBytes = bytes;
+    }
+
+    public long bytes() {
+        return bytes;
+    }
+
+    /** The largest size that the file has had in this process. */
+    public long peakBytes() {
+        return peakBytes;
+    }
+
+    /** The free space of the file system, without this file. */
+    public long freeBytes() {
+        return disk.freeBytes(directory);
+    }
+
+    /** What the server can still write: the free space and this file. */
+    public long availableBytes() {
+        return freeBytes() + bytes;
+    }
+
+    /** Shrinks the file, as far as it can, until a write of that length fits. */
+    public void releaseFor(long writeBytes) {
+        long missing = bytes == 0 ? 0 : writeBytes + SLACK_BYTES - freeBytes();
+        if (missing > 0) {
+            shrink(missing);
+        }
+    }
+
+    private synchronized void shrink(long byBytes) {
+        long size = Math.max(0, bytes - byBytes);
+        try (DiskFile file = disk.edit(path)) {
+            file.truncate(size);
+            bytes = size;
+        } catch (IOException e) {
+            delete();
+        }
+    }
+
+    public synchronized void delete() {
+        bytes = 0;
+        try {
+            if (disk.exists(path)) {
+                disk.delete(path);
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot delete {}: {}", path, e.toString());
+        }
+    }
+
+    /** Grows the file to that size. A failure leaves it shorter. */
+    public void growTo(long targetBytes) {
+        if (bytes >= targetBytes) {
+            return;
+        }
+        // Random, because a compressing file system would store zeros in no space.
+        ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+        while (chunk.hasRemaining()) {
+            chunk.putLong(ThreadLocalRandom.current().nextLong());
+        }
+        try {
+            while (tryAppend(chunk, targetBytes)) {}
+        } catch (IOException e) {
+            LOG.debug("Cannot extend {}: {}", path, e.toString());
+        }
+    }
+
+    /** The lock is held for one chunk only, because the log thread may be waiting for it. */
+    private synchronized boolean tryAppend(ByteBuffer chunk, long targetBytes) throws IOException {
+        if (freeBytes() < 2L * CHUNK_BYTES) {
+            return false;
+        }
+        try (DiskFile file = disk.exists(path) ? disk.edit(path) : disk.create(path)) {
+            long size = file.size();
+            file.write(size, chunk.clear().limit((int) Math.max(0, Math.min(CHUNK_BYTES, targetBytes - size))));
+            bytes = file.size();
+        }
+        peakBytes = Math.max(peakBytes, bytes);
+        return bytes < targetBytes;
+    }
+}

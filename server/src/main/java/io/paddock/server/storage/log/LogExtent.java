@@ -1,0 +1,39 @@
+package io.paddock.server.storage.log;
+
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
+import java.io.IOException;
+
+/** Finds where the records of a log file end. Nobody may be writing the file. */
+public final class LogExtent {
+
+    private LogExtent() {}
+
+    /** Whether the file is intact to its end and has no transaction after that zxid. */
+    public static boolean endsBy(Disk disk, LogFile log, long zxid) throws IOException {
+        return endOffset(disk, log, zxid) >= 0;
+    }
+
+    /** Frees the zeros that were preallocated after the last record. Leaves a file alone that is not intact. */
+    public static void trim(Disk disk, LogFile log) throws IOException {
+        long end = endOffset(disk, log, Long.MAX_VALUE);
+        if (end >= 0) {
+            try (DiskFile file = disk.edit(log.path())) {
+                file.truncate(end);
+                file.force();
+            }
+        }
+    }
+
+    /** Returns -1 if the file is not intact, or has a later transaction. */
+    private static long endOffset(Disk disk, LogFile log, long zxidMax) throws IOException {
+        try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+            while (reader.next()) {
+                if (reader.zxid() > zxidMax) {
+                    return -1;
+                }
+            }
+            return reader.end().complete() ? reader.end().offset() : -1;
+        }
+    }
+}

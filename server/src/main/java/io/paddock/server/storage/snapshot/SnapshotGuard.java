@@ -1,0 +1,16 @@
+package io.paddock.server.storage.snapshot;
+
+import java.io.IOException;
+
+/** Decides whether a snapshot may take disk space. An exception aborts the snapshot. Called by the thread that writes. */
+public interface SnapshotGuard {
+
+    SnapshotGuard NONE = new SnapshotGuard() {};
+
+    default void beforeSnapshot() throws IOException {}
+
+    default void beforeWrite(int bytes) throws IOException {}
+
+    /** Follows each {@link #beforeSnapshot} that has returned. */
+    default void afterSnapshot(boolean complete) {}
+}
