@@ -8,6 +8,9 @@
  *   <li>{@link AdmissionHandler} enforces the connection limits, and installs the others.
  * </ol>
  *
+ * <p>{@link SocketMemory} bounds sockets without a session and incomplete requests. {@link RequestPacer} enforces the rate limits, and
+ * {@link DeadConnections} frees the places of clients that are gone.
+ *
  * <p>The shard responds through {@link SocketLink}. Reference-counted buffers do not leave this package.
  *
  * <p><b>Owner:</b> the event loops. <b>Uses:</b> {@code session}, {@code flow}, {@code auth}, {@code tls}, {@code buffers}, Netty. <b>Rules:</b> client

@@ -4,7 +4,7 @@
  * <p>{@link MemoryBudget} divides the memory. Each event loop has one {@link FlowControl}, which gives each connection a {@link Credit}. Together they
  * decide whether a connection is read, paused or closed. {@link WorkBudget} bounds the reads of one lock hold, and {@link WriteBatcher} delays writes
  * in an ensemble. {@link Hold} lists the reasons for which a request waits in an event loop. These classes know nothing about the content or the
- * order of requests.
+ * order of requests. {@link ClientMemory} adds up the connections and watches of all loops.
  *
  * <p><b>Owner:</b> one event loop. All loops share {@link SharedPool}, {@link LargeRequestLimit} and {@link OutboundLimit}, which are atomic counters.
  * <b>Uses:</b> no other package. <b>Rules:</b> server semantics, section 12.

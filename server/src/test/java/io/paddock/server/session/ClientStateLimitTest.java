@@ -133,6 +133,7 @@ class ClientStateLimitTest {
             last = leaker.ask(restore(1_000));
         } while (last.header().err() == 0);
         assertThat(last.header().zxid()).isEqualTo(1);
+        assertThat(leaker.taken()).as("further responses").isEmpty();
         assertThat(leaker.closed).isTrue();
         bench.shard.onDeadline();
         bench.pass(250);

@@ -132,7 +132,7 @@ final class ClientLimits {
         ResponseLimits responses = new ResponseLimits(
                 config.limits().recordBytesMax(),
                 memory.multiReadBytes(),
-                memory::responseBytes,
+                treeBytes -> memory.responseBytes(treeBytes + clientMemory.usedBytes()),
                 memory.listingCacheBytes(),
                 new SharedPool(memory.deferredReadBytes()));
         ServingMode mode = readOnly

@@ -105,6 +105,12 @@ public final class Responder {
     /** Responds to a read or a decided request. Requires the tree lock. */
     Result read(Request read, FlowControl flow) {
         Output output = outbox.of(read.connection());
+        if (read.decision() == null
+                && read.body() instanceof SetWatches set
+                && !watches.allowsRestore(read.connection(), set)) {
+            refuseRestore(read, set, output.buffer());
+            return Result.TOO_LARGE;
+        }
         long before = output.length();
         Result result = respond(read, output, null, flow.memory().loopBufferBytes())
                 ? Result.RESPONDED
@@ -143,10 +149,7 @@ public final class Responder {
         WireOutput out = output.buffer();
         Request.Decision decision = request.decision();
         SetWatches set = decision == null && request.body() instanceof SetWatches body ? body : null;
-        if (set != null && !watches.allowsRestore(request.connection(), set)) {
-            refuseRestore(request, set, out);
-            return false;
-        }
+
         boolean replayedAll = set != null && watches.restore(request, set, out); // The events precede the response.
         long zxid = zxidOf(decision, found);
         boolean sasl = request.type() == OpCode.SASL; // Only a SASL response has both an error and a body.
