@@ -39,7 +39,7 @@ class ZkServerScriptTest extends WithOneServer {
                 .hasLineCount(
                         (int) FourLetterWord.ask(server.port(), "used").lines().count())
                 .containsPattern("^Tree: .* of .* MB \\(0%\\)\n")
-                .containsPattern("\nHeap after GC: ")
+                .contains("\nWatches and connections: ", "\nHeap after GC: ", "\nDisk: ")
                 .doesNotContainPattern("(?i)mode|leader|follower|observer|standalone|running|error|refused");
 
         ProcessHandle process = ProcessHandle.of(server.pid()).orElseThrow();
