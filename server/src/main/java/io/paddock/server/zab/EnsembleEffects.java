@@ -74,4 +74,7 @@ public interface EnsembleEffects {
      * all of the log removed, then in memory. Answered by {@code onSnapshotSaved}.
      */
     void saveSnapshot(long link, long zxid);
+
+    /** For the log: the leader limits the write rate while that voter synchronizes ({@link CatchUpThrottle}). */
+    default void throttlesWrites(long sid, long bytesPerSecond) {}
 }

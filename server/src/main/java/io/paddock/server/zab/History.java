@@ -175,6 +175,10 @@ public final class History {
         outstandingBytesMax = bytes;
     }
 
+    long outstandingBytesMax() {
+        return outstandingBytesMax;
+    }
+
     boolean hasTooMuchOutstanding() {
         return outstandingBytes >= outstandingBytesMax;
     }

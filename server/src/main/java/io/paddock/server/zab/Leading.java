@@ -32,6 +32,7 @@ public final class Leading implements EnsembleRole {
     private final LeaderAcks ownAcks;
     private final QuorumSilence silence;
     private final LeaderDisk disk;
+    private final CatchUpThrottle catchUps;
     private ClientSide clients = ClientSide.NOBODY;
     private long epoch;
     /** On its way; null as long as there are numbers left. */
@@ -75,6 +76,7 @@ public final class Leading implements EnsembleRole {
         this.silence = new QuorumSilence(self, learners, agreement, nowMs);
         this.lastZxid = lastZxid;
         this.disk = new LeaderDisk(self, nowMs);
+        this.catchUps = new CatchUpThrottle(self, learners);
         this.nextPingMs = nowMs;
         this.capacity = learners.capacity().decide();
         this.nextDiskTransferMs = nowMs;
@@ -127,10 +129,10 @@ public final class Leading implements EnsembleRole {
     /**
      * Whether more should be proposed before some is committed. All that is outstanding may wait in each link, and a link that holds too
      * much is ended (hazard H47): without this a burst of long writes would cost a leader all of its followers. Nor
-     * may these run too far ahead of its own disk.
+     * may these run too far ahead of its own disk, or of a voter that catches up.
      */
     public boolean hasRoom() {
-        return !history.hasTooMuchOutstanding() && !history.lag().holdsWritesBack();
+        return !history.hasTooMuchOutstanding() && !history.lag().holdsWritesBack() && catchUps.allowsWrite();
     }
 
     public int waitingSyncs() {
@@ -161,6 +163,7 @@ public final class Leading implements EnsembleRole {
         syncs.onProposed(proposal.txn().header().sessionId(), lastZxid);
         if (!learners.all().isEmpty()) {
             forward(proposal, nowMs, effects);
+            catchUps.onProposed(proposal);
         }
         history.append(proposal, effects);
         self.configuration().onAppended(proposal, effects);
@@ -447,6 +450,7 @@ public final class Leading implements EnsembleRole {
             }
         }
         updateCapacity(nowMs, effects);
+        catchUps.onTick(nowMs, effects);
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + self.options().pingMs();
             if (leadership() != null) {

@@ -209,7 +209,7 @@ public final class SnapshotThread {
             LOG.warn(
                     "Snapshot {} was aborted: {}. No data is lost, because the transaction log is"
                             + " complete. The server retries when the log has grown. Give this server a heap of"
-                            + " twice its data size (ZK_SERVER_HEAP).",
+                            + " three times its data size (ZK_SERVER_HEAP).",
                     Zxid.toHex(image.zxid()),
                     e.getMessage());
             return null;

@@ -566,6 +566,14 @@ final class Membership implements RunMode, PeerWorld {
     }
 
     @Override
+    public void throttlesWrites(long voter, long bytesPerSecond) {
+        LOG.warn(
+                "Limiting writes to {} MB/s while server {} catches up, because its last attempt failed under heavy writes",
+                bytesPerSecond >> 20,
+                voter);
+    }
+
+    @Override
     public void goesOn(EnsembleRole role) {
         LOG.info("Started a new epoch after zxid rollover: {}", role);
     }
