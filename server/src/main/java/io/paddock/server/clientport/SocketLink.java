@@ -161,6 +161,10 @@ final class SocketLink implements Located {
         commandCloses = true;
     }
 
+    boolean isRead() {
+        return context.channel().config().isAutoRead();
+    }
+
     void ignoreInput() {
         ignoresInput = true;
     }

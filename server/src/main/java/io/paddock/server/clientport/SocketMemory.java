@@ -63,7 +63,11 @@ final class SocketMemory {
         addInput(bytes);
         // A loop with little input leaves the closing to the loops that have more.
         while (allInputBytes.get() > inputBytesMax && ownInputBytes > ownInputBytesMin && inputs.size() > 1) {
-            SocketLink stalled = inputs.keySet().iterator().next();
+            // A socket that the server does not read cannot make progress, so it is the last choice.
+            SocketLink stalled = inputs.keySet().stream()
+                    .filter(each -> !each.equals(link) && each.isRead())
+                    .findFirst()
+                    .orElseGet(() -> inputs.keySet().iterator().next());
             releaseInput(stalled);
             stalled.closeForMemory("it has sent only part of a request, and all incomplete requests together exceed "
                     + inputBytesMax + " bytes; send fewer large requests at a time, or give the server more memory");

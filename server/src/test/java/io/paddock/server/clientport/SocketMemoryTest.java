@@ -58,6 +58,21 @@ class SocketMemoryTest {
         assertThat(senders).map(EmbeddedChannel::isOpen).containsExactly(true, false, true, true, true);
     }
 
+    @Test
+    void aRequestThatTheServerDelaysOutlastsThoseThatHaveStalled() {
+        EmbeddedChannel delayed = port.connected();
+        delayed.writeInbound(Unpooled.buffer().writeInt(1000).writeZero(500));
+        port.shard.connections().iterator().next().credit().setSuspended(true);
+        List<EmbeddedChannel> stalled = List.of(port.connected(), port.connected());
+        for (EmbeddedChannel each : stalled) {
+            each.writeInbound(Unpooled.buffer(ClientPortBench.INPUT_BYTES_MAX / 2)
+                    .writeInt(1000)
+                    .writeZero(500));
+        }
+        assertThat(delayed.isOpen()).isTrue();
+        assertThat(stalled).map(EmbeddedChannel::isOpen).containsExactly(false, true);
+    }
+
     private EmbeddedChannel connect(String address) {
         EmbeddedChannel channel = port.channel(address);
         channel.writeInbound(ClientPortBench.frame(ClientPortBench.knock()));
