@@ -205,15 +205,17 @@ say_where_data_is() {
     "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it." >&2
 }
 
-# A full disk still takes an empty file, so a byte is written as a test. The server may free space there when it starts.
+# is_disk_full FOLDER: less than 1 MB is free there.
+is_disk_full() {
+  [[ $(df -Pk "$1" 2>/dev/null) =~ \ ([0-9]+)\ +[0-9]+%\  ]] && [ "${BASH_REMATCH[1]}" -lt 1024 ]
+}
+
+# A full disk would take the empty file, and then lose what the server writes into it.
 make_start_file() {
-  local file
-  file=$(mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null) || { mktemp; return; }
-  if { printf x >"$file" && true >"$file"; } 2>/dev/null || ! mktemp 2>/dev/null; then
-    printf '%s\n' "$file"
-  else
-    rm -f "$file"
+  if is_disk_full "$ZOO_LOG_DIR" && mktemp 2>/dev/null; then
+    return
   fi
+  mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp
 }
 
 start() {
@@ -327,6 +329,9 @@ say_why() {
   local places=$out_file
   if [ -s "$errors" ]; then
     cat "$errors" >&2
+  elif is_disk_full "$ZOO_LOG_DIR"; then
+    explain_java_failure "$(tail -n 20 "$out_file")"
+    echo "The disk of $ZOO_LOG_DIR is full, so the reason may be missing here. Run $0 start-foreground to see it." >&2
   else
     explain_java_failure "$(tail -n 20 "$out_file")"
   fi
