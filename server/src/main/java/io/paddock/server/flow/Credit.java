@@ -5,7 +5,7 @@ package io.paddock.server.flow;
  * reading of the connection on and off.
  *
  * <ul>
- *   <li><em>Paused:</em> not read, because too many requests are outstanding.
+ *   <li><em>Paused:</em> not read, because too many requests are outstanding, or its {@link WriteWindow} is full.
  *   <li><em>Suspended:</em> not read, because the session is opening, authenticating or closing.
  *   <li><em>Waiting for memory:</em> not read, because the requests of all connections use too much memory.
  *   <li><em>Blocked:</em> its reads wait for its client or for outbound memory. A blocked connection is still read until it is paused.
@@ -160,6 +160,10 @@ public final class Credit {
         memory.add(bytes);
     }
 
+    public void onWriteAnswered(long heapBytes, long latencyNanos, long zxid) {
+        memory.onWriteAnswered(heapBytes, latencyNanos, zxid);
+    }
+
     public void addWaiting(int requests) {
         add(0, 0, requests);
     }
@@ -222,6 +226,7 @@ public final class Credit {
 
     /** Call periodically. Returns true if the client has received queued output since the previous call. May abort the connection. */
     public boolean checkProgress() {
+        memory.checkReceiving();
         return outbound.checkProgress(memory.delaysOthers());
     }
 
@@ -239,7 +244,9 @@ public final class Credit {
 
     /** A connection without weighted requests may always send one. */
     private boolean isOverLimit() {
-        return outstanding - weight >= WEIGHTLESS_MAX || (weight > 0 && flow.isOverLimit(blocked));
+        return outstanding - weight >= WEIGHTLESS_MAX
+                || memory.isWindowFull()
+                || (weight > 0 && flow.isOverLimit(blocked));
     }
 
     private void updateReading() {

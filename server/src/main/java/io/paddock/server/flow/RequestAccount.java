@@ -18,12 +18,16 @@ final class RequestAccount {
     private static final int DECODED_FACTOR = 8;
 
     private final FlowControl flow;
+    private final WriteWindow window = new WriteWindow();
     private long heldBytes;
 
     /** Both belong to the next frame, and are null if it has needed none. */
     private Ticket receiving;
 
     private Ticket decoding;
+
+    /** The periodic checks since {@link #receiving} was granted. */
+    private int receivingChecks;
 
     /** The transport has been refused, and has not asked again with success. */
     private boolean waiting;
@@ -42,9 +46,27 @@ final class RequestAccount {
                 && flow.memory().requests().isFull();
     }
 
+    boolean isWindowFull() {
+        return heldBytes >= window.bytes();
+    }
+
+    /** Call after the write's bytes are released. */
+    void onWriteAnswered(long writeBytes, long latencyNanos, long zxid) {
+        window.onAnswered(writeBytes, heldBytes + writeBytes, latencyNanos, zxid);
+    }
+
+    /** Call periodically. A frame that arrives slowly lets the waiting frames go first, and queues again with its next bytes. */
+    void checkReceiving() {
+        boolean isArriving = receiving != null && receiving.isGranted() && !waiting && decoding == null;
+        if (isArriving && ++receivingChecks > 1 && flow.memory().frames().isFull()) {
+            releaseTickets();
+        }
+    }
+
     void reserveBuffer(int frameBytes, Runnable onGranted) {
         if (receiving == null) {
             receiving = flow.memory().frames().acquire(frameBytes, onGranted);
+            receivingChecks = 0;
         }
         setWaiting(!receiving.isGranted());
     }

@@ -79,6 +79,35 @@ class FlowControlTest {
     }
 
     @Test
+    void aFrameThatArrivesSlowlyLetsAWaitingFrameGoFirst() {
+        List<String> resumed = new ArrayList<>();
+        Client slow = new Client();
+        slow.credit.reserveBuffer(MEGABYTE, () -> {});
+        new Client().credit.reserveBuffer(MEGABYTE, () -> resumed.add("waiting"));
+        slow.credit.checkProgress();
+        assertThat(resumed).isEmpty();
+
+        slow.credit.checkProgress();
+        assertThat(resumed).containsExactly("waiting");
+        assertThat(slow.credit.wantsBytes(0)).isTrue();
+    }
+
+    @Test
+    void aFullWriteWindowPausesOnlyItsConnection() {
+        Client greedy = new Client();
+        Client polite = new Client();
+        greedy.credit.addRequestBytes(WriteWindow.BYTES_MIN);
+        greedy.credit.onReceived(1, 100);
+        polite.credit.onReceived(1, 100);
+        assertThat(greedy.read).isFalse();
+        assertThat(polite.read).isTrue();
+
+        greedy.credit.addRequestBytes(-1);
+        flow.afterFlush();
+        assertThat(greedy.read).isTrue();
+    }
+
+    @Test
     void largeReadsWaitUntilAHugeResponseIsFlushed() {
         assertThat(flow.tryReserveResponse(3 * MEGABYTE)).isTrue();
         assertThat(flow.tryReserveResponse(3 * MEGABYTE)).isFalse();

@@ -4,6 +4,7 @@ import io.paddock.benchmarks.load.FrameSocket;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.testsupport.RawClient;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
@@ -58,6 +59,8 @@ enum GreedyClient {
 
     private static long pipeline(int port, byte[] frame, int inFlight, long endNanos) throws IOException {
         try (RawClient client = RawClient.session(port)) {
+            ByteBuffer.wrap(frame)
+                    .putInt(Integer.BYTES, 1); // Servers do not throttle a request without a positive xid.
             Semaphore free = new Semaphore(inFlight);
             CompletableFuture<Void> sender = Trial.meanwhile(() -> {
                 while (System.nanoTime() < endNanos) {

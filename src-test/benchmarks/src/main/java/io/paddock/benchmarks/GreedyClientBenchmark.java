@@ -61,7 +61,8 @@ public final class GreedyClientBenchmark {
         for (Contender contender : options.realServers()) {
             try (BenchedEnsemble ensemble = new BenchedEnsemble(contender, options)) {
                 start(contender, ensemble);
-                measure(GreedyClient.NONE, ensemble); // The warm-up.
+                measure(GreedyClient.WRITES_AT_FOLLOWER, ensemble); // The warm-up.
+                measure(GreedyClient.LISTS, ensemble);
                 for (int round = 0; round < options.rounds(); round++) {
                     for (GreedyClient greedy : GreedyClient.values()) {
                         Map<String, Double> figures = measure(greedy, ensemble);
@@ -113,15 +114,19 @@ public final class GreedyClientBenchmark {
         others.forEach(CompletableFuture::join);
 
         Map<String, Double> figures = new LinkedHashMap<>();
-        long p99 = writes.stream()
-                .mapToLong(micros -> micros.getValueAtPercentile(99))
-                .max()
-                .orElseThrow();
-        figures.put("polite p99 at the worst server, ms", p99 / 1e3);
+        figures.put("polite median, ms", worstMs(writes, 50));
+        figures.put("polite p99, ms", worstMs(writes, 99));
         figures.put("polite failures", (double) failures.get());
         figures.put("slowest probe, ms", probes.getMaxValue() / 1e3);
         figures.put("greedy responses/s", responses / options.seconds());
         return figures;
+    }
+
+    private static double worstMs(List<Histogram> ofServers, double percentile) {
+        return ofServers.stream()
+                .mapToDouble(micros -> micros.getValueAtPercentile(percentile) / 1e3)
+                .max()
+                .orElseThrow();
     }
 
     /** A write and the read after it count as one request, because fast reads would hide slow writes in a percentile. */

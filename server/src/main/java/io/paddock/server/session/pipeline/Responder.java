@@ -252,6 +252,11 @@ public final class Responder {
         long latencyMs = (nowNanos - request.receivedNanos()) / 1_000_000;
         request.connection().stats().answered(request.type(), request.xid(), zxid, clock.nowMs(nowNanos), latencyMs);
         meter.answered(request.type(), latencyMs, bytes);
+        if (request.isWrite()) {
+            request.connection()
+                    .credit()
+                    .onWriteAnswered(request.heapBytes(), nowNanos - request.receivedNanos(), zxid);
+        }
         meter.served(request, bytes, nowNanos);
         frameLimit.onReply(request, bytes);
         if (request.isLast()) {

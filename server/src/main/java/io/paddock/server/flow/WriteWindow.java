@@ -1,0 +1,45 @@
+package io.paddock.server.flow;
+
+/**
+ * The bytes that one connection may have in flight. All writes of an ensemble pass through one queue, so other clients wait for these bytes.
+ *
+ * <p>A fixed size would either be too long a queue on a slow disk, or too little to fill a high-latency network. So the window follows the latency of
+ * the connection's writes, as delay-based congestion control does: it grows while they take less than a target, and shrinks while they take longer.
+ * Until another session has written, the window only grows, because a long queue then delays nobody and gives larger batches.
+ *
+ * <p>Owned by the event loop.
+ */
+final class WriteWindow {
+
+    /** Two writes of 1 MB, or some thousands of small ones. */
+    static final long BYTES_MIN = 1 << 20;
+
+    /** The target is this time plus 125 % of the fastest write. Such a queue keeps the disk and the network busy. */
+    private static final long QUEUE_NANOS = 5_000_000;
+
+    private long bytes = BYTES_MIN;
+    private long fastestNanos = Long.MAX_VALUE;
+    private long lastZxid;
+    private boolean othersWrite;
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** @param inFlightBytes includes this write */
+    void onAnswered(long writeBytes, long inFlightBytes, long latencyNanos, long zxid) {
+        othersWrite |= lastZxid != 0 && zxid > lastZxid + 1;
+        lastZxid = zxid;
+        if (inFlightBytes < BYTES_MIN / 2) {
+            return;
+        }
+        fastestNanos = Math.min(fastestNanos, latencyNanos);
+        long targetNanos = fastestNanos + fastestNanos / 4 + QUEUE_NANOS;
+        double error =
+                othersWrite ? (double) (targetNanos - latencyNanos) / (double) Math.max(targetNanos, latencyNanos) : 1;
+        // A window that the client does not use must not grow.
+        if (error < 0 || inFlightBytes >= bytes / 2) {
+            bytes = Math.max(BYTES_MIN, bytes + (long) (error * (double) writeBytes));
+        }
+    }
+}
