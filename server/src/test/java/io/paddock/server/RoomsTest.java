@@ -89,13 +89,14 @@ class RoomsTest {
             machine    ->
             settings   ->
             threads    -> machine
-            audit      ->
+            logging    ->
+            audit      -> logging
             scripts    ->
             history    -> settings, threads
             clients    -> machine, settings, threads
             member     -> machine, settings, threads, history, clients
-            monitoring -> settings, threads, history, clients, audit, member
-            runtime    -> machine, settings, threads, history, clients, audit, member, monitoring, scripts
+            monitoring -> settings, threads, history, clients, logging, audit, member
+            runtime    -> machine, settings, threads, history, clients, logging, audit, member, monitoring, scripts
             rehearsal  -> runtime, settings, scripts
             """);
 

@@ -159,6 +159,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(1024 * MIB, Math.min(heapBytes / 8, (heapBytes - treeBytes) / 4));
     }
 
+    /** Audit and debug lines that wait for one log appender. At the limit the server waits briefly, and then drops lines. */
+    public long logQueueBytes() {
+        return Math.min(16 * MIB, heapBytes / 128);
+    }
+
     /** All {@code wchc} and {@code wchp} listings in progress. At the limit the command fails. */
     public long watchListBytes() {
         return heapBytes / 3;

@@ -169,6 +169,8 @@ public enum Metric {
     // Ours: how much of its time a thread had work, from 0 to 1. One writer decides all writes, so this is the gauge of
     // what the server has left.
     REPLICA_BUSY_SHARE(Kind.ROLE_GAUGE),
+    DROPPED_LOG_LINES(Kind.GAUGE),
+    DROPPED_AUDIT_LINES(Kind.GAUGE),
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** How long commits waited for readers while the replica continued its steps. */
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),

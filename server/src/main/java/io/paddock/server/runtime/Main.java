@@ -11,6 +11,7 @@ import io.paddock.server.config.ExitCode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.runtime.logging.LogQueues;
 import io.paddock.server.runtime.monitoring.ContainerMemory;
 import io.paddock.server.runtime.scripts.StartErrors;
 import io.paddock.server.runtime.settings.NettySettings;
@@ -32,8 +33,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class Main {
 
+    /** Null unless Logback is the logging library. */
+    private static final LogQueues LOG_QUEUES;
+
     static {
         NameMemory.shorten(); // Before the log, which may look up the name of this machine.
+        LOG_QUEUES = isLogback()
+                ? LogQueues.install(LoggerFactory.getILoggerFactory(), JvmMemory.HEAP_ONLY.logQueueBytes())
+                : null;
         if (isLogback()) {
             ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
         }
@@ -224,6 +231,14 @@ public final class Main {
             LOG.info("Stopped");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            flushLog();
+        }
+    }
+
+    private static void flushLog() {
+        if (LOG_QUEUES != null) {
+            LOG_QUEUES.flush();
         }
     }
 
@@ -236,6 +251,7 @@ public final class Main {
                 LOG.error("Severe unrecoverable error, from thread : {}. This is a bug in Paddock.", thread, cause);
             }
             LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
+            flushLog();
         } finally {
             Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.value()); // With a full heap, logging can fail too.
         }
@@ -247,6 +263,7 @@ public final class Main {
         } else {
             LOG.error("Exiting JVM with code {}", code.value());
         }
+        flushLog();
         System.exit(code.value());
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.audit;
 
+import io.paddock.server.runtime.logging.DroppedLines;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ public final class AuditLog {
         FAILURE
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger("org.apache.zookeeper.audit.Slf4jAuditLogger");
+    private static final Logger LOG = LoggerFactory.getLogger(DroppedLines.AUDIT_LOGGER);
 
     private final boolean enabled;
     private final String serverUser = System.getProperty("user.name");

@@ -10,6 +10,7 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.FilterReply;
+import io.paddock.server.runtime.logging.QueuedAppender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,7 @@ import java.util.List;
 /**
  * Gives the events of a step to Logback's appenders together. One by one each would cost a walk over the stack for its caller and a system
  * call: four times what its write costs the server. Levels, filters, patterns and files are those that the operator has configured, and all
- * lines are out when it returns.
+ * lines are written or queued when it returns.
  *
  * <p>Loaded only where Logback is the log. Any thread.
  */
@@ -28,9 +29,6 @@ final class LogbackBatches {
 
     /** Events that are in memory as lines at a time. */
     private static final int EVENTS_MAX = 256;
-
-    /** Servers of one process share their appenders. */
-    private static final Object FLUSH_SETTING = new Object();
 
     private final Logger logger;
     private final StackTraceElement[] caller;
@@ -97,7 +95,9 @@ final class LogbackBatches {
     }
 
     private static void append(List<ILoggingEvent> events, Appender<ILoggingEvent> appender) {
-        if (appender.getClass() == ConsoleAppender.class && appender.isStarted()) {
+        if (appender instanceof QueuedAppender queue) {
+            queue.appendAudit(events, () -> append(events, queue.target()));
+        } else if (appender.getClass() == ConsoleAppender.class && appender.isStarted()) {
             appendAsOne(events, (ConsoleAppender<ILoggingEvent>) appender);
         } else if (appender instanceof FileAppender<ILoggingEvent> file && !file.isPrudent()) {
             appendAndFlushOnce(events, file);
@@ -123,7 +123,7 @@ final class LogbackBatches {
 
     /** Through the appender, which may roll its file over between two lines. */
     private static void appendAndFlushOnce(List<ILoggingEvent> events, FileAppender<ILoggingEvent> file) {
-        synchronized (FLUSH_SETTING) {
+        synchronized (file) { // Servers of one process share their appenders.
             if (!file.isImmediateFlush()) {
                 events.forEach(file::doAppend);
                 return;

@@ -1,7 +1,6 @@
 /**
  * The audit room: what clients and operators did, in the lines and words of ZooKeeper's audit log.
  *
- * <p>{@link AuditTrail} collects the events of a step, {@link AuditLog} writes them, by {@code LogbackBatches} where it can. <b>Uses:</b> no other part of the
- * runtime room.
+ * <p>{@link AuditTrail} collects the events of a step, {@link AuditLog} writes them, by {@code LogbackBatches} where it can. <b>Uses:</b> {@code logging}.
  */
 package io.paddock.server.runtime.audit;

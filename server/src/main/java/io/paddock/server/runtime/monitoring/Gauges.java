@@ -4,6 +4,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.metrics.ProcessGauges;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.runtime.logging.DroppedLines;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.tree.Quota;
 import java.util.Collection;
@@ -53,6 +54,8 @@ final class Gauges {
         metrics.gauge(
                 Metric.NUM_ALIVE_CONNECTIONS, () -> server.clients().port().connections());
         metrics.gauge(Metric.OUTSTANDING_REQUESTS, state::outstanding);
+        metrics.gauge(Metric.DROPPED_LOG_LINES, DroppedLines.ORDINARY::count);
+        metrics.gauge(Metric.DROPPED_AUDIT_LINES, DroppedLines.AUDIT::count);
         metrics.gauge(Metric.WATCH_COUNT, state::watchCount);
         Supplier<OfReplica> replica = () -> state.replica(OfReplica::new);
         metrics.gauge(Metric.ZNODE_COUNT, replica, OfReplica::znodes);

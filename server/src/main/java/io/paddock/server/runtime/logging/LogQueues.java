@@ -1,0 +1,75 @@
+package io.paddock.server.runtime.logging;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.spi.ConfigurationEvent;
+import ch.qos.logback.core.spi.ConfigurationEventListener;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.ILoggerFactory;
+
+/** Puts a {@link QueuedAppender} before each appender of the operator's configuration. Thread-safe. */
+public final class LogQueues implements ConfigurationEventListener {
+
+    /** How long an exit, or a reload of the configuration, waits for appenders. */
+    static final long FLUSH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final LoggerContext context;
+    private final long queueBytes;
+    private volatile List<QueuedAppender> queues = List.of();
+
+    private LogQueues(LoggerContext context, long queueBytes) {
+        this.queueBytes = queueBytes;
+        this.context = context;
+    }
+
+    /** Installs the queues now and after each reload of the configuration. {@code loggers} must be Logback's. */
+    public static LogQueues install(ILoggerFactory loggers, long queueBytes) {
+        LogQueues installed = new LogQueues((LoggerContext) loggers, queueBytes);
+        installed.wrapAppenders();
+        installed.context.addConfigurationEventListener(installed);
+        return installed;
+    }
+
+    @Override
+    public void listen(ConfigurationEvent event) {
+        if (event.getEventType() == ConfigurationEvent.EventType.CONFIGURATION_ENDED_SUCCESSFULLY) {
+            wrapAppenders();
+        }
+    }
+
+    /** Waits until the queued lines are written, but not for an appender that stays blocked. */
+    public void flush() {
+        long deadlineNanos = System.nanoTime() + FLUSH_NANOS;
+        for (QueuedAppender queue : queues) {
+            queue.flush(deadlineNanos);
+        }
+    }
+
+    private void wrapAppenders() {
+        IdentityHashMap<Appender<ILoggingEvent>, QueuedAppender> byTarget = new IdentityHashMap<>();
+        for (Logger logger : context.getLoggerList()) {
+            List<Appender<ILoggingEvent>> attached = new ArrayList<>();
+            logger.iteratorForAppenders().forEachRemaining(attached::add);
+            for (Appender<ILoggingEvent> appender : attached) {
+                if (appender instanceof QueuedAppender queue) {
+                    byTarget.put(queue.target(), queue);
+                } else {
+                    logger.addAppender(byTarget.computeIfAbsent(appender, this::startQueue));
+                    logger.detachAppender(appender);
+                }
+            }
+        }
+        queues = List.copyOf(byTarget.values());
+    }
+
+    private QueuedAppender startQueue(Appender<ILoggingEvent> target) {
+        QueuedAppender queue = new QueuedAppender(context, target, queueBytes);
+        queue.start();
+        return queue;
+    }
+}

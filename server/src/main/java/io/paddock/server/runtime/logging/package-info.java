@@ -1,0 +1,5 @@
+/**
+ * Keeps a log appender that blocks from stopping the server. In the server process, each appender runs on a thread of its own behind a bounded queue.
+ * An application that embeds a server owns its logging, and gets no queues.
+ */
+package io.paddock.server.runtime.logging;
