@@ -98,6 +98,9 @@ public final class GreedyClientBenchmark {
     }
 
     private Map<String, Double> measure(GreedyClient greedy, BenchedEnsemble ensemble) throws IOException {
+        for (BenchedServer server : ensemble.members()) {
+            server.awaitServed(); // The previous case may have caused an election.
+        }
         int greedyPort = (greedy.isAtLeader() ? ensemble.leader() : ensemble.follower()).port();
         long endNanos = System.nanoTime() + options.roundNanos();
         AtomicInteger failures = new AtomicInteger();
