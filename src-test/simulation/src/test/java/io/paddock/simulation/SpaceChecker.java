@@ -160,7 +160,7 @@ final class SpaceChecker {
             this.limits = limits;
             this.sessionId = sessionId;
             this.bytesBefore = model.bytes();
-            this.reserveBytes = limits.capacity.treeBytes() / 32;
+            this.reserveBytes = limits.capacity.treeBytes() / 64 * 2; // Two equal halves.
             for (int i = 0; i < parts.size() && exceededByOp == null; i++) {
                 apply(parts.get(i));
             }
@@ -220,7 +220,7 @@ final class SpaceChecker {
             } else if (limits.capacity.disk() != DiskLevel.NORMAL && !onlySmallZnodesGrow) {
                 return RarePath.REFUSED_FOR_DISK;
             }
-            return treeBytes - limit > reserveBytes / 2 * 2 ? RarePath.REFUSED_FOR_TREE : null;
+            return treeBytes - limit > reserveBytes ? RarePath.REFUSED_FOR_TREE : null;
         }
 
         /** Locks must also work on a tree that is far above its limit. */
