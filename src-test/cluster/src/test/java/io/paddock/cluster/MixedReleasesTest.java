@@ -89,6 +89,7 @@ class MixedReleasesTest {
                 0,
                 setup -> setup.config("maxTreeBytes", "150000"))) {
             ensemble.startLedByTheThird(LIMIT);
+            long before = synchronizations(ensemble);
             try (Client client = Client.open(ensemble.server(1).connectString())) {
                 client.create(NewNode.persistent("/first").data(new byte[100_000]))
                         .join();
@@ -101,10 +102,12 @@ class MixedReleasesTest {
                 client.create(second).join();
             }
             MixedEnsembleTest.expectEqual(ensemble, List.of("/second"));
-            assertThat(count(ensemble, 3, "zk_diff_count") + count(ensemble, 3, "zk_snap_count"))
-                    .as("synchronizations of the two followers")
-                    .isEqualTo(2);
+            assertThat(synchronizations(ensemble)).isEqualTo(before);
         }
+    }
+
+    private static long synchronizations(TestEnsemble ensemble) throws IOException {
+        return count(ensemble, 3, "zk_diff_count") + count(ensemble, 3, "zk_snap_count");
     }
 
     private static PipelinedLoad load(TestEnsemble ensemble, long sid) throws InterruptedException {
