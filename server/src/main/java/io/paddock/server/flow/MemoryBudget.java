@@ -216,12 +216,12 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
      * If direct memory is at most half of the heap, these bytes wait in the heap.
      */
     public long inputBytes() {
-        return directBytes <= heapBytes / 2 ? heapBytes / 8 : directBytes / 3;
+        return directBytes <= heapBytes / 2 ? heapBytes / 4 : directBytes / 3;
     }
 
-    /** Long frames that are being received or wait for {@link #requestBytes}. At the limit further long frames stay in their sockets. */
+    /** The part of {@link #inputBytes} for long frames that are being received or wait for {@link #requestBytes}. At the limit further long frames stay in their sockets. */
     public long frameBytes() {
-        return directBytes / 16;
+        return inputBytes() / 5;
     }
 
     /** Chunks in flight to observers, once for snapshots and once for DIFFs from the log. At the limit further observers wait. */
