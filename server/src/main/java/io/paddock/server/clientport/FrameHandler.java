@@ -146,10 +146,23 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         }
     }
 
+    /** The first bytes of the next frame must not keep the buffer of a long frame, because no reservation covers that buffer any more. */
+    private boolean isOversizedWhileWaiting() {
+        return buffered.capacity() > 2 * LONG_FRAME_BYTES
+                && buffered.readableBytes() <= buffered.capacity() / 4
+                && link.credit() != null
+                && !link.credit().wantsBytes(buffered.readableBytes());
+    }
+
     private void keepRest() {
         if (!buffered.isReadable()) {
             releaseBuffer();
             return;
+        }
+        if (isOversizedWhileWaiting()) {
+            ByteBuf rest = context.alloc().ioBuffer(buffered.readableBytes()).writeBytes(buffered);
+            buffered.release();
+            buffered = rest;
         }
         buffered = DirectMemory.toWait(buffered);
         if (buffered.refCnt() == 1) {
