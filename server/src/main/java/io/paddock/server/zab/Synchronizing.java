@@ -180,6 +180,11 @@ public final class Synchronizing implements EnsembleRole {
             case DIFF -> committedUpTo = history.end();
             case TRUNC -> truncate(packet.zxid(), effects);
             case SNAP -> {
+                if (leader.ours() && packet.zxid() < history.durable()) {
+                    // Only after History#requestSnapshot. Clients may have seen what this server has committed early.
+                    throw new ProtocolViolation(
+                            "the snapshot ends at " + Zxid.toHex(packet.zxid()) + ", before this server's log");
+                }
                 history.replace(link, packet.zxid(), effects);
                 snapshotEnd = packet.zxid();
                 committedUpTo = packet.zxid();

@@ -316,6 +316,17 @@ class LearnerRolesTest {
         assertThat(world.take()).containsExactly("save 2.2", "append 2.3");
     }
 
+    /** Such a snapshot would erase a write that this follower has committed before its leader did. */
+    @Test
+    void aRequestedSnapshotMayNotEndBeforeTheLog() {
+        history = new History(2, 2, z("2.7"), new RecentTxns(500, z("2.7"), Zab.txns()));
+        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), 0);
+        assertThatThrownBy(() -> receive(PacketType.SNAP, "2.6")).isInstanceOf(ProtocolViolation.class);
+        assertThat(world.take()).isEmpty();
+        receive(PacketType.SNAP, "2.7");
+        assertThat(world.take()).containsExactly("save 2.7");
+    }
+
     @Test
     void whateverIsOutOfOrderEndsTheSynchronization() {
         synchronize();
