@@ -2,6 +2,7 @@ package io.paddock.server.txn;
 
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
@@ -11,11 +12,12 @@ public final class Deletes {
 
     private Deletes() {}
 
-    /** Returns true for a create, setData or setAcl, and for a multi that contains one. The request may be null. */
+    /** Returns true for a create, setData or setAcl, and for a multi that contains one or deletes nothing. The request may be null. */
     public static boolean excludes(ClientRequest request) {
-        return request instanceof Create
-                || request instanceof SetData
-                || request instanceof SetAcl
-                || (request instanceof Multi multi && multi.ops().stream().anyMatch(Deletes::excludes));
+        if (request instanceof Multi multi) {
+            return multi.ops().stream().anyMatch(Deletes::excludes)
+                    || multi.ops().stream().noneMatch(Delete.class::isInstance);
+        }
+        return request instanceof Create || request instanceof SetData || request instanceof SetAcl;
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.ReplyHeader;
@@ -55,6 +56,13 @@ class DeletesOnlyTest {
 
         deletesOnly = false;
         client.ok(Client.create("/b"));
+    }
+
+    @Test
+    void aMultiThatOnlyChecksIsRefusedBecauseItWouldBeLogged() {
+        deletesOnly = true;
+        assertThat(client.error(new Multi(List.of(new CheckVersion(Path.ROOT, -1)))))
+                .isEqualTo(QUOTA_EXCEEDED);
     }
 
     @Test
