@@ -231,7 +231,7 @@ public final class Retention {
             if (usable.size() == keep) {
                 break;
             }
-            if (isUsable(snapshot, usable.size() >= KEEP_MIN)) {
+            if (isUsable(snapshot, usable.size() >= KEEP_MIN, keep < KEEP_MIN)) {
                 usable.add(snapshot.zxid());
                 oldest = snapshot.zxid();
             }
@@ -239,14 +239,16 @@ public final class Retention {
         return oldest;
     }
 
-    private boolean isUsable(SnapshotFile snapshot, boolean mayBeKnown) throws IOException {
+    private boolean isUsable(SnapshotFile snapshot, boolean mayBeKnown, boolean keepsFew) throws IOException {
         Long knownBytes = known.remove(snapshot.path());
         if (!snapshot.looksComplete(disk)) {
             return false;
         }
         try {
             long bytes = disk.size(snapshot.path());
-            if (!mayBeKnown || knownBytes == null || knownBytes != bytes) {
+            if (keepsFew) {
+                SnapshotReader.checkWithStructure(disk, snapshot);
+            } else if (!mayBeKnown || knownBytes == null || knownBytes != bytes) {
                 SnapshotReader.check(disk, snapshot); // Of a packed copy of another day it throws.
             }
             known.put(snapshot.path(), bytes);

@@ -197,11 +197,18 @@ public final class SnapshotReader {
 
     /** Reads the file to its end and compares the seals; throws if it could not be loaded, or is a copy with another name. */
     public static void check(Disk disk, SnapshotFile snapshot) throws IOException {
+        check(disk, snapshot, SnapshotSink.NOTHING);
+    }
+
+    /** As {@link #check}, and also throws if the znodes do not form a tree. For a snapshot that has no older one to fall back on. */
+    public static void checkWithStructure(Disk disk, SnapshotFile snapshot) throws IOException {
+        check(disk, snapshot, new PreOrderCheck());
+    }
+
+    private static void check(Disk disk, SnapshotFile snapshot, SnapshotSink sink) throws IOException {
         try (InputStream in = snapshot.open(disk)) {
             refuseCopy(
-                    pass(new SnapshotInput(in), snapshot.zxid(), LostAcls.REFUSED, SnapshotSink.NOTHING)
-                            .lastProcessedZxid,
-                    snapshot);
+                    pass(new SnapshotInput(in), snapshot.zxid(), LostAcls.REFUSED, sink).lastProcessedZxid, snapshot);
         }
     }
 
