@@ -39,7 +39,7 @@ final class DiskMessages {
             LOG.info("Disk space has recovered: {}. This server has space for all writes again", text(directory, now));
         } else if (now.level() != before.level()) {
             LOG.warn(
-                    "Disk level {}: {}. {} with QuotaExceeded, unless a quorum of other servers has space. {}",
+                    "Disk level {}: {}. {}, unless a quorum of other servers has space. {}",
                     now.level(),
                     text(directory, now),
                     now.level() == DiskLevel.NO_GROWTH

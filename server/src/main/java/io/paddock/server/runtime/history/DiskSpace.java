@@ -134,6 +134,15 @@ final class DiskSpace implements SnapshotGuard {
                 fileSystem.equals(log) ? tree.deleteBytes() : 0);
     }
 
+    boolean isCritical(FileSystem fileSystem) {
+        return limits(fileSystem).isCritical(fileSystem.reserveFile.freeBytes());
+    }
+
+    /** Whether a snapshot as large as this server's tree fits twice: as an uncompressed spool, and as the final file. */
+    boolean spoolFits() {
+        return !enforced || tree.snapshotBytes() + snapshotBytes() < data.reserveFile.availableBytes() - MINIMUM_BYTES;
+    }
+
     /** Space that a snapshot in progress has taken out of the reserve, which is meant for it. */
     long borrowedBytes(FileSystem fileSystem) {
         return fileSystem.equals(data) ? writtenBytes : 0;

@@ -12,9 +12,13 @@ import io.paddock.server.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes sure that a server which starts can log a session and some deletes, or tells the operator how to get there. */
 final class FullDiskStart {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FullDiskStart.class);
 
     private final Disk disk;
     private final DataDirs directories;
@@ -33,26 +37,24 @@ final class FullDiskStart {
      */
     void freeSpace(SnapshotWriter snapshots, Retention retention, boolean purges, boolean inEnsemble)
             throws IOException {
-        if (!space.isEnforced() || space.fileSystems().stream().noneMatch(this::isCritical)) {
+        if (!space.isEnforced() || space.fileSystems().stream().noneMatch(space::isCritical)) {
             return;
         }
         snapshots.removeUnfinished();
         List<LogFile> logs = LogFile.list(disk, directories.logs());
-        if (!logs.isEmpty() && isCritical(space.log())) {
+        if (!logs.isEmpty() && space.isCritical(space.log())) {
             LogExtent.trim(disk, logs.get(logs.size() - 1));
         }
         for (FileSystem needed : inEnsemble ? space.fileSystems() : List.of(space.log())) {
             if (isFull(needed) && purges) {
+                LOG.warn(
+                        "The disk is full: purging all but the newest verified snapshot, whatever autopurge.snapRetainCount is");
                 retention.remove(retention.removableForSpace(1, zxid -> true));
             }
             if (isFull(needed)) {
                 throw new StorageFailure(advice(needed), null);
             }
         }
-    }
-
-    private boolean isCritical(FileSystem fileSystem) {
-        return space.limits(fileSystem).isCritical(fileSystem.reserveFile().freeBytes());
     }
 
     private static boolean isFull(FileSystem fileSystem) {

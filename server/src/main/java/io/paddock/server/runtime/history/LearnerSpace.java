@@ -60,6 +60,11 @@ public final class LearnerSpace {
         heldBytes = 0;
     }
 
+    /** Any thread. */
+    public boolean spoolFits() {
+        return space.spoolFits();
+    }
+
     /** A new connection to a leader begins. */
     public void onConnected() {
         heldBytes = 0;

@@ -200,10 +200,6 @@ final class SpaceReclaimer {
                         space.limits(each).isLow(true, each.reserveFile().freeBytes()));
     }
 
-    private boolean isCritical(FileSystem fileSystem) {
-        return space.limits(fileSystem).isCritical(fileSystem.reserveFile().freeBytes());
-    }
-
     /** Whether the tree has halved since a shortage. The files of the large tree would otherwise stay until the next shortage. */
     private boolean hasShrunk() {
         long snapshotBytes = space.snapshotBytes();
@@ -211,7 +207,7 @@ final class SpaceReclaimer {
     }
 
     private boolean mustFree() {
-        return starved || hasShrunk() || space.fileSystems().stream().anyMatch(this::isCritical);
+        return starved || hasShrunk() || space.fileSystems().stream().anyMatch(space::isCritical);
     }
 
     private void purge(boolean allButOne) throws IOException, InterruptedException, ExecutionException {
@@ -238,7 +234,7 @@ final class SpaceReclaimer {
     private long gainBytes() throws IOException {
         Retention.Needed needed = parts.retention.neededBytes();
         long gain = needed.snapshotBytes() + needed.logBytes() - space.snapshotBytes();
-        return !space.isShared() && isCritical(space.log()) ? Math.max(gain, needed.logBytes()) : gain;
+        return !space.isShared() && space.isCritical(space.log()) ? Math.max(gain, needed.logBytes()) : gain;
     }
 
     private boolean isCompactionWorthwhile() throws IOException {

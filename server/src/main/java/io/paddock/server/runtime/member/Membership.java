@@ -111,7 +111,7 @@ final class Membership implements RunMode, PeerWorld {
     private boolean rehearsed;
 
     /** As of the last change of role. Read by the thread that receives a snapshot. */
-    private volatile boolean treeIsLarge;
+    private volatile long treeBytes;
 
     private Runnable onRoleChanged = () -> {};
     private volatile Mode mode = Mode.NOT_SERVING;
@@ -253,7 +253,7 @@ final class Membership implements RunMode, PeerWorld {
         SnapshotIntake inHeap = diskSpace.limit(history.intake(), false);
         SnapshotIntake onDisk = diskSpace.limit(history.spoolingIntake(), true);
         port.receiveBy((stream, hashSeed, zxid, recordBytesMax) ->
-                (treeIsLarge ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax));
+                (spoolsSnapshot() ? onDisk : inHeap).read(stream, hashSeed, zxid, recordBytesMax));
         port.start();
         LOG.info(
                 "Member {} of the ensemble {}, last zxid {}: looking for a leader",
@@ -314,6 +314,11 @@ final class Membership implements RunMode, PeerWorld {
         if (replica.serves()) {
             snapshots.onAgreed();
         }
+    }
+
+    /** Without disk space for a spool, the heap takes a second tree as long as one of the same size would fit. Any thread. */
+    private boolean spoolsSnapshot() {
+        return treeBytes > (diskSpace.spoolFits() ? 1 : 2) * budget.secondTreeBytes();
     }
 
     private boolean admits(long link, QuorumPacket transaction) {
@@ -405,7 +410,7 @@ final class Membership implements RunMode, PeerWorld {
         boolean reload = replica.tree().lastZxid() > zxid;
         replicaThread.driver().flushAppends();
         changes.begin();
-        if (reload && treeIsLarge) {
+        if (reload && treeBytes > budget.secondTreeBytes()) {
             replica.makeRoomForSnapshot();
         }
         history.truncate(
@@ -500,7 +505,7 @@ final class Membership implements RunMode, PeerWorld {
             clients.stopServing();
             onRoleChanged.run();
         }
-        treeIsLarge = replica.tree().heapBytes() > budget.secondTreeBytes();
+        treeBytes = replica.tree().heapBytes();
         if (to instanceof Discovering) {
             diskSpace.onConnected();
         }
