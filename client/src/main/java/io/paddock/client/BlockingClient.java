@@ -90,7 +90,7 @@ public final class BlockingClient {
     /**
      * Iterates over the names of a znode's children, and reads them in {@linkplain Client#getChildPage pages}. The iterator throws {@link
      * ClientException} if a page cannot be read. If its thread is interrupted, it throws {@link java.util.concurrent.CancellationException} and
-     * leaves the interrupt status set.
+     * leaves the interrupt status set. A name can appear more than once if its child is deleted and created again meanwhile.
      */
     public Iterator<String> iterateChildren(String path) throws InterruptedException {
         return new ChildIterator(this, await(mayWait().getChildPage(path)));

@@ -83,7 +83,7 @@ public interface Client extends AutoCloseable {
      * first. A server without paging, such as ZooKeeper, returns all children as one page, in no particular order.
      *
      * <p>The pages are no snapshot. A child that exists throughout the listing appears exactly once. A child that is created or deleted
-     * meanwhile may or may not appear.
+     * meanwhile may or may not appear. A name can appear more than once if its child is deleted and created again.
      */
     default CompletableFuture<ChildPage> getChildPage(String path) {
         return getChildren(path).thenApply(all -> new ChildPage(all.names(), all.stat(), null));

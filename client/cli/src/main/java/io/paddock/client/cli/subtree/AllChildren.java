@@ -5,7 +5,6 @@ import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.cli.command.CommandFailure;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Collects all pages of a znode's children, for the commands that sort them by name. */
@@ -34,6 +33,7 @@ public final class AllChildren {
                         "Raise ZK_CLIENT_HEAP (in MB). deleteall and du -n work with any number of children.");
             }
         }
-        return new Children(Collections.unmodifiableList(names), page.stat());
+        // A child that is deleted and created again can be on two pages. On a sorted stream, distinct needs no set.
+        return new Children(names.stream().sorted().distinct().toList(), page.stat());
     }
 }
