@@ -54,6 +54,11 @@ final class RequestPacer {
             long waitNanos = rates.reserve(connection.identities(), waitNanosMax);
             if (waitNanos > 0) {
                 waitFor(Math.max(waitNanos, WAIT_NANOS_MIN));
+                if (authenticates(frames)) {
+                    // These frames are no activity when they are decoded, and the client's pings wait behind them.
+                    loop.guarded(shard ->
+                            connection.onActive(shard.services().clock().nowMs()));
+                }
             }
         }
         return !waiting;
@@ -63,8 +68,17 @@ final class RequestPacer {
         if (frames.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
             return false;
         }
-        int type = frames.getInt(frames.readerIndex() + 2 * Integer.BYTES); // After the length and the xid.
+        int type = typeOf(frames);
         return type != OpCode.PING.code() && type != OpCode.CLOSE_SESSION.code();
+    }
+
+    private static boolean authenticates(ByteBuf frames) {
+        int type = typeOf(frames);
+        return type == OpCode.AUTH.code() || type == OpCode.SASL.code();
+    }
+
+    private static int typeOf(ByteBuf frames) {
+        return frames.getInt(frames.readerIndex() + 2 * Integer.BYTES); // After the length and the xid.
     }
 
     private void waitFor(long nanos) {

@@ -12,6 +12,7 @@ import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.Sasl;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,6 +62,17 @@ class RequestRatesTest {
                     .allSatisfy(
                             client -> assertThat(ClientPortBench.xids(client)).hasSizeBetween(1, 2));
         }
+    }
+
+    @Test
+    void delayedAuthenticationKeepsTheSessionAlive() {
+        limitAddresses(1);
+        send(port.connected(), new Sasl(new byte[1]), 20);
+        port.pass(5_000);
+        assertThat(port.shard.connections())
+                .singleElement()
+                .satisfies(connection ->
+                        assertThat(port.nowMs - connection.lastActiveMs()).isLessThanOrEqualTo(5_000 / 8));
     }
 
     @Test
