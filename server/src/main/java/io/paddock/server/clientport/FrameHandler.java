@@ -10,7 +10,6 @@ import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.tls.FirstByte;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -35,7 +34,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     private final int frameBytesMax;
     private final RequestRates rates;
     private final boolean plaintextPort;
-    private final Runnable onMemory = this::resumeOnMemory;
+    private final Runnable onMemory;
     private ChannelHandlerContext context;
     private int unwantedBytes;
     private RequestPacer pacer;
@@ -47,6 +46,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         this.frameBytesMax = options.frameBytesMax();
         this.rates = options.rates();
         this.plaintextPort = plaintextPort;
+        this.onMemory = () -> loop.execute(this::offerWaitingFrames);
     }
 
     @Override
@@ -95,7 +95,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     }
 
     private void deliverFrames() {
-        while (!link.ignoresInput() && pacer.allows(link.connection(), buffered) && hasCompleteFrame()) {
+        while (link.takesFrames() && pacer.allows(link.connection(), buffered) && hasCompleteFrame()) {
             int length = buffered.getInt(buffered.readerIndex());
             if (!link.tryJoinShard()) {
                 link.refuseNotServing();
@@ -199,15 +199,6 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     private void resumeReading() {
         if (link.credit().tryResumeReading()) {
             offerWaitingFrames();
-        }
-    }
-
-    /** Any thread may call this. */
-    private void resumeOnMemory() {
-        try {
-            context.executor().execute(() -> loop.run(this::offerWaitingFrames));
-        } catch (RejectedExecutionException stopped) {
-            // The event loop has ended, and has closed this connection.
         }
     }
 

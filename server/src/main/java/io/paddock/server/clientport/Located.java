@@ -8,6 +8,11 @@ interface Located extends ClientLink {
 
     InetSocketAddress peer();
 
+    @Override
+    default boolean isLoopback() {
+        return peer().getAddress().isLoopbackAddress();
+    }
+
     /** The IP address as text, without the interface name of a link-local address. */
     static String ipOf(InetSocketAddress peer) {
         String text = peer.getAddress().getHostAddress();

@@ -173,6 +173,11 @@ final class SocketLink implements Located {
         return ignoresInput;
     }
 
+    /** The shard disconnects before its next flush closes the socket. Nothing would release the memory that a frame reserves in between. */
+    boolean takesFrames() {
+        return !ignoresInput && (connection == null || !connection.isDisconnected());
+    }
+
     void reject(String problem) {
         PROTOCOL_WARNINGS.warn(closingFor(problem));
         ignoreInput();

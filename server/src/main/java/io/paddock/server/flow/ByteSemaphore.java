@@ -39,10 +39,6 @@ public final class ByteSemaphore {
         this.bytesMax = bytesMax;
     }
 
-    public static ByteSemaphore unlimited() {
-        return new ByteSemaphore(Long.MAX_VALUE);
-    }
-
     public long usedBytes() {
         return state.get().usedBytes;
     }

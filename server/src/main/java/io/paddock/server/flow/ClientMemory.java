@@ -24,6 +24,7 @@ public final class ClientMemory {
     private record Eviction(long sessionId, long bytes, long untilMs) {}
 
     private final LongSupplier limitBytes;
+    private final long overdraftBytes;
     private final AtomicLong connectionBytes = new AtomicLong();
     private final AtomicLong stateBytes = new AtomicLong();
     private final AtomicLong sessionlessBytes = new AtomicLong();
@@ -34,13 +35,17 @@ public final class ClientMemory {
     /** By the hash of the session id. A collision only costs the server one more attempt to restore the watches. */
     private final AtomicReferenceArray<Eviction> evictions = new AtomicReferenceArray<>(1024);
 
-    /** @param limitBytes may change at any time */
-    public ClientMemory(LongSupplier limitBytes) {
+    /**
+     * @param limitBytes may change at any time
+     * @param overdraftBytes what open connections may keep above a limit that has fallen
+     */
+    public ClientMemory(LongSupplier limitBytes, long overdraftBytes) {
         this.limitBytes = limitBytes;
+        this.overdraftBytes = overdraftBytes;
     }
 
     public static ClientMemory unlimited() {
-        return new ClientMemory(() -> NO_LIMIT);
+        return new ClientMemory(() -> NO_LIMIT, 0);
     }
 
     /** The part of one event loop. Only that loop may call its methods. */
@@ -102,6 +107,11 @@ public final class ClientMemory {
         return connectionBytes.get() + stateBytes.get() + furtherBytes > limitBytes() / 100 * percent;
     }
 
+    /** Returns true if the sessions use more than the limit and the overdraft together. */
+    public boolean exceedsOverdraft() {
+        return exceeds(100, -overdraftBytes);
+    }
+
     /** Returns true if the connections themselves take more than their watches and identities. */
     public boolean isMostlyConnections() {
         return connectionBytes.get() > stateBytes.get();
@@ -118,7 +128,6 @@ public final class ClientMemory {
 
     /** Returns true for one caller each time the use rises above 80 %. */
     public boolean takeWarning() {
-
         return exceeds(WARNING_PERCENT, 0) && !warned.getAndSet(true);
     }
 

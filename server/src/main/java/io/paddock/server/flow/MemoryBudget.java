@@ -123,6 +123,14 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
+     * What open connections may keep above {@link #clientStateBytes(long)} when the tree grows, so that one application's leak does not disconnect
+     * the others. It is not reserved: it uses heap that {@link #catchUpQueueBytes} leaves free unless a learner is far behind.
+     */
+    public long clientOverdraftBytes() {
+        return heapBytes / 16;
+    }
+
+    /**
      * One multiRead response. At the limit the server closes the connection. Every event loop may build such a response at the same time, so the limit falls
      * when there are many loops. It stays above the 1 MB that clients accept by default.
      */

@@ -18,12 +18,4 @@ public record TrafficMemory(
                 new ByteSemaphore(budget.hugeResponseBytes()),
                 budget.loopBufferBytes());
     }
-
-    public static TrafficMemory unlimited() {
-        return new TrafficMemory(
-                ByteSemaphore.unlimited(),
-                ByteSemaphore.unlimited(),
-                ByteSemaphore.unlimited(),
-                MemoryBudget.LOOP_BUFFER_BYTES_MAX);
-    }
 }

@@ -19,6 +19,7 @@ import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.OutboundLimit;
+import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
@@ -152,19 +153,12 @@ final class ClientPortBench implements AfterEachCallback {
     final List<Submission> submitted = new ArrayList<>();
     final OutboundLimit outbound = new OutboundLimit(UNTAKEN_BYTES_MAX, 2 * UNTAKEN_BYTES_MAX);
     long clientStateBytesMax = ClientMemory.NO_LIMIT;
-    final ClientMemory memory = new ClientMemory(() -> clientStateBytesMax);
+    final ClientMemory memory = new ClientMemory(() -> clientStateBytesMax, 0);
     private final AtomicLong inputBytes = new AtomicLong();
     ClientPortOptions options = new ClientPortOptions(
             FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true, memory, INPUT_BYTES_MAX, RequestRates.UNLIMITED);
-    final SessionShard shard = new ShardSettings()
-            .clientState(new ClientStateOptions(memory, ClientMemory.NO_LIMIT))
-            .outbound(outbound)
-            .shard(
-                    new Term(tree, new Open(), submitted::addAll, replica.tail(), batch -> {}),
-                    rules,
-                    new EverybodyMay(),
-                    new Still(),
-                    new SilentMeter());
+    private final TrafficMemory traffic;
+    final SessionShard shard;
     final Words words = new Words();
     private final List<Throwable> failures = new ArrayList<>();
     final ConnectionLimits limits;
@@ -176,7 +170,22 @@ final class ClientPortBench implements AfterEachCallback {
     }
 
     ClientPortBench(ConnectionLimits limits) {
+        this(limits, ShardSettings.unlimitedMemory());
+    }
+
+    ClientPortBench(ConnectionLimits limits, TrafficMemory traffic) {
         this.limits = limits;
+        this.traffic = traffic;
+        shard = new ShardSettings()
+                .clientState(new ClientStateOptions(memory, ClientMemory.NO_LIMIT))
+                .outbound(outbound)
+                .memory(traffic)
+                .shard(
+                        new Term(tree, new Open(), submitted::addAll, replica.tail(), batch -> {}),
+                        rules,
+                        new EverybodyMay(),
+                        new Still(),
+                        new SilentMeter());
         loop = new LoopServices(
                 new SilentMeter(),
                 ImmediateEventExecutor.INSTANCE,
@@ -327,5 +336,15 @@ final class ClientPortBench implements AfterEachCallback {
         assertThat(outbound.backlogBytes()).isZero();
         assertThat(outbound.queuedBytes()).isZero();
         assertThat(shard.connections()).isEmpty();
+        long emptyTableBytes = 0;
+        if (loop.shard() != null) {
+            shard.endOfBurst();
+            settle(); // Writes stay charged until the replica has answered them.
+            assertThat(traffic.requests().usedBytes()).as("requests").isZero();
+            emptyTableBytes = shard.watches().heapBytes();
+        }
+        assertThat(traffic.frames().usedBytes()).as("frames").isZero();
+        assertThat(traffic.responses().usedBytes()).as("responses").isZero();
+        assertThat(memory.usedBytes()).as("client state").isEqualTo(emptyTableBytes);
     }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.paddock.server.session.connection.ClientLink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,6 +44,25 @@ class SocketMemoryTest {
         assertThat(admitted).isBetween(80, 85);
         assertThat(ruok()).isEqualTo("imok");
         assertThat(connect("10.0.0.2").isOpen()).isTrue();
+    }
+
+    @Test
+    void aFewLoopbackClientsGetInWhenAllOthersAreRefusedAndAreNotClosed() {
+        for (int i = 0; i < 100; i++) {
+            connect("10.0.0." + i);
+        }
+        port.clientStateBytesMax = 100L * ClientLink.PLAIN_HEAP_BYTES;
+        assertThat(connect("10.0.1.1").isOpen()).isFalse();
+
+        List<EmbeddedChannel> local =
+                Stream.generate(() -> connect("127.0.0.1")).limit(5).toList();
+        port.clientStateBytesMax /= 2;
+        port.shard.reportHeartbeats();
+        assertThat(port.shard.connections()).hasSizeLessThan(100);
+        assertThat(local).map(EmbeddedChannel::isOpen).containsExactly(true, true, true, true, false);
+
+        var unused = local.get(0).close();
+        assertThat(connect("::1").isOpen()).isTrue();
     }
 
     @Test

@@ -25,9 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The limits on watches, identities and connections, over two event loops. */
 class ClientStateLimitTest {
     private static final long LIMIT = 1 << 20;
+    private static final long OVERDRAFT = LIMIT / 8;
 
     private long limit = LIMIT;
-    private final ClientMemory memory = new ClientMemory(() -> limit);
+    private final ClientMemory memory = new ClientMemory(() -> limit, OVERDRAFT);
     private final ShardBench bench =
             new ShardBench(new ShardSettings().clientState(new ClientStateOptions(memory, ClientMemory.NO_LIMIT)));
     private final SessionShard otherLoop = bench.addShard();
@@ -172,8 +173,83 @@ class ClientStateLimitTest {
 
         limit = LIMIT / 2;
         bench.pass(2_500);
-        assertThat(memory.usedBytes()).isLessThanOrEqualTo(limit);
+        assertThat(memory.usedBytes()).isLessThanOrEqualTo(limit + OVERDRAFT);
         assertThat(cache.closed).isFalse();
+    }
+
+    @Test
+    void openConnectionsMayExceedAFallenLimitByTheOverdraft() {
+        List<Client> clients = Stream.generate(bench::connected).limit(100).toList();
+        limit = memory.usedBytes() - OVERDRAFT / 2;
+        bench.pass(500);
+        assertThat(clients).noneMatch(client -> client.closed);
+        assertThat(bench.client().resume(clients.get(0)).closed)
+                .as("a new connection")
+                .isTrue();
+
+        limit -= OVERDRAFT;
+        bench.pass(1_000);
+        assertThat(memory.usedBytes()).isBetween(limit + OVERDRAFT * 9 / 10, limit + OVERDRAFT);
+    }
+
+    @Test
+    void theLargestConnectionIsNotClosedDuringItsRestoreAndNoOtherInItsPlace() {
+        Client cache = bench.connected();
+        cache.ok(restore(500));
+        bench.pass(1_000);
+        Client restoring = bench.connected();
+        restoring.ok(restore(5_000));
+
+        limit = LIMIT / 8;
+        bench.pass(750);
+        assertThat(restoring.closed).isFalse();
+        bench.pass(500);
+        assertThat(restoring.closed).isTrue();
+        assertThat(cache.closed).isFalse();
+    }
+
+    @Test
+    void theNewestConnectionIsNotClosedDuringItsRestore() {
+        List<Client> older = Stream.generate(bench::connected).limit(100).toList();
+        Client restoring = bench.connected();
+        restoring.ok(restore(1));
+
+        limit = LIMIT / 8;
+        bench.pass(250);
+        assertThat(older).anyMatch(client -> client.closed);
+        assertThat(restoring.closed).isFalse();
+    }
+
+    @Test
+    void aRestoreWithoutEndDoesNotProtectAConnection() {
+        Client leaker = bench.connected();
+        leaker.ok(restore(5_000));
+        for (int i = 0; i < 12; i++) {
+            bench.pass(500);
+            leaker.ok(restore(0));
+        }
+        limit = LIMIT / 8;
+        bench.pass(250);
+        assertThat(leaker.closed).isTrue();
+    }
+
+    @Test
+    void firedWatchesEndTheWarning() {
+        Client watcher = bench.connected();
+        watcher.ok(restore(2_000));
+        limit = (watcher.connection.link().heapBytes() * 2L
+                        + bench.shard.watches().heapBytes())
+                * 100
+                / 83;
+        Client writer = bench.connected();
+        for (int i = 0; i < 1_000; i++) {
+            writer.send(Client.create("/" + i));
+        }
+        bench.settle();
+        bench.pass(250);
+
+        assertThat(watcher.taken()).hasSize(1_000);
+        assertThat(memory.usedBytes()).isLessThan(limit * 3 / 4);
     }
 
     @Test

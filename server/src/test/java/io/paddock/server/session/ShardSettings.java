@@ -1,8 +1,11 @@
 package io.paddock.server.session;
 
 import io.paddock.common.ErrorCode;
+import io.paddock.server.flow.ByteSemaphore;
+import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.flow.LargeRequestLimit;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.OutboundPressure;
 import io.paddock.server.flow.SharedPool;
@@ -40,9 +43,17 @@ public final class ShardSettings {
     private int frameBytesMax = Integer.MAX_VALUE;
     private int multiReadBytesMax = Integer.MAX_VALUE;
     private int responseBytesMax = Integer.MAX_VALUE;
-    private TrafficMemory memory = TrafficMemory.unlimited();
+    private TrafficMemory memory = unlimitedMemory();
     private LimitListener listener = LimitListener.NOBODY;
-    private ClientStateOptions clientState = ClientStateOptions.unlimited();
+    private ClientStateOptions clientState = new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
+
+    public static TrafficMemory unlimitedMemory() {
+        return new TrafficMemory(
+                new ByteSemaphore(Long.MAX_VALUE),
+                new ByteSemaphore(Long.MAX_VALUE),
+                new ByteSemaphore(Long.MAX_VALUE),
+                MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+    }
 
     public ShardSettings timeoutMsMin(int value) {
         timeoutMsMin = value;

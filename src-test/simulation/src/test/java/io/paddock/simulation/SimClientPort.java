@@ -5,9 +5,12 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.flow.ByteSemaphore;
+import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.FlowLimits;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.flow.LargeRequestLimit;
+import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
@@ -66,6 +69,7 @@ final class SimClientPort {
     private boolean handsOver;
     private SharedPool spareRequests;
     private SharedPool spareReplyBytes;
+    private TrafficMemory traffic;
     private BudgetChecker checker;
 
     SimClientPort(SimPeer peer, SimWorld world, Luck luck) {
@@ -105,6 +109,11 @@ final class SimClientPort {
         term = shared;
         spareRequests = new SharedPool(budgets.spareRequests());
         spareReplyBytes = new SharedPool(budgets.spareReplyBytes());
+        traffic = new TrafficMemory(
+                new ByteSemaphore(Long.MAX_VALUE),
+                new ByteSemaphore(Long.MAX_VALUE),
+                new ByteSemaphore(Long.MAX_VALUE),
+                MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         checker = new BudgetChecker(budgets);
         for (SimEventLoop loop : loops) {
             Term access = new Term(
@@ -138,15 +147,14 @@ final class SimClientPort {
                 ErrorCode.QUOTA_EXCEEDED,
                 Admission.OPEN,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
-                new FlowLimits(
-                        budgets.outstanding(), spareRequests, largeRequests, outbound, TrafficMemory.unlimited()),
+                new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound, traffic),
                 new ResponseLimits(
                         Integer.MAX_VALUE,
                         budgets.replyBytes(),
                         treeBytes -> Integer.MAX_VALUE,
                         LISTING_BYTES,
                         spareReplyBytes),
-                ClientStateOptions.unlimited());
+                new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT));
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {
@@ -220,6 +228,8 @@ final class SimClientPort {
         loops.forEach(SimEventLoop::requireEmpty);
         requireReturned("spare requests", budgets.spareRequests() - spareRequests.available());
         requireReturned("spare response bytes", budgets.spareReplyBytes() - spareReplyBytes.available());
+        requireReturned("bytes of requests", traffic.requests().usedBytes());
+        requireReturned("bytes of huge responses", traffic.responses().usedBytes());
         requireReturned("bytes of large requests", largeRequests.bytesInFlight());
         requireReturned("bytes of queued output", outbound.queuedBytes());
         requireReturned("bytes of output backlog", outbound.backlogBytes());

@@ -53,7 +53,7 @@ final class ClientLimits {
         this.config = config;
         this.memory = memory;
         this.outbound = new OutboundLimit(memory.outboundBytesPerClient(), memory.outboundBytes());
-        this.clientMemory = new ClientMemory(clientStateLimit());
+        this.clientMemory = new ClientMemory(clientStateLimit(), memory.clientOverdraftBytes());
         this.requestRates = new RequestRates(
                 config.limits().clients().requestsPerSecondPerAddress(),
                 config.limits().clients().requestsPerSecondPerIdentity(),

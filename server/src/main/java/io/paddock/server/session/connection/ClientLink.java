@@ -20,6 +20,11 @@ public interface ClientLink extends Transport {
         return 1;
     }
 
+    /** Returns true if the client has connected from a loopback address. */
+    default boolean isLoopback() {
+        return false;
+    }
+
     /** Makes {@link #close} behave as {@link #closeOutput}, because the client must receive the last response. */
     default void lingerOnClose() {}
 

@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>If the connections themselves take most of the memory, closing the large ones would punish the wrong clients. Then new connections are refused
- * instead: above 85 % from addresses that have many, and above 95 % from all. Above 100 % the newest are closed.
+ * instead: above 85 % from addresses that have many, and above 95 % from all but a few loopback clients. The newest are closed only when the limit
+ * has fallen by more than its overdraft.
  *
  * <p>Owned by the event loop.
  */
@@ -47,6 +48,12 @@ public final class ClientStateLimit {
 
     private static final int FEW_CONNECTIONS = 8;
 
+    /** Each loop admits this many loopback connections above the limit, so that an operator can delete znodes. */
+    private static final int OPERATOR_CONNECTIONS = 4;
+
+    /** A client that has sent no further watches for this long has restored them all. */
+    private static final long RESTORE_PAUSE_MS = 1_000;
+
     /** An identity's record, its strings, and its entries in the connection's list. */
     private static final int IDENTITY_BYTES = 200;
 
@@ -63,7 +70,10 @@ public final class ClientStateLimit {
         long otherBytes;
 
         int identities;
+        boolean isOperator;
         boolean restoredWatches;
+        long firstRestoreMs;
+        long lastRestoreMs;
     }
 
     private final ClientMemory memory;
@@ -80,6 +90,7 @@ public final class ClientStateLimit {
 
     private long connectionBytes;
     private long otherBytes;
+    private int operators;
     private long uncheckedBytesLeft;
     private long nextComparisonMs = Long.MIN_VALUE;
 
@@ -106,15 +117,18 @@ public final class ClientStateLimit {
     /** A client asks for a session. Returns false if its connection must be closed. */
     public boolean tryAdmit(Connection connection) {
         long bytes = connection.link().heapBytes();
-        if (memory.exceeds(REFUSE_LARGE_PERCENT, bytes)
+        boolean full = memory.exceeds(REFUSE_LARGE_PERCENT, bytes)
                 && memory.isMostlyConnections()
                 && (memory.exceeds(REFUSE_ALL_PERCENT, bytes)
-                        || connection.link().connectionsOfAddress() > FEW_CONNECTIONS)) {
+                        || connection.link().connectionsOfAddress() > FEW_CONNECTIONS);
+        if (full && (operators == OPERATOR_CONNECTIONS || !connection.link().isLoopback())) {
             listener.connectionRefusedForMemory(connection);
             return false;
         }
         Account account = new Account();
         account.connectionBytes = bytes;
+        account.isOperator = full;
+        operators += full ? 1 : 0;
         account.identities = connection.identities().size();
         accounts.put(connection, account);
         connectionBytes += bytes;
@@ -150,6 +164,7 @@ public final class ClientStateLimit {
         if (account != null) {
             connectionBytes -= account.connectionBytes;
             otherBytes -= account.otherBytes;
+            operators -= account.isOperator ? 1 : 0;
             report();
         }
     }
@@ -192,7 +207,11 @@ public final class ClientStateLimit {
             listener.closedForMemory(connection, evictedBytes);
             return false;
         }
-        account.restoredWatches = true;
+        account.lastRestoreMs = clock.nowMs();
+        if (!account.restoredWatches) {
+            account.restoredWatches = true;
+            account.firstRestoreMs = account.lastRestoreMs;
+        }
         long bytes = Stream.of(set.data(), set.exist(), set.child(), set.persistent(), set.recursive())
                 .flatMap(List::stream)
                 .mapToLong(path -> WatchTable.heapBytesOfWatch(path.length()))
@@ -256,15 +275,17 @@ public final class ClientStateLimit {
         }
         int before = accounts.size();
         if (memory.exceeds(REFUSE_LARGE_PERCENT, 0)) {
-            freeRemovedWatches();
+            departures.removeAll();
         }
+        watches.trim();
+        report();
         findLargest();
         if (!memory.isMostlyConnections()) {
             boolean requested = part.largest() >= memory.largest() && memory.takeEvictionRequest();
             if (requested || (memory.exceeds(CLOSE_LARGE_PERCENT, 0) && isLarge(part.largest()))) {
                 closeLargest();
             }
-        } else if (memory.exceeds(100, 0)) {
+        } else if (memory.exceedsOverdraft()) {
             closeNewest();
         }
         nextComparisonMs = clock.nowMs() + COMPARISON_INTERVAL_MS;
@@ -274,10 +295,15 @@ public final class ClientStateLimit {
     private void closeLargest() {
         List<Connection> bySize = new ArrayList<>(accounts.keySet());
         bySize.sort(Comparator.comparingLong(this::stateOf).reversed());
+        long largestSpared = 0;
         for (Connection connection : bySize) {
-            part.setLargest(stateOf(connection));
-            if (part.largest() <= SMALL_STATE_BYTES || !isLarge(part.largest())) {
+            long state = stateOf(connection);
+            part.setLargest(Math.max(state, largestSpared));
+            if (state <= SMALL_STATE_BYTES || !isLarge(state)) {
                 break;
+            } else if (isRestoring(connection)) {
+                largestSpared = part.largest();
+                continue;
             }
             evict(connection);
             memory.takeEvictionRequest();
@@ -291,16 +317,31 @@ public final class ClientStateLimit {
     /** The older connections were there before the flood. Each loop closes at most 1/8 of its own at a time, so that all loops take part. */
     private void closeNewest() {
         List<Connection> byAge = new ArrayList<>(accounts.keySet());
+        byAge.removeIf(connection -> accounts.get(connection).isOperator || isRestoring(connection));
         Collections.reverse(byAge);
-        for (int i = 0; i < byAge.size() / 8 && memory.exceeds(CLOSE_LARGE_PERCENT, 0); i++) {
+        for (int i = 0; i < byAge.size() / 8 && memory.exceedsOverdraft(); i++) {
             evict(byAge.get(i));
         }
+    }
+
+    /**
+     * A client restores its watches in several requests, and adopts the zxid of the first response. If it is disconnected in between, its remaining
+     * watches miss their events. A restore that takes longer than the session timeout does not count.
+     */
+    private boolean isRestoring(Connection connection) {
+        Account account = accounts.get(connection);
+        long nowMs = clock.nowMs();
+        return account.restoredWatches
+                && nowMs - account.lastRestoreMs < RESTORE_PAUSE_MS
+                && nowMs - account.firstRestoreMs < connection.timeoutMs();
     }
 
     private void evict(Connection connection) {
         onEvicted(connection, 0);
         close.accept(connection);
-        freeRemovedWatches();
+        departures.removeAll();
+        watches.trim();
+        report();
     }
 
     private void onEvicted(Connection connection, long refusedBytes) {
@@ -311,12 +352,6 @@ public final class ClientStateLimit {
             memory.onEvicted(connection.sessionId(), bytes, clock.nowMs());
         }
         listener.closedForMemory(connection, state);
-    }
-
-    private void freeRemovedWatches() {
-        departures.removeAll();
-        watches.trim();
-        report();
     }
 
     private void findLargest() {

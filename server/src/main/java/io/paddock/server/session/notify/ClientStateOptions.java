@@ -7,9 +7,4 @@ import io.paddock.server.flow.ClientMemory;
  *
  * @param watchesPerSession the paths that one session may watch; {@link ClientMemory#NO_LIMIT} for any number
  */
-public record ClientStateOptions(ClientMemory memory, long watchesPerSession) {
-
-    public static ClientStateOptions unlimited() {
-        return new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
-    }
-}
+public record ClientStateOptions(ClientMemory memory, long watchesPerSession) {}

@@ -99,7 +99,7 @@ final class Rig {
 
     /** It sees everything since the start. */
     SessionShard shard() {
-        return shard(TrafficMemory.unlimited());
+        return shard(ShardSettings.unlimitedMemory());
     }
 
     SessionShard shard(TrafficMemory memory) {
