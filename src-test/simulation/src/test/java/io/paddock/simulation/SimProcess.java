@@ -20,6 +20,7 @@ import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.StepListener;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
@@ -31,6 +32,7 @@ import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Configuration;
+import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
@@ -555,6 +557,9 @@ final class SimProcess implements PeerWorld {
         }
         SimSnapshot snapshot =
                 link == EnsembleEffects.NOTHING ? snapshot(new Tree(luck.next()).capture()) : received.remove(link);
+        if (link != OWN_TREE && link != EnsembleEffects.NOTHING) {
+            world.witness().replaces(zxid, snapshot.node(), peer);
+        }
         ghosts.replaced(snapshot.node(), zxid);
         driver.flushAppends();
         storage.saveSnapshot(zxid, snapshot, link == OWN_TREE);
@@ -613,6 +618,10 @@ final class SimProcess implements PeerWorld {
         if (to instanceof Establishing && !(from instanceof Establishing) && luck.chance(peer.eagerSnapshot())) {
             driver.flushAppends();
             storage.snapshot(replica.tree());
+        }
+        if (to instanceof Discovering && peer.space().capacity().disk() != DiskLevel.NORMAL && luck.chance(0.5)) {
+            world.witness().requestsSnapshot(peer);
+            history.requestSnapshot(); // As a server does whose disk had no space for the last DIFF.
         }
         if (to instanceof Leading leading) {
             world.witness().leads(peer, leading);

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 final class Witness {
 
     private final TreeMap<Long, Party> parties;
+    private final Set<Party> snapshotRequesters = new HashSet<>();
     private final GhostNode root = GhostNode.empty();
     /** Every transaction has one number, and one history before it. */
     private final TreeMap<Long, GhostNode> byZxid = new TreeMap<>();
@@ -197,12 +198,23 @@ final class Witness {
         return node;
     }
 
-    /** A snapshot goes out. Whoever keeps its log beside it must not go on behind it with what was never committed. */
-    void labelled(long label, GhostNode node, Party to) {
-        if (to != null && to.durable().zxid > label && !to.durable().isPrefixOf(node)) {
+    /** The leader does not know what that server has, so the server itself must reject a snapshot that is too old. */
+    void requestsSnapshot(Party peer) {
+        snapshotRequesters.add(peer);
+    }
+
+    void replaces(long label, GhostNode node, Party to) {
+        if (to.durable().zxid > label && !to.durable().isPrefixOf(node)) {
             throw new Broken(
                     "S4",
                     "a snapshot has the label " + Zxid.toHex(label) + ", its receiver " + to.durable() + " on disk");
+        }
+    }
+
+    /** A snapshot goes out. Whoever keeps its log beside it must not go on behind it with what was never committed. */
+    void labelled(long label, GhostNode node, Party to) {
+        if (to != null && !snapshotRequesters.contains(to)) {
+            replaces(label, node, to);
         }
         if (Zxid.counter(label) == 0) {
             GhostNode known = labels.putIfAbsent(label, node);
