@@ -50,6 +50,7 @@ public final class TreeLoader {
     private long newerNodes;
     private long newestTimeMs;
     private boolean hasRoot;
+    private boolean keepsFileOrder;
 
     /**
      * @param tree as {@link Tree#empty} makes it
@@ -60,6 +61,11 @@ public final class TreeLoader {
         this.znodes = tree.znodes();
         this.index = tree.index();
         this.nameZxid = nameZxid;
+    }
+
+    /** Leaves siblings in the order of the file, for tools that print a snapshot as ZooKeeper does. Such a tree cannot list children in pages. */
+    public void keepFileOrder() {
+        keepsFileOrder = true;
     }
 
     /** As {@link Tree#addSession}. */
@@ -107,7 +113,7 @@ public final class TreeLoader {
                 tree.acls().acquire(acl),
                 stat);
         int previous = znodes.lastChild(parent);
-        if (previous != Znodes.NONE && znodes.czxid(previous) > czxid) {
+        if (!keepsFileOrder && previous != Znodes.NONE && znodes.czxid(previous) > czxid) {
             unsortedParents.set(parent);
         }
         int n = znodes.append(parent, packed, digest);
@@ -149,6 +155,9 @@ public final class TreeLoader {
                 dataLength < 0 ? null : Arrays.copyOfRange(in, data, data + dataLength),
                 acl,
                 StatPersisted.read(new WireInput(in, stat, stat + StatPersisted.BYTES)));
+        if (keepsFileOrder && !restored.isRoot()) {
+            znodes.moveToEnd(tree.find(restored));
+        }
     }
 
     private void findParent(byte[] in, int path, int pathLength, int slash) {

@@ -85,6 +85,7 @@ public final class SnapshotReader {
     public static Inspected inspect(InputStream file, String name) throws IOException {
         FileName parsed = FileName.of(name);
         TreeSink sink = new TreeSink(0, Long.MAX_VALUE);
+        sink.loader.keepFileOrder();
         String damage = null;
         try {
             pass(new SnapshotInput(Compression.of(parsed.last()).unpacking(file)), 0, LostAcls.BORNE, sink);
