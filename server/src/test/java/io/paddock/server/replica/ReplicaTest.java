@@ -53,8 +53,8 @@ class ReplicaTest {
     void requestsCountAsHeldWhileTooManyBytesAreOutstanding() {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
-        SetData large = new SetData(Path.of("/a"), new byte[512 << 10], -1);
-        for (int i = 0; i < SpaceOptions.UNLIMITED.uncommittedBytes() / large.data().length + 3; i++) {
+        SetData large = new SetData(Path.of("/a"), new byte[1_000_000], -1); // It takes a heap region of 1 MiB.
+        for (int i = 0; i < (SpaceOptions.UNLIMITED.uncommittedBytes() >> 20) + 3; i++) {
             bench.write(ASKER, session, connection, large);
         }
         assertThat(bench.replica.heldRequests()).isEqualTo(3);

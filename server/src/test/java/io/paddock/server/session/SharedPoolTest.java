@@ -31,6 +31,10 @@ class SharedPoolTest {
     @Test
     void aLimitThatWasRaisedFarIsThereForOneClientToo() {
         spare.giveBack(10_000 - SPARE);
+        for (int round = 0; round < 4; round++) { // The connection's write window has to grow first.
+            writeUntilStopped(one);
+            bench.settle();
+        }
         assertThat(writeUntilStopped(one)).isEqualTo(SHARE + 10_000 + 1);
     }
 

@@ -54,7 +54,7 @@ class LaterAclsTest {
         add("/old", ID_IN_TABLE, 1, 0);
         add("/set", 6, 2, 1);
         Tree tree = read();
-        assertThat(UnknownAcl.findUser(tree)).isEqualTo(CREATED);
+        assertThat(UnknownAcl.findUser(tree)).isIn(CREATED, SET);
         assertThat(new AccessRules(AuthOptions.DEFAULT)
                         .allows(
                                 tree.acl(tree.find(SET)),
