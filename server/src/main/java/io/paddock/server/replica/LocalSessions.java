@@ -9,6 +9,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.tree.Footprint;
 import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.SpaceRefusal;
 import io.paddock.server.txn.WriteRequest;
 
 /**
@@ -53,9 +54,13 @@ final class LocalSessions {
     }
 
     /** Local sessions may use the space that the tree leaves free, and a share of their own when it is full. */
-    boolean hasSpaceForAnother(Capacity capacity, long treeBytes) {
+    boolean admitsAnother(Capacity capacity, long treeBytes) {
         long bytes = (long) count() * Footprint.SESSION_BYTES;
-        return bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
+        boolean fits = bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
+        if (!fits) {
+            listener.spaceRefused(new SpaceRefusal(SpaceRefusal.Limit.SESSIONS, 0, null, capacity.sessionBytes()));
+        }
+        return fits;
     }
 
     void open(long id, int timeoutMs, ClientConnection connection) {

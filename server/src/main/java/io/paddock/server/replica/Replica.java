@@ -442,7 +442,7 @@ public final class Replica {
 
     /** A client wants a new session. Answered by {@link SessionOpened}. */
     public void onOpenSession(ClientConnection connection, int timeoutMs) {
-        if (hold.isActive() || !locals.hasSpaceForAnother(capacity.get(), tree.heapBytes())) {
+        if (hold.isActive() || !locals.admitsAnother(capacity.get(), tree.heapBytes())) {
             stream.opened(SessionOpened.elsewhere(connection, 0));
             return;
         } else if (!knowsSessions) {

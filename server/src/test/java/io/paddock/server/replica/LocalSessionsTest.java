@@ -8,6 +8,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Multi;
 import io.paddock.server.replica.ReplicaBench.Asker;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,18 @@ class LocalSessionsTest {
         bench.replica.at(bench.nowMs, bench.nowMs + 60_000, bench.wallMs + 60_000);
         bench.replica.onTick();
         assertThat(bench.sync().closedSessions()).containsExactly(session);
+    }
+
+    @Test
+    void aFullTreeLeavesLocalSessionsOnlyTheirShare() {
+        ReplicaOptions options =
+                new ReplicaOptions(1, ReplicaBench.TICK_MS, 60_000, 10_000, 0, true, SessionScope.LOCAL);
+        ReplicaBench full =
+                new ReplicaBench(new Tree(4), options, new SpaceOptions(1, 1 << 20, 1, 1, ErrorCode.QUOTA_EXCEEDED));
+        for (int i = 0; i < 2_000; i++) {
+            full.replica.onOpenSession(connection, 5000);
+        }
+        assertThat(full.replica.localSessions()).isEqualTo(1_024);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.SetData;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.WriteRequest;
@@ -39,8 +40,12 @@ final class ReplicaBench {
     }
 
     ReplicaBench(Tree tree, ReplicaOptions options) {
+        this(tree, options, SpaceOptions.UNLIMITED);
+    }
+
+    ReplicaBench(Tree tree, ReplicaOptions options, SpaceOptions space) {
         this.tree = tree;
-        PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 1 << 20);
+        PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 1 << 20, space);
         replica = Replica.alone(
                 tree,
                 new AccessRules(AuthOptions.DEFAULT),
