@@ -45,6 +45,11 @@ final class BenchedEnsemble implements AutoCloseable {
         }
     }
 
+    /** Adds a line to the configuration of each server. */
+    void config(String key, String value) {
+        members.forEach(member -> member.config(key, value));
+    }
+
     /** Only with lines. */
     void cutOff(BenchedServer member, Duration outage) {
         lines.cutOff(members.indexOf(member) + 1L, outage);

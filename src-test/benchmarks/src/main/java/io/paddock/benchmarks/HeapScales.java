@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Loads that a heap of 1 GB holds only if nothing is kept twice. Znodes have 100 KB, and take more than half of it. */
+/** Loads that a heap of 1 GB holds only if nothing is kept twice. Znodes have 100 KB, and take more than half of it, so the space limit is off. */
 final class HeapScales {
     private static final int ZNODES = 6_000;
     private static final byte[] DATA = new byte[100_000];
@@ -36,7 +36,9 @@ final class HeapScales {
     /** All are written again and again, while one snapshot follows the other. */
     private static void rewrite(Trial trial) throws IOException {
         try (BenchedServer server = new BenchedServer(trial.contender(), trial.options())) {
-            server.config("snapCount", Integer.toString(trial.size())).start();
+            server.config("maxTreeBytes", "-1")
+                    .config("snapCount", Integer.toString(trial.size()))
+                    .start();
             write(server, trial.size(), trial.size(), Frames::create);
             trial.time("write", server, () -> write(server, trial.size(), REWRITES * trial.size(), Frames::setData));
         }
@@ -47,7 +49,8 @@ final class HeapScales {
         byte[] noise = new byte[DATA.length];
         new Random(1).nextBytes(noise);
         try (BenchedServer server = new BenchedServer(trial.contender(), trial.options())) {
-            server.config("snapCount", Integer.toString(trial.size()))
+            server.config("maxTreeBytes", "-1")
+                    .config("snapCount", Integer.toString(trial.size()))
                     .config("snapshot.compression.method", "gz")
                     .start();
             write(server, trial.size(), trial.size(), (path, zeros) -> Frames.create(path, noise));
@@ -72,7 +75,9 @@ final class HeapScales {
 
     /** A follower has missed a write of each, and is sent the leader's tree. */
     private static void comeBack(Trial trial) throws IOException {
-        try (BenchedEnsemble ensemble = trial.startEnsemble()) {
+        try (BenchedEnsemble ensemble = new BenchedEnsemble(trial.contender(), trial.options())) {
+            ensemble.config("maxTreeBytes", "-1");
+            ensemble.start();
             BenchedServer leader = ensemble.leader();
             BenchedServer follower = ensemble.follower();
             write(leader, trial.size(), trial.size(), Frames::create);
@@ -84,7 +89,9 @@ final class HeapScales {
 
     /** It has missed a write of every sixth: more than a leader keeps in memory, and what its log is good for. */
     private static void lag(Trial trial) throws IOException {
-        try (BenchedEnsemble ensemble = trial.startEnsemble()) {
+        try (BenchedEnsemble ensemble = new BenchedEnsemble(trial.contender(), trial.options())) {
+            ensemble.config("maxTreeBytes", "-1");
+            ensemble.start();
             BenchedServer leader = ensemble.leader();
             BenchedServer follower = ensemble.follower();
             write(leader, trial.size(), trial.size(), Frames::create);
