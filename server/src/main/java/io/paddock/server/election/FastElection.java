@@ -228,6 +228,11 @@ public final class FastElection {
         decided = new Vote(decided.leader(), decided.zxid(), epoch);
     }
 
+    /** This server follows as a voter. It may have found its leader as an observer, and a voter that rejoins may need its answer for a quorum. */
+    public void onFollowing() {
+        state = PeerState.FOLLOWING;
+    }
+
     /** Whether a connection to that peer is possible, as far as is known. */
     public void onReachable(long peer, boolean reachable, long nowMs, ElectionEffects effects) {
         boolean news = reachable ? unreachable.remove(peer) : unreachable.add(peer);

@@ -394,6 +394,9 @@ final class Participation {
             failures = 0;
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);
+            if (next instanceof Following) {
+                election.onFollowing();
+            }
         }
         if (next instanceof Looking && failures == 0) {
             masters.beginAnew();

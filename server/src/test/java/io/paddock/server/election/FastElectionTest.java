@@ -197,6 +197,23 @@ class FastElectionTest {
     }
 
     @Test
+    void aVoterRejoinsByTheAnswerOfAServerThatFoundItsLeaderAsAnObserver() {
+        Elections elections = Elections.of(3, 0);
+        elections.start(1, 0, 0);
+        elections.start(3, 0, 0);
+        elections.pass(1_000);
+        elections.start(2, new Candidacy(Candidacy.Kind.OBSERVER, 0, 0));
+        elections.pass(1_000);
+        assertThat(elections.peers.get(2L).state()).isEqualTo(PeerState.OBSERVING);
+        elections.peers.get(2L).onFollowing();
+
+        elections.add(1);
+        elections.start(1, 0, 0);
+        elections.pass(1_000);
+        assertThat(elections.elected).containsEntry(1L, 3L);
+    }
+
+    @Test
     void observersAndStrangersFindTheLeaderAndAreNotCounted() {
         Elections elections = Elections.of(3, 2);
         elections.add(9);
