@@ -558,7 +558,7 @@ final class SimProcess implements PeerWorld {
         SimSnapshot snapshot =
                 link == EnsembleEffects.NOTHING ? snapshot(new Tree(luck.next()).capture()) : received.remove(link);
         if (link != OWN_TREE && link != EnsembleEffects.NOTHING) {
-            world.witness().replaces(zxid, snapshot.node(), peer);
+            world.witness().savesSnapshot(zxid, snapshot.node(), peer);
         }
         ghosts.replaced(snapshot.node(), zxid);
         driver.flushAppends();

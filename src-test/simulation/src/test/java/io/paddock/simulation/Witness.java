@@ -203,7 +203,13 @@ final class Witness {
         snapshotRequesters.add(peer);
     }
 
-    void replaces(long label, GhostNode node, Party to) {
+    void savesSnapshot(long label, GhostNode node, Party peer) {
+        if (snapshotRequesters.contains(peer)) {
+            replaces(label, node, peer);
+        }
+    }
+
+    private static void replaces(long label, GhostNode node, Party to) {
         if (to.durable().zxid > label && !to.durable().isPrefixOf(node)) {
             throw new Broken(
                     "S4",
