@@ -40,6 +40,11 @@
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-test</artifactId>
     </dependency>
+    <!-- Curator's recipes and service discovery, beside ours. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-x-discovery</artifactId>
+    </dependency>
     <!-- Apache's client, beside ours. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
