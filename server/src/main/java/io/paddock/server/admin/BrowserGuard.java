@@ -43,6 +43,7 @@ public final class BrowserGuard {
         names.add("localhost");
         names.add(config.admin().httpHost().toLowerCase(Locale.ROOT));
         names.add(config.metrics().httpHost().toLowerCase(Locale.ROOT));
+        names.add(config.metrics().address().toLowerCase(Locale.ROOT));
         config.admin().consoleHosts().forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
     }
 

@@ -8,7 +8,7 @@
  *
  * <p>{@code admin.http} asks the same over HTTP, as JSON.
  *
- * <p>{@link MetricsPort} is the HTTP endpoint that Prometheus reads, with a thread of its own.
+ * <p>{@code admin.health} answers probes and Prometheus.
  *
  * <p><b>Owner:</b> none; may be used by any thread. <b>Uses:</b> {@code config}, {@code ensemble}, {@code metrics}, Netty,
  * Jackson's generator.

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Setting;
@@ -11,8 +12,18 @@ import io.paddock.server.config.parse.Settings;
  * @param httpHost bind address of the Prometheus endpoint, and {@code httpPort} its port
  * @param jvmInfo the endpoint also tells about the JVM and the process
  * @param totalNames the endpoint shows each counter a second time, with {@code _total} behind its name
+ * @param address bind address of {@code metricsPort}, and {@code port} its number, or -1 if it is not set
  */
-public record MetricsConfig(Provider provider, String httpHost, int httpPort, boolean jvmInfo, boolean totalNames) {
+public record MetricsConfig(
+        Provider provider,
+        String httpHost,
+        int httpPort,
+        boolean jvmInfo,
+        boolean totalNames,
+        String address,
+        int port) {
+
+    private static final int NO_PORT = -1;
 
     static final String DEFAULT_PROVIDER = Keys.METRICS_CLASS.fallback();
 
@@ -34,20 +45,38 @@ public record MetricsConfig(Provider provider, String httpHost, int httpPort, bo
         }
     }
 
+    public boolean hasMetricsPort() {
+        return port != NO_PORT;
+    }
+
+    /** Whether the provider needs a port of its own. If both keys name the same port and address, one port serves both. */
+    public boolean hasProviderPort() {
+        return provider == Provider.PROMETHEUS && !(httpPort == port && httpHost.equals(address));
+    }
+
     static MetricsConfig read(Settings settings) {
         Provider provider = provider(settings);
+        boolean hasPort = settings.isSet(Keys.HEALTH_PORT);
+        Setting address = settings.find(Keys.HEALTH_ADDRESS);
+        if (address != null && !hasPort) {
+            settings.warn(address, "This key has no effect without metricsPort", "both keys, or neither");
+        }
         return new MetricsConfig(
                 provider,
                 settings.text(Keys.METRICS_HOST),
-                provider == Provider.PROMETHEUS ? checkedPort(settings) : settings.int32(Keys.METRICS_PORT),
+                provider == Provider.PROMETHEUS
+                        ? checkedPort(settings, Keys.METRICS_PORT)
+                        : settings.int32(Keys.METRICS_PORT),
                 settings.flag(Keys.METRICS_JVM),
-                settings.flag(Keys.METRICS_TOTALS));
+                settings.flag(Keys.METRICS_TOTALS),
+                settings.text(Keys.HEALTH_ADDRESS),
+                hasPort ? checkedPort(settings, Keys.HEALTH_PORT) : NO_PORT);
     }
 
-    private static int checkedPort(Settings settings) {
-        Setting at = settings.find(Keys.METRICS_PORT);
+    private static int checkedPort(Settings settings, Key key) {
+        Setting at = settings.find(key);
         try {
-            int port = Integer.parseInt(settings.text(Keys.METRICS_PORT));
+            int port = Integer.parseInt(settings.text(key));
             if (port >= 0 && port <= Settings.PORT_MAX) {
                 return port;
             }

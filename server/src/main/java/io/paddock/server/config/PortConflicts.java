@@ -49,7 +49,14 @@ final class PortConflicts {
         if (config.admin().httpEnabled()) {
             ports.add(Keys.ADMIN_PORT, config.admin().httpHost(), config.admin().httpPort(), Use.OPTIONAL);
         }
-        if (config.metrics().provider() == MetricsConfig.Provider.PROMETHEUS) {
+        if (config.metrics().hasMetricsPort()) {
+            ports.add(
+                    Keys.HEALTH_PORT,
+                    config.metrics().address(),
+                    config.metrics().port(),
+                    Use.REQUIRED);
+        }
+        if (config.metrics().hasProviderPort()) {
             ports.add(
                     Keys.METRICS_PORT,
                     config.metrics().httpHost(),

@@ -37,7 +37,7 @@ public record Family(String name, String type, List<Sample> samples) {
         return all;
     }
 
-    static Family gauge(String name, double value) {
+    public static Family gauge(String name, double value) {
         return new Family(name, "gauge", List.of(new Sample("", List.of(), value)));
     }
 

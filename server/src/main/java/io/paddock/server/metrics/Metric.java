@@ -202,6 +202,7 @@ public enum Metric {
     /** How long a batch waited for more transactions before its fsync. Batches that did not wait are not counted. */
     GROUP_COMMIT_DELAY_US(Kind.SUMMARY),
     SERVER_DRAINED(Kind.ROLE_GAUGE),
+    SERVER_READY(Kind.ROLE_GAUGE),
     /** By reason: stop, drain or shed. */
     MAINTENANCE_CONNECTIONS_CLOSED(Kind.COUNTER_BY_KEY),
     /** Of the event loop that has the most to do. */

@@ -166,18 +166,19 @@ public final class Metrics {
         Reading reading = new Reading();
         for (Metric metric : Metric.values()) {
             String name = metric.shownAs();
+            boolean percentiles = metric.kind().hasPercentiles(); // The medians for Prometheus must not change mntr.
             switch (metric.kind()) {
                 case GAUGE, FRACTION, ROLE_GAUGE -> visitGauge(metric, reading, visitor);
                 case GAUGE_BY_KEY ->
                     gaugeByKeyNow(metric, reading).forEach((key, value) -> visitor.accept(key + "_" + name, value));
                 case COUNTER -> visitor.accept(name, total(metric).sum());
-                case SUMMARY, DETAILED -> total(metric).visitAll(name, visitor);
+                case SUMMARY, DETAILED -> total(metric).visitAll(name, percentiles, visitor);
                 case LATENCY -> total(metric).visitBounds(name, visitor);
                 case SIZES -> total(metric).visitSizes(name, visitor);
                 case COUNTER_BY_KEY ->
                     totalsByKey(metric).forEach((key, total) -> visitor.accept(key + "_" + name, total.sum()));
                 case SUMMARY_BY_KEY, DETAILED_BY_KEY ->
-                    totalsByKey(metric).forEach((key, total) -> total.visitAll(key + "_" + name, visitor));
+                    totalsByKey(metric).forEach((key, total) -> total.visitAll(key + "_" + name, percentiles, visitor));
             }
         }
     }

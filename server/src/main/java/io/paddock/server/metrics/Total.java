@@ -68,11 +68,11 @@ final class Total {
         return BigDecimal.valueOf(exact).setScale(4, RoundingMode.HALF_UP).doubleValue();
     }
 
-    void visitAll(String name, BiConsumer<String, Number> visitor) {
+    void visitAll(String name, boolean withPercentiles, BiConsumer<String, Number> visitor) {
         visitBounds(name, visitor);
         visitor.accept("cnt_" + name, count);
         visitor.accept("sum_" + name, sum);
-        if (histogramSums != null) {
+        if (withPercentiles) {
             visitor.accept("p50_" + name, percentile(0.5));
             visitor.accept("p95_" + name, percentile(0.95));
             visitor.accept("p99_" + name, percentile(0.99));

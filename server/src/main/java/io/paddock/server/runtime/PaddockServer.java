@@ -18,9 +18,11 @@ import io.paddock.server.runtime.machine.Machine;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerMaintenance;
 import io.paddock.server.runtime.member.ServerParts;
+import io.paddock.server.runtime.monitoring.HealthPorts;
 import io.paddock.server.runtime.monitoring.LargestSubtrees;
 import io.paddock.server.runtime.monitoring.Monitoring;
 import io.paddock.server.runtime.monitoring.ReplicaReports;
+import io.paddock.server.runtime.monitoring.ServerHealth;
 import io.paddock.server.runtime.monitoring.SpaceLog;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.runtime.settings.CoreSettings;
@@ -51,6 +53,8 @@ public final class PaddockServer {
     private final Counters failureCounters;
 
     private final AuditLog audit;
+    private final ServerHealth health;
+    private final HealthPorts healthPorts;
     private final long startedNanos = System.nanoTime();
 
     // What there is of it, in the order in which it comes when the server starts.
@@ -78,10 +82,13 @@ public final class PaddockServer {
         this.config = config;
         this.onFatal = onFatal;
         this.machine = machine;
-        this.metrics = new Metrics(config.metrics().provider() == MetricsConfig.Provider.PROMETHEUS);
+        this.metrics = new Metrics(config.metrics().provider() == MetricsConfig.Provider.PROMETHEUS
+                || config.metrics().hasMetricsPort());
         this.failureCounters = metrics.newCounters();
         this.audit = new AuditLog(config.audit().enabled());
         metrics.gauge(Metric.UPTIME, this::uptimeMs);
+        this.health = new ServerHealth(config.metrics(), metrics);
+        this.healthPorts = new HealthPorts(config, health);
     }
 
     /**
@@ -90,9 +97,11 @@ public final class PaddockServer {
      */
     public void start() throws IOException {
         try {
+            healthPorts.openMetricsPort();
             assemble();
-            serveMetrics();
+            healthPorts.openProviderPort();
             clients.listen();
+            health.onStarted(parts, runMode);
             InetSocketAddress shown = clientAddress() == null ? clients.secureAddress() : clientAddress();
             if (shown != null) {
                 runMode.onListening(shown.getPort(), uptimeMs());
@@ -132,7 +141,7 @@ public final class PaddockServer {
         runMode = RunMode.of(parts, recovered, access.rules(), reports);
         spaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
         maintenance = new ServerMaintenance(parts, runMode);
-        monitoring = new Monitoring(parts, runMode, maintenance, access, subtrees);
+        monitoring = new Monitoring(parts, runMode, maintenance, access, subtrees, healthPorts);
         clients.prepare(monitoring.words());
         runMode.enter();
         database.start();
@@ -140,14 +149,6 @@ public final class PaddockServer {
             reports.afterStep();
             clients.onApplied();
         });
-    }
-
-    private void serveMetrics() throws CannotServeMetrics {
-        try {
-            monitoring.serveMetrics();
-        } catch (IOException e) {
-            throw new CannotServeMetrics(config.metrics(), e);
-        }
     }
 
     /** Where clients connect; null if no port is configured, and before the start. */
@@ -171,6 +172,7 @@ public final class PaddockServer {
      */
     public void stop() throws InterruptedException {
         audit.server("serverStop", AuditLog.Result.INVOKED);
+        health.onStopping();
         try {
             if (maintenance != null && clients.isOpen() && !failed.get()) {
                 maintenance.beforeStop();
@@ -186,8 +188,18 @@ public final class PaddockServer {
         end();
     }
 
-    /** Whatever there is of it. */
+    /** The health ports close last, so that probes see the server stop. */
     private void end() throws InterruptedException {
+        health.onEnding();
+        try {
+            endParts();
+        } finally {
+            healthPorts.close();
+        }
+    }
+
+    /** Whatever there is of it. */
+    private void endParts() throws InterruptedException {
         if (tls != null) {
             tls.close();
         }
@@ -248,6 +260,7 @@ public final class PaddockServer {
 
     private void fail(String thread, Throwable cause) {
         if (failed.compareAndSet(false, true)) {
+            health.onFailed();
             failureCounters.increment(Metric.UNRECOVERABLE_ERROR_COUNT);
             onFatal.fatal(thread, cause);
         }

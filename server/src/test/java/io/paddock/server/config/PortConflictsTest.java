@@ -79,6 +79,9 @@ class PortConflictsTest {
             clientPort=2,clientPortAddress=127.0.0.2,quorumListenOnAllIPs=true         | clientPort and the election port
             clientPort=2,clientPortAddress=127.0.0.2                                   |
             clientPort=8080,admin.enableServer=false                                   |
+            clientPort=7000,metricsPort=7000                                           | clientPort and metricsPort
+            metricsPort=8080                                                           | admin.serverPort and metricsPort
+            metricsPort=7000,metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider |
             clientPort=7000                                                            |
             clientPort=0,admin.serverPort=0                                            |
             clientPort=3                                                               |

@@ -49,6 +49,8 @@ class ServerConfigReaderTest {
             dataDir=/d;electionAlg=1                         | 2 | Invalid electionAlg value. Only 3 is supported.
             dataDir=/d;peerType=leader                       | 2 | Unrecognised peertype: leader
             dataDir=/d;quorum.auth.learnerRequireSasl=true   | 2 | quorum.auth.enableSasl is disabled, so cannot enable quorum.auth.learnerRequireSasl
+            dataDir=/d;metricsPort=x | 2 | For input string: "x"
+            dataDir=/d;metricsPort=-1 | 2 | port out of range:-1
             dataDir=/d;metricsProvider.httpPort=x;metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider | 2 | For input string: "x"
             dataDir=/d;metricsProvider.httpPort=65536;metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider | 2 | port out of range:65536
             dataDir=/d;server.realm=EXAMPLE                  | 2 | For input string: "realm"
@@ -114,6 +116,7 @@ class ServerConfigReaderTest {
             throttled_op_wait_time=10         | INFO  | This setting has no effect without request_throttle_max_requests
             connection_throttle_freeze_time=1 | INFO  | This setting has no effect without connection_throttle_tokens
             emulate353TTLNodes=true           | WARN  | This setting has no effect; Paddock uses the TTL format of 3.5.4 and later
+            metricsPortAddress=127.0.0.1      | WARN  | This key has no effect without metricsPort
             metricsProvider.httpport=7        | WARN  | Unknown key; did you mean metricsProvider.httpPort?
             client.portUnification=true       | WARN  | Without ssl.keyStore.location only plaintext connections are accepted
             nio.numSelectorThreads=0          | WARN  | numSelectorThreads must be at least 1; using the default

@@ -94,7 +94,7 @@ final class Routes {
             return now(foreign);
         } else if (pages.serves(path)) {
             return pages.answer(request, path, parameters, channel, port);
-        } else if (path.equals("/") && pages.serves(WebPages.START) && isFromBrowser(request)) {
+        } else if (path.equals("/") && pages.serves(WebPages.START) && wantsConsole(request)) {
             return now(TextAnswer.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
                     .with(Map.of("location", WebPages.START)));
         }
@@ -221,13 +221,16 @@ final class Routes {
 
     boolean isReport(HttpRequest request) {
         Command command = Command.named(nameOf(request));
-        return command != null && command.isReport();
+        return (command != null && command.isReport()) || pathOf(request).equals("/metrics");
     }
 
-    /** Programs that ask for the root are told that there is nothing, as by ZooKeeper. */
-    private static boolean isFromBrowser(HttpRequest request) {
-        String accepted = request.headers().get(HttpHeaderNames.ACCEPT);
-        return request.method().equals(HttpMethod.GET) && accepted != null && accepted.contains("text/html");
+    /** If the commands are at the root, programs get their list there, and only browsers are redirected. */
+    private boolean wantsConsole(HttpRequest request) {
+        boolean reads =
+                request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+        return reads
+                && (!commandUrl.isEmpty()
+                        || request.headers().get(HttpHeaderNames.ACCEPT, "").contains("text/html"));
     }
 
     /** By which a command is asked; empty if this is none. */

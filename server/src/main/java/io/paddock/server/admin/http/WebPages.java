@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** What the port shows to browsers besides the commands. Called by the thread of the port. */
+/** What the port serves besides the commands: the console and the health endpoints. Called by the thread of the port. */
 public interface WebPages {
 
     String START = "/console/";
@@ -35,6 +35,32 @@ public interface WebPages {
             throw new IllegalArgumentException("there are no pages");
         }
     };
+
+    /** Returns these pages together with others. These pages win if both serve a path. */
+    default WebPages and(WebPages others) {
+        WebPages first = this;
+        return new WebPages() {
+            @Override
+            public boolean serves(String path) {
+                return first.serves(path) || others.serves(path);
+            }
+
+            @Override
+            public boolean takesLargeBody(HttpRequest request) {
+                return first.takesLargeBody(request) || others.takesLargeBody(request);
+            }
+
+            @Override
+            public CompletableFuture<Answer> answer(
+                    FullHttpRequest request,
+                    String path,
+                    Map<String, List<String>> parameters,
+                    Channel channel,
+                    Executor port) {
+                return (first.serves(path) ? first : others).answer(request, path, parameters, channel, port);
+            }
+        };
+    }
 
     boolean serves(String path);
 

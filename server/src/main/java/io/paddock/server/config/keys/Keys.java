@@ -100,6 +100,10 @@ public final class Keys {
     public static final Key METRICS_JVM = file(Form.FLAG, "metricsProvider.exportJvmInfo", "true");
     /** Not one of ZooKeeper's: counters are also shown by the names that its next release gives them. */
     public static final Key METRICS_TOTALS = file(Form.FLAG, "metricsProvider.totalNames", "false");
+    /** Not one of ZooKeeper's: opens the health endpoints and the metrics without a provider. */
+    public static final Key HEALTH_PORT = file(Form.INT, "metricsPort", null);
+
+    public static final Key HEALTH_ADDRESS = file(Form.TEXT, "metricsPortAddress", "0.0.0.0");
 
     // Section 2.5: purging. On unless switched off: a server that fills its disk with old snapshots helps nobody.
     public static final Key PURGE_RETAIN = file(Form.INT, "autopurge.snapRetainCount", "3");

@@ -78,6 +78,9 @@ public final class ClientService {
 
     private volatile boolean open;
 
+    /** Written by the replica thread. */
+    private volatile boolean writableTerm;
+
     /** @param gate of the replica thread */
     public ClientService(
             ServerConfig config,
@@ -151,10 +154,12 @@ public final class ClientService {
                     new ShardServices(access.rules(), access.authenticator(), clock, meter, reports, hashSeed),
                     ofShards.get());
         });
+        writableTerm = !readOnly;
     }
 
     /** Ends the term: nothing that clients wait for will be answered. Replica thread. */
     public void stopServing() {
+        writableTerm = false;
         replicaThread.accept(NOBODY);
         cursors = null;
         termGate = null;
@@ -166,6 +171,7 @@ public final class ClientService {
      * changes in another way than by what was committed. Replica thread.
      */
     public void finishServing() {
+        writableTerm = false;
         if (termGate != null) {
             termGate.endWith(served.tail());
         }
@@ -177,6 +183,11 @@ public final class ClientService {
     /** Whether a term has begun and not ended. Replica thread. */
     public boolean hasTerm() {
         return termGate != null;
+    }
+
+    /** Whether a term that is not read-only is in progress. This stays true while connections are held. Any thread. */
+    public boolean hasWritableTerm() {
+        return writableTerm;
     }
 
     /** Nobody sees the tree any more, even who has not heard yet that the term is over. Replica thread. */

@@ -3,7 +3,6 @@ package io.paddock.server.runtime.monitoring;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Maintenance;
-import io.paddock.server.admin.MetricsPort;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.console.ClientDoor;
 import io.paddock.server.admin.console.Console;
@@ -14,26 +13,17 @@ import io.paddock.server.admin.jmx.ManagedServer;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.clientport.InnerClient;
 import io.paddock.server.clientport.WordPort;
-import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.metrics.Family;
-import io.paddock.server.metrics.JvmFamilies;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** All by which operators ask a server, as far as it is configured. Called by who assembles the server. */
 public final class Monitoring {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Monitoring.class);
 
     private final ServerConfig config;
     private final Metrics metrics;
@@ -41,16 +31,18 @@ public final class Monitoring {
     private final ClientService clients;
     private final ManagedServer management;
     private final WordThread words;
-    private final BrowserGuard browsers;
     /** Null if it is not configured; so are the others. */
     private final AdminPort adminPort;
 
-    private MetricsPort metricsPort;
-    private JvmFamilies jvm;
     private PauseMonitor pauses;
 
     public Monitoring(
-            ServerParts server, RunMode runMode, Maintenance maintenance, Access access, LargestSubtrees subtrees) {
+            ServerParts server,
+            RunMode runMode,
+            Maintenance maintenance,
+            Access access,
+            LargestSubtrees subtrees,
+            HealthPorts health) {
         this.config = server.config();
         this.metrics = server.metrics();
         this.clients = server.clients();
@@ -59,9 +51,8 @@ public final class Monitoring {
         this.words = new WordThread(answers);
         this.management = new ManagedServer(config, metrics, answers, state);
         runMode.onRoleChanged(management::onRoleChanged);
-        this.browsers = new BrowserGuard(
-                config,
-                () -> config.ensemble() == null ? List.of() : runMode.members().hosts());
+        health.followMembers(runMode::members);
+        BrowserGuard browsers = health.browsers();
         ClientAdmission admission = new ClientAdmission(server, access.authenticator());
         WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());
         ClientTls clientTls = server.tls().secureClientPort();
@@ -72,16 +63,18 @@ public final class Monitoring {
                         data,
                         maintenance,
                         browsers,
-                        config.admin().consoleEnabled()
-                                ? new Console(
-                                        config,
-                                        metrics,
-                                        state,
-                                        this::enter,
-                                        data,
-                                        browsers,
-                                        clientTls == null ? null : clientTls.tls()::sslContext)
-                                : WebPages.NONE,
+                        health.endpoints()
+                                .and(
+                                        config.admin().consoleEnabled()
+                                                ? new Console(
+                                                        config,
+                                                        metrics,
+                                                        state,
+                                                        this::enter,
+                                                        data,
+                                                        browsers,
+                                                        clientTls == null ? null : clientTls.tls()::sslContext)
+                                                : WebPages.NONE),
                         server.tls().adminPort(),
                         metrics)
                 : null;
@@ -114,22 +107,6 @@ public final class Monitoring {
         return words;
     }
 
-    /** Opens the port for metrics. Throws {@link IOException} if it cannot be had. */
-    public void serveMetrics() throws IOException {
-        MetricsConfig wanted = config.metrics();
-        if (wanted.provider() != MetricsConfig.Provider.PROMETHEUS) {
-            return;
-        }
-        if (wanted.jvmInfo()) {
-            jvm = new JvmFamilies();
-            metrics.alsoShow(jvm::now);
-        }
-        metricsPort = new MetricsPort(
-                () -> wanted.totalNames() ? Family.withTotals(metrics.families()) : metrics.families(), browsers);
-        InetSocketAddress address = metricsPort.bind(new InetSocketAddress(wanted.httpHost(), wanted.httpPort()));
-        LOG.info("Serving metrics on address {}, port {} and URL /metrics", wanted.httpHost(), address.getPort());
-    }
-
     /** Clients may come: opens the AdminServer, watches for pauses and shows the MBeans. */
     @SuppressWarnings("FutureReturnValueIgnored") // The log says if the AdminServer cannot listen; the server goes on.
     public void start() {
@@ -149,16 +126,10 @@ public final class Monitoring {
         if (pauses != null) {
             pauses.stop();
         }
-        if (metricsPort != null) {
-            metricsPort.close();
-        }
         if (adminPort != null) {
             adminPort.close();
         }
         management.close();
-        if (jvm != null) {
-            jvm.close();
-        }
     }
 
     public void stop() {

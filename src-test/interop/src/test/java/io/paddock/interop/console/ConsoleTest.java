@@ -163,7 +163,7 @@ class ConsoleTest {
     @CsvSource(delimiter = '|', textBlock = """
             GET  | /console              | Host: localhost                                                   | 308 | location: /console/
             GET  | /                     | Host: localhost¶Accept: text/html                                 | 303 | location: /console/
-            GET  | /                     | Host: localhost                                                   | 404 | The commands are at
+            GET  | /                     | Host: localhost                                                   | 303 | location: /console/
             GET  | /console/             | Host: localhost:8080                                              | 200 | <title>Paddock</title>
             GET  | /console/             | Host: [::1]:8080                                                  | 200 | script-src 'self'
             GET  | /console/             | Host: evil.example                                                | 403 | add the name to admin.console.hosts

@@ -1,0 +1,119 @@
+package io.paddock.server.admin.health;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.server.admin.http.Answer;
+import io.paddock.server.admin.http.BytesAnswer;
+import io.paddock.server.admin.http.WebPages;
+import io.paddock.server.metrics.Family;
+import io.paddock.server.metrics.PrometheusText;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers {@code /livez}, {@code /readyz} and {@code /metrics} without blocking the caller. Any thread. */
+public final class HealthEndpoints implements WebPages {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthEndpoints.class);
+
+    private static final String LIVE = "/livez";
+    private static final String READY = "/readyz";
+    private static final String METRICS = "/metrics";
+    private static final String TEXT = "text/plain; charset=utf-8";
+
+    private final HealthSource source;
+    private final ExecutorService collector =
+            Executors.newSingleThreadExecutor(new DefaultThreadFactory("paddock-metrics-scrape", true));
+
+    /**
+     * The collection that has not begun yet, or null. Scrapes share it, so a scrape waits for at most two collections and still gets
+     * figures that are newer than its request. Guarded by this.
+     */
+    private CompletableFuture<List<Family>> next;
+
+    public HealthEndpoints(HealthSource source) {
+        this.source = source;
+    }
+
+    @Override
+    public boolean serves(String path) {
+        return path.equals(LIVE) || path.equals(READY) || path.equals(METRICS);
+    }
+
+    @Override
+    public boolean takesLargeBody(HttpRequest request) {
+        return false;
+    }
+
+    @Override
+    public CompletableFuture<Answer> answer(
+            FullHttpRequest request,
+            String path,
+            Map<String, List<String>> parameters,
+            Channel channel,
+            Executor port) {
+        if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+            return CompletableFuture.completedFuture(
+                    new BytesAnswer(HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
+        } else if (path.equals(METRICS)) {
+            return scrape(Set.copyOf(parameters.getOrDefault("name[]", List.of())))
+                    .whenCompleteAsync((answer, failure) -> {}, port);
+        }
+        HealthSource.Status status = path.equals(LIVE)
+                ? source.liveness()
+                : source.readiness(
+                        parameters.getOrDefault("allowReadOnly", List.of()).contains("true"));
+        return CompletableFuture.completedFuture(
+                text(status.ok() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, status.text()));
+    }
+
+    private synchronized CompletableFuture<Answer> scrape(Set<String> names) {
+        if (next == null) {
+            next = CompletableFuture.supplyAsync(this::collect, collector);
+        }
+        return next.handle((families, failure) -> failure == null
+                ? response(HttpResponseStatus.OK, PrometheusText.CONTENT_TYPE, PrometheusText.of(families, names))
+                : text(HttpResponseStatus.SERVICE_UNAVAILABLE, "Cannot collect the metrics; see the server log."));
+    }
+
+    private List<Family> collect() {
+        synchronized (this) {
+            next = null;
+        }
+        try {
+            return source.metrics();
+        } catch (RuntimeException e) {
+            if (!collector.isShutdown()) {
+                LOG.warn("Cannot collect metrics for a Prometheus scrape: {}", e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    static Answer text(HttpResponseStatus status, String line) {
+        return response(status, TEXT, line + "\n");
+    }
+
+    private static Answer response(HttpResponseStatus status, String type, String body) {
+        return new BytesAnswer(
+                status,
+                Map.of("content-type", type, "x-content-type-options", "nosniff", "cache-control", "no-store"),
+                body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Call after the ports have closed. */
+    public void close() {
+        collector.shutdownNow();
+    }
+}
