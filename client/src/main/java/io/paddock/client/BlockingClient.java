@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.ClientFuture;
 import io.paddock.client.session.SessionClient;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * The operations of a {@link Client}, each waiting for its result: the same words, the same order, the same failures,
@@ -55,8 +57,20 @@ public final class BlockingClient {
         return awaitOwn(mayWait().create(node));
     }
 
+    public Stat createOrSet(NewNode node) throws InterruptedException {
+        return await(mayWait().createOrSet(node));
+    }
+
     public void delete(String path, int version) throws InterruptedException {
         awaitOwn(mayWait().delete(path, version));
+    }
+
+    public void deleteGuaranteed(String path, int version) throws InterruptedException {
+        await(mayWait().deleteGuaranteed(path, version));
+    }
+
+    public void deleteRecursive(String path) throws InterruptedException {
+        await(mayWait().deleteRecursive(path));
     }
 
     public Optional<Stat> exists(String path) throws InterruptedException {
@@ -77,6 +91,14 @@ public final class BlockingClient {
 
     public Stat setData(String path, byte[] data, int version) throws InterruptedException {
         return awaitOwn(mayWait().setData(path, data, version));
+    }
+
+    public Stat setText(String path, String text, int version) throws InterruptedException {
+        return await(mayWait().setText(path, text, version));
+    }
+
+    public NodeData update(String path, Function<NodeData, byte[]> change) throws InterruptedException {
+        return await(mayWait().update(path, change));
     }
 
     public Children getChildren(String path) throws InterruptedException {
@@ -191,11 +213,7 @@ public final class BlockingClient {
 
     /** The client, for a thread that is going to wait for it. Asked first: what is refused must not have been sent. */
     private Client mayWait() {
-        if (client.isCallbackThread()) {
-            throw new IllegalStateException(
-                    "A callback must not wait for its own client; that would deadlock. Chain a stage such"
-                            + " as thenCompose, or hand the work to another thread.");
-        }
+        ClientFuture.requireOutside(client);
         return client;
     }
 

@@ -1,5 +1,8 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.GuaranteedDelete;
+import io.paddock.client.compound.SubtreeDelete;
+import io.paddock.client.compound.Updates;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.Stat;
@@ -7,9 +10,11 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 
 /**
  * A session with a ZooKeeper service, Paddock or Apache's. Usable by any number of threads, virtual ones included.
@@ -18,12 +23,13 @@ import java.util.concurrent.Flow;
  * (results, watch events, states of the session) runs on the callback executor of {@link ClientBuilder}, one after the
  * other, in the order in which the server sent it: so an event comes before the result of any read that shows the change.
  * The promise holds for stages that are attached to a future before it completes; a stage attached later runs where it was
- * attached.
+ * attached. An operation of several requests, such as {@link #update} or a create with parents, has only its first request
+ * in that order: wait for its result before a call that depends on it.
  *
  * <p><b>Failure.</b> Futures fail with a {@link ClientException}, whose type tells whether the operation can have
  * happened. Requests wait for a connection when there is none, at most {@link ClientBuilder#connectionWait}. When a
- * connection breaks, what was sent fails with {@link MayHaveHappenedException}; nothing is repeated behind the caller's
- * back. Cancelling a future only stops waiting: what was sent is executed, what was not is never sent.
+ * connection breaks, what was sent fails with {@link MayHaveHappenedException}; only a {@link RetryPolicy} repeats
+ * requests, and only safe ones. Cancelling a future only stops waiting: what was sent is executed, what was not is never sent.
  *
  * <p><b>Misuse.</b> A path that can never be valid, or a null, throws {@link IllegalArgumentException} or {@link
  * NullPointerException} at once; waiting for a result in a callback of the same client throws {@link
@@ -54,10 +60,45 @@ public interface Client extends AutoCloseable {
         return new BlockingClient(this);
     }
 
+    /**
+     * A view of the subtree at this path, in the same session. Its paths are relative to that znode: in calls, results, events and exceptions. The
+     * view's first create also creates the znode and its ancestors, as persistent znodes. Closing or abandoning a view does nothing.
+     */
+    default Client namespace(String path) {
+        return new NamespaceView(this, Namespace.of(path));
+    }
+
     CompletableFuture<Created> create(NewNode node);
+
+    /**
+     * Sets the data of the znode, and creates the znode if it is missing. An existing znode keeps its mode, ACL and owner.
+     *
+     * @throws IllegalArgumentException if the znode is sequential
+     */
+    default CompletableFuture<Stat> createOrSet(NewNode node) {
+        return Updates.createOrSet(this, node);
+    }
 
     /** The version is the expected one, or {@link #ANY_VERSION}. */
     CompletableFuture<Void> delete(String path, int version);
+
+    /**
+     * Deletes a znode, and retries without a deadline until the znode is gone, also in a renewed session. A missing znode is no error. A retry
+     * spares a znode that another client has created at the path meanwhile; to tell them apart, the client needs permission to read the znode.
+     * Fails if the server refuses the delete, or if the client ends.
+     */
+    default CompletableFuture<Void> deleteGuaranteed(String path, int version) {
+        return GuaranteedDelete.start(this, path, version);
+    }
+
+    /**
+     * Deletes a znode and all its descendants, however many. A missing znode is no error. The client deletes children first, in transactions of up to
+     * 1,000 znodes, and continues after a lost connection. If it fails after a part may have been deleted, it fails with {@link
+     * MayHaveHappenedException}, whose cause is the first failure.
+     */
+    default CompletableFuture<Void> deleteRecursive(String path) {
+        return SubtreeDelete.start(this, path);
+    }
 
     /** The stat, empty if there is no such znode. */
     CompletableFuture<Optional<Stat>> exists(String path);
@@ -72,6 +113,22 @@ public interface Client extends AutoCloseable {
 
     /** The data must not be changed any more and may be null; the version is the expected one, or {@link #ANY_VERSION}. */
     CompletableFuture<Stat> setData(String path, byte[] data, int version);
+
+    /** Like {@link #setData}, with the text as UTF-8. {@link NodeData#text} reads it. */
+    default CompletableFuture<Stat> setText(String path, String text, int version) {
+        return setData(path, text.getBytes(StandardCharsets.UTF_8), version);
+    }
+
+    /**
+     * Reads a znode, and writes the function's result if the version is still the same. Otherwise it starts again, so the function may run several
+     * times. The function runs as a callback and must not block; if it throws, the future fails with that exception. If the response to the write is
+     * lost, the future fails with {@link MayHaveHappenedException}.
+     *
+     * @return the data that was written, with the new stat
+     */
+    default CompletableFuture<NodeData> update(String path, Function<NodeData, byte[]> change) {
+        return Updates.update(this, path, Objects.requireNonNull(change, "change"));
+    }
 
     CompletableFuture<Children> getChildren(String path);
 

@@ -45,6 +45,7 @@ public final class ClientBuilder {
     private SaslLogin sasl;
     private boolean followsMembers;
     private Function<String, List<Acl>> defaultAcl;
+    private RetryPolicy retryPolicy;
 
     /** An identity to show to every server: see {@link Client#addAuth}. */
     public record Credential(String scheme, byte[] auth) {}
@@ -75,6 +76,12 @@ public final class ClientBuilder {
     /** How long a request waits for a connection before it fails; default: the session timeout. */
     public ClientBuilder connectionWait(Duration limit) {
         connectionWait = requirePositive(limit, "connection wait");
+        return this;
+    }
+
+    /** Repeats the requests that are safe to repeat; by default none is. The policy's deadline replaces {@link #connectionWait}. */
+    public ClientBuilder retry(RetryPolicy policy) {
+        retryPolicy = Objects.requireNonNull(policy);
         return this;
     }
 
@@ -264,7 +271,8 @@ public final class ClientBuilder {
                 channelSetup,
                 sasl,
                 List.copyOf(requestListeners),
-                defaultAcl);
+                defaultAcl,
+                retryPolicy);
     }
 
     /** Null for the shared one. */
@@ -277,7 +285,7 @@ public final class ClientBuilder {
         return loop == null && shortLived && !needsNetty ? ClientLoop.openLight() : loop;
     }
 
-    private static Duration requirePositive(Duration value, String what) {
+    static Duration requirePositive(Duration value, String what) {
         if (value.isNegative() || value.isZero() || value.toMillis() > Integer.MAX_VALUE) {
             throw new IllegalArgumentException(
                     "Invalid " + what + " " + value + ": it must be positive and at most " + Integer.MAX_VALUE + " ms");

@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param loop null for the shared one
  * @param sasl null for none
  * @param defaultAcl null for none; see {@link ClientBuilder#defaultAcl(Function)}
+ * @param retryPolicy null for none
  */
 public record ClientOptions(
         ConnectString connectString,
@@ -36,9 +37,10 @@ public record ClientOptions(
         ChannelSetup channelSetup,
         SaslLogin sasl,
         List<RequestListener> requestListeners,
-        Function<String, List<Acl>> defaultAcl) {
+        Function<String, List<Acl>> defaultAcl,
+        RetryPolicy retryPolicy) {
 
-    /** Options without a default ACL. */
+    /** Options without a default ACL and a retry policy. */
     public ClientOptions(
             ConnectString connectString,
             Duration sessionTimeout,
@@ -73,6 +75,7 @@ public record ClientOptions(
                 channelSetup,
                 sasl,
                 requestListeners,
+                null,
                 null);
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * A znode to create: {@code NewNode.ephemeral("/locks/a-").sequential().data("me")}. Immutable: each method gives another
@@ -27,12 +28,26 @@ public final class NewNode {
 
     private final long ttlMs;
 
-    private NewNode(String path, CreateMode mode, byte[] data, List<Acl> acl, long ttlMs) {
+    /** Null if missing parents are not created. */
+    private final CreateMode parentMode;
+
+    private final boolean isProtected;
+
+    private NewNode(
+            String path,
+            CreateMode mode,
+            byte[] data,
+            List<Acl> acl,
+            long ttlMs,
+            CreateMode parentMode,
+            boolean isProtected) {
         this.path = path;
         this.mode = mode;
         this.data = data;
         this.acl = acl;
         this.ttlMs = ttlMs;
+        this.parentMode = parentMode;
+        this.isProtected = isProtected;
     }
 
     /** A znode of this mode; for the TTL modes see {@link #ttl}. */
@@ -40,7 +55,7 @@ public final class NewNode {
         if (mode.isTtl()) {
             throw new IllegalArgumentException("a TTL znode needs a time to live; use NewNode.ttl");
         }
-        return new NewNode(Objects.requireNonNull(path, "path"), mode, EMPTY, null, 0);
+        return new NewNode(Objects.requireNonNull(path, "path"), mode, EMPTY, null, 0, null, false);
     }
 
     /** Stays until it is deleted. */
@@ -67,7 +82,13 @@ public final class NewNode {
             throw new IllegalArgumentException("a TTL must be 1 ms to " + TTL_MAX.toMillis() + " ms, not " + time);
         }
         return new NewNode(
-                Objects.requireNonNull(path, "path"), CreateMode.PERSISTENT_WITH_TTL, EMPTY, null, time.toMillis());
+                Objects.requireNonNull(path, "path"),
+                CreateMode.PERSISTENT_WITH_TTL,
+                EMPTY,
+                null,
+                time.toMillis(),
+                null,
+                false);
     }
 
     /**
@@ -83,12 +104,39 @@ public final class NewNode {
             case PERSISTENT_WITH_TTL, PERSISTENT_SEQUENTIAL_WITH_TTL -> CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL;
             case CONTAINER -> throw new IllegalStateException("a container cannot be sequential");
         };
-        return new NewNode(path, sequential, data, acl, ttlMs);
+        return new NewNode(path, sequential, data, acl, ttlMs, parentMode, isProtected);
+    }
+
+    /**
+     * Like {@link #sequential}, but a lost response neither creates two znodes nor leaves one that nobody knows. The name gets the prefix {@code
+     * _c_<uuid>-}, as with Curator's protection. After a lost response the client looks for that prefix, and creates the znode again only if it is
+     * missing. That needs permission to read the parent and the znode. Not allowed in a transaction.
+     */
+    public NewNode protectedSequential() {
+        return new NewNode(path, sequential().mode, data, acl, ttlMs, parentMode, true);
+    }
+
+    /**
+     * Creates missing parents as persistent znodes, with empty data and the client's default ACL. They stay if the create then fails. Not allowed in
+     * a transaction.
+     */
+    public NewNode withParents() {
+        return new NewNode(path, mode, data, acl, ttlMs, CreateMode.PERSISTENT, isProtected);
+    }
+
+    /** Like {@link #withParents}, but the parents are containers, which the server deletes after their last child. */
+    public NewNode withContainerParents() {
+        return new NewNode(path, mode, data, acl, ttlMs, CreateMode.CONTAINER, isProtected);
+    }
+
+    /** The same znode without parents and protection, so that one request creates it. */
+    public NewNode plain() {
+        return new NewNode(path, mode, data, acl, ttlMs, null, false);
     }
 
     /** With these bytes, which must not be changed any more; null is allowed, and not the same as empty. */
     public NewNode data(byte[] bytes) {
-        return new NewNode(path, mode, bytes, acl, ttlMs);
+        return new NewNode(path, mode, bytes, acl, ttlMs, parentMode, isProtected);
     }
 
     /** With this text as UTF-8. */
@@ -98,12 +146,12 @@ public final class NewNode {
 
     /** With this ACL instead of the client's default ACL. {@link AccessList} builds one. */
     public NewNode acl(List<Acl> list) {
-        return new NewNode(path, mode, data, List.copyOf(list), ttlMs);
+        return new NewNode(path, mode, data, List.copyOf(list), ttlMs, parentMode, isProtected);
     }
 
     /** The same znode elsewhere. */
     public NewNode at(String otherPath) {
-        return new NewNode(Objects.requireNonNull(otherPath, "path"), mode, data, acl, ttlMs);
+        return new NewNode(Objects.requireNonNull(otherPath, "path"), mode, data, acl, ttlMs, parentMode, isProtected);
     }
 
     public String path() {
@@ -126,6 +174,15 @@ public final class NewNode {
     /** Whether {@link #acl(List)} has set an ACL. If not, the client's default ACL applies. */
     public boolean hasAcl() {
         return acl != null;
+    }
+
+    /** Returns the mode of missing parents; empty if they are not created. */
+    public Optional<CreateMode> parentMode() {
+        return Optional.ofNullable(parentMode);
+    }
+
+    public boolean isProtected() {
+        return isProtected;
     }
 
     /** In ms; 0 without one. */

@@ -36,6 +36,10 @@ public final class ReadBatchResult {
         return result instanceof RefusedException refusal ? refusal : null;
     }
 
+    List<Object> all() {
+        return results;
+    }
+
     /** The zxid of the last change that the server had applied when it read. */
     public long zxid() {
         return zxid;

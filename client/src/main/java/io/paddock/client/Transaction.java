@@ -1,6 +1,7 @@
 package io.paddock.client;
 
 import io.paddock.common.OpCode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -71,8 +72,14 @@ public final class Transaction {
         }
     }
 
+    /** @throws IllegalArgumentException if the znode is protected or has an option for parents, which take several requests */
     public Part<Created> create(NewNode node) {
-        return add(new Creation(Objects.requireNonNull(node, "node")));
+        if (Objects.requireNonNull(node, "node").isProtected()
+                || node.parentMode().isPresent()) {
+            throw new IllegalArgumentException("A transaction cannot create " + node.path()
+                    + " with parents or protection; create the parents first, and use sequential()");
+        }
+        return add(new Creation(node));
     }
 
     /** The version is the expected one, or {@link Client#ANY_VERSION}. */
@@ -83,6 +90,11 @@ public final class Transaction {
     /** The version is the expected one, or {@link Client#ANY_VERSION}; the data may be null. */
     public Part<io.paddock.common.Stat> setData(String path, byte[] data, int version) {
         return add(new DataChange(Objects.requireNonNull(path, "path"), data, version));
+    }
+
+    /** Like {@link #setData}, with the text as UTF-8. */
+    public Part<io.paddock.common.Stat> setText(String path, String text, int version) {
+        return setData(path, text.getBytes(StandardCharsets.UTF_8), version);
     }
 
     /** Changes nothing: refuses the whole if the znode is missing or has another version. */

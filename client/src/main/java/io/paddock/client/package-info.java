@@ -10,8 +10,9 @@
  * {@link io.paddock.common.Stat} and {@link io.paddock.client.transport.ClientLoop}. A member whose signature names an internal
  * type is internal.
  *
- * <p>Internal packages do the work: {@code session} runs the session and its requests, {@code watch} tracks watches, and {@code
- * transport} owns sockets and threads. <b>Uses:</b> {@code common}; {@code session} in {@code ClientBuilder.open} only.
+ * <p>Internal packages do the work: {@code session} runs the session and its requests, {@code compound} has the operations of
+ * several requests, {@code watch} tracks watches, and {@code transport} owns sockets and threads.
+ * <b>Uses:</b> {@code common}, {@code compound}; {@code session} in {@code ClientBuilder.open} only.
  * <b>Rules:</b> specification, client protocol.
  */
 package io.paddock.client;

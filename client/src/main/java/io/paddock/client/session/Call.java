@@ -40,6 +40,14 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
     /** When it stops waiting for a connection: ms of the session's clock. */
     long waitUntilMs;
 
+    /** The position among the application's calls, from 1; 0 for a request that the session makes itself. */
+    long order;
+
+    int retries;
+
+    /** An attempt was sent and got no response. */
+    boolean wasLost;
+
     /**
      * Null without listeners. It is no stage of this future: a stage runs when the result can be seen already, and after those that were
      * added later.

@@ -22,6 +22,8 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -367,7 +369,7 @@ final class Link implements FrameListener {
     private void settle(Call<?> call, int code, long zxid, WireInput body) {
         session.onZxid(zxid);
         try {
-            session.settle(call, code, zxid, body);
+            session.onResponse(call, code, zxid, body);
         } catch (RuntimeException | Error e) {
             call.settleUnknown(ErrorCode.MARSHALLING_ERROR, "the reply cannot be read: " + e.getMessage());
             throw e;
@@ -415,7 +417,7 @@ final class Link implements FrameListener {
 
     @Override
     public void onWritable() {
-        session.pump();
+        session.onWritable();
     }
 
     @Override
@@ -438,21 +440,13 @@ final class Link implements FrameListener {
         return hasAsked;
     }
 
-    /** The last sync that was sent and has no answer; null for none. */
-    ClientRequest pendingSync() {
-        ClientRequest last = null;
-        for (Call<?> call : pending) {
-            last = call.op() == OpCode.SYNC ? call.request() : last;
-        }
-        return last;
-    }
-
-    /** What was sent and has no answer, for the session to settle. */
-    void failPending(ErrorCode error, String why) {
-        pendingAuths.forEach(call -> call.settleUnknown(error, why));
-        pending.forEach(call -> call.settleUnknown(error, why));
+    /** Removes and returns the calls that were sent and have no response. */
+    List<Call<?>> takePending() {
+        List<Call<?>> calls = new ArrayList<>(pendingAuths);
+        calls.addAll(pending);
         pendingAuths.clear();
         pending.clear();
+        return calls;
     }
 
     private void closeIfDrained() {

@@ -1,10 +1,8 @@
 package io.paddock.client.session;
 
-import io.paddock.client.ClientBuilder.Credential;
 import io.paddock.client.ClientException;
 import io.paddock.client.ClientOptions;
 import io.paddock.client.ConnectString;
-import io.paddock.client.ConnectString.Server;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.SessionInfo;
 import io.paddock.client.SessionListener;
@@ -14,18 +12,11 @@ import io.paddock.client.transport.ClientLoop;
 import io.paddock.client.transport.SharedLoop;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
-import io.paddock.common.protocol.AddWatch;
-import io.paddock.common.protocol.Auth;
-import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
-import io.paddock.common.protocol.GetChildrenPage;
-import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.wire.WireInput;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
@@ -35,36 +26,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The session of one client: keeps it alive, finds it another server when a connection is lost, and carries its requests.
+ * The life of a client's session: its states, its expiry and its end. The {@link Connector} finds it a server, and the {@link Dispatcher} carries its
+ * requests.
  *
- * <p>At any time there is at most one {@link Link}; between links a timer waits for the next attempt. Requests that come
- * meanwhile wait, in order, for the next open link. What was sent over a link that broke has failed: it is never sent
- * again. So in each session the executed requests are in the order of the calls, with gaps where the caller was told so.
- *
- * <p>Owned by the I/O thread, except for what says otherwise.
+ * <p>Owned by the I/O thread, except where a comment says otherwise.
  */
 final class Session {
 
-    /** Also a long session is shown to live as often as this. */
+    /** Even a session with a long timeout sends a heartbeat this often. */
     static final long PING_MS_MAX = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
-
-    private static final long RETRY_MS_MAX = 5_000;
-    /** Within the timeout of a session: so many servers can be asked, or one so often. */
-    private static final int TRIES_MIN = 3;
-
-    private static final long ATTEMPT_MS_MIN = 5;
 
     private final ClientOptions options;
     private final ClientLoop loop;
     private final Chroot chroot;
     private final CallbackQueue callbacks;
-    private final Servers servers;
-    private final SplittableRandom luck = new SplittableRandom();
+    private final Connector connector;
     private final SessionWatches watches;
-    private final List<Credential> credentials;
-    private final WaitingCalls waiting;
+    private final Dispatcher dispatcher;
     private final ConnectionWaiters connectionWaiters;
 
     /** Used by any thread. */
@@ -80,7 +60,7 @@ final class Session {
     private final Silence silence;
     private final Ticker ticker;
 
-    /** A login by SASL has worked. */
+    /** SASL authentication has succeeded. */
     private boolean loggedIn;
 
     private boolean over;
@@ -88,19 +68,8 @@ final class Session {
     private volatile String endReason;
 
     private boolean abandoned;
-    private Link link;
-    private long connectedMs;
-
-    /** True from when a connection was left for another server until the attempt there has ended. */
-    private boolean moving;
-
-    private String lastFailure = "no attempt to connect has ended yet";
-    private ScheduledFuture<?> retry;
-
-    /** Null unless the client is at a read-only server. */
-    private WriterSearch writerSearch;
-
     private Call<Void> closing;
+    private ScheduledFuture<?> closeTimeout;
 
     private final SessionEnd end;
 
@@ -114,25 +83,24 @@ final class Session {
                 loop.workerPool(),
                 () -> execute(this::resumeReading));
         this.watches = new SessionWatches(chroot, callbacks);
-        this.servers = new Servers(options.connectString().servers(), luck, RETRY_MS_MAX);
-        this.credentials = new ArrayList<>(options.credentials());
         this.listeners = new CopyOnWriteArrayList<>(options.listeners());
         this.identity = new SessionIdentity(options);
         this.silence = new Silence(identity);
         this.ticker = new Ticker(loop.executor(), this::onTick);
         this.connectionWaiters = new ConnectionWaiters(callbacks);
-        this.waiting = new WaitingCalls(options.connectionWait().toMillis());
+        this.connector = new Connector(this, options, identity);
+        this.dispatcher = new Dispatcher(options, loop.executor(), callbacks, watches);
         this.end = new SessionEnd(loop, loopIsShared, callbacks, this::endWithLoop);
     }
 
-    /** Begins to connect. By the thread that made it. */
+    /** Starts to connect. Called by the thread that created the session. */
     void start() {
         execute(() -> {
             end.join();
             if (!over) {
                 silence.heardAt(nowMs());
                 ticker.set(identity.timeoutMs());
-                attempt();
+                connector.attempt();
             }
         });
     }
@@ -224,19 +192,12 @@ final class Session {
         execute(() -> watches.table().forget(path, watcher));
     }
 
-    /** Replaces the servers; moves if the connected one is not among them. */
     void updateServers(ConnectString update) {
-        execute(() -> {
-            servers.replace(update.servers());
-            if (link != null && !servers.contains(link.server())) {
-                link.leave("the server is no longer in the list");
-            }
-        });
+        execute(() -> connector.updateServers(update));
     }
 
-    /** These are the members of the ensemble now. A connection that works stays. */
     void followMembers(ConnectString members) {
-        execute(() -> servers.follow(members.servers()));
+        execute(() -> connector.followMembers(members));
     }
 
     SessionEnd end() {
@@ -274,97 +235,39 @@ final class Session {
     /** The loop is gone: nobody else will empty the outbox. */
     private synchronized void failAllHere() {
         for (Call<?> call = outbox.takeAll(); call != null; call = call.next) {
-            call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
+            var unused = call.failedAtOnce(ErrorCode.SESSION_EXPIRED, "the client is closed");
         }
     }
 
     // ---- Requests.
 
     private void acceptAll() {
+        long nowMs = nowMs();
         Call<?> call = outbox.takeAll();
         while (call != null) {
             Call<?> following = call.next;
             call.next = null;
-            accept(call);
+            call.onAccepted();
+            if (over) {
+                call.settleUnsent(endError(state), whyOver());
+            } else {
+                dispatcher.accept(call, nowMs);
+            }
             call = following;
         }
-        if (link != null && link.isOpen()) {
-            link.flush();
-        }
-        callbacks.publish();
+        dispatcher.pump();
     }
 
-    private void accept(Call<?> call) {
-        call.onAccepted();
-        if (over) {
-            call.settleUnsent(endError(state), whyOver());
-        } else if (waiting.isEmpty() && link != null && link.isSendable()) {
-            send(call);
-        } else {
-            waiting.add(call, nowMs());
-        }
+    void onWritable() {
+        dispatcher.pump();
     }
 
-    private void send(Call<?> call) {
-        if (call.isNeedless()) {
-            call.settleLocally(null);
-            return;
-        }
-        if (call.request() instanceof AddWatch add) {
-            watches.onAddSent(add);
-        } else if (call.request() instanceof Auth auth) {
-            credentials.add(new Credential(auth.scheme(), auth.auth()));
-        } else if (call.request() instanceof GetChildrenPage page) {
-            if (link.paging() == Link.Paging.UNKNOWN) {
-                waiting.addFirst(call, nowMs());
-                probePaging(link);
-                return;
-            } else if (link.paging() == Link.Paging.ABSENT && !PageRead.isFirst(page)) {
-                call.settleUnsent(
-                        ErrorCode.CONNECTION_LOSS,
-                        "the client has reconnected to " + link.server()
-                                + ", which offers no paging; start the listing again");
-                return;
-            }
-        }
-        link.send(call);
-    }
-
-    private void probePaging(Link to) {
-        GetData probe = new GetData(GetChildrenPage.PROBE, false);
-        to.paging(Link.Paging.PROBING);
-        to.send(new Call<>(callbacks, OpCode.GET_DATA, null, probe, ReplyReader.nothing(), () -> {})
-                .watching((code, table) -> {
-                    to.paging(code == 0 ? Link.Paging.OFFERED : Link.Paging.ABSENT);
-                    if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
-                        pump();
-                    } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
-                        waiting.remove().settle(code, 0, null, table);
-                    }
-                }));
-    }
-
-    /** Sends what waits, as far as the connection takes it. */
-    void pump() {
-        while (!waiting.isEmpty() && link != null && link.isSendable()) {
-            send(waiting.remove());
-        }
-        if (link != null && link.isOpen()) {
-            link.flush();
-        }
-        callbacks.publish();
-    }
-
-    /** A reply is there. */
-    void settle(Call<?> call, int code, long zxid, WireInput body) {
-        if (call.request() instanceof AddWatch add) {
-            watches.onAddAnswered(add);
-        }
-        if (call == closing) {
+    void onResponse(Call<?> call, int code, long zxid, WireInput body) {
+        if (call.op() == OpCode.CLOSE_SESSION) {
             finish(SessionState.CLOSED, "the client was closed");
             return;
         }
-        call.settle(code, zxid, body, watches.table());
+        dispatcher.onResponse(call, code, zxid, body);
         if (code == ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
             onAuthRefused(code);
         }
@@ -399,15 +302,6 @@ final class Session {
         return identity.connectRequest(watches.lastZxid());
     }
 
-    private void attempt() {
-        retry = null;
-        // The only server may be one that has just started and forgets who came too early: a session must outlive that.
-        int tries = Math.max(servers.count(), identity.isResumable() ? TRIES_MIN : 1);
-        long limitMs = Math.max(identity.timeoutMs() / tries, ATTEMPT_MS_MIN);
-        link = new Link(this, servers.next(), nowMs() + limitMs);
-        link.start();
-    }
-
     void onConnectResponse(Link from, ConnectResponse response) {
         if (response.isRefusal()) {
             if (identity.isResumable()) {
@@ -427,9 +321,7 @@ final class Session {
 
     private void onReady(Link from, ConnectResponse response) {
         silence.onConnected(nowMs());
-        moving = false;
-        servers.onConnected();
-        connectedMs = nowMs();
+        connector.onConnected(response.readOnly());
         loggedIn = options.sasl() != null;
         ticker.set(identity.timeoutMs());
         LOG.info(
@@ -438,20 +330,10 @@ final class Session {
                 identity.name(),
                 identity.timeoutMs(),
                 response.readOnly() ? ", read-only" : "");
-        for (Credential credential : credentials) {
-            from.sendAuth(new Auth(0, credential.scheme(), credential.auth()));
-        }
-        watches.resets(identity.lastZxid()).forEach(from::sendWatches);
+        dispatcher.onConnected(from, identity.lastZxid());
         setState(response.readOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
         connectionWaiters.connected();
-        if (response.readOnly()) {
-            searchWriter();
-        }
-        ClientRequest lostSync = waiting.takeLostSync();
-        if (lostSync != null) {
-            from.send(new Call<>(callbacks, OpCode.SYNC, null, lostSync, ReplyReader.nothing(), () -> {}));
-        }
-        pump();
+        dispatcher.pump();
     }
 
     void onBurstEnd(Link from) {
@@ -462,22 +344,17 @@ final class Session {
     }
 
     private void resumeReading() {
-        if (link != null) {
-            link.setReading(true);
+        if (connector.link() != null) {
+            connector.link().setReading(true);
         }
     }
 
     void onClosed(Link from, boolean wasOpen, String why) {
-        if (from != link) {
+        if (!connector.onClosed(from, why)) {
             return;
         }
-        link = null;
-        moving = from.isLeft();
-        watches.onConnectionLost();
-        stopSearch();
-        lastFailure = from.server() + ": " + why;
-        waiting.noteLost(from.pendingSync());
-        from.failPending(ErrorCode.CONNECTION_LOSS, "the connection to " + from.server() + " broke: " + why);
+        dispatcher.onDisconnected(
+                from, ErrorCode.CONNECTION_LOSS, "the connection to " + from.server() + " broke: " + why);
         if (over) {
             return;
         }
@@ -501,15 +378,14 @@ final class Session {
             }
         }
         if (!expireIfTooLate()) {
-            long pauseMs = wasOpen ? servers.pauseAfterMs(nowMs() - connectedMs) : servers.pauseMs();
-            retry = loop.executor().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
+            connector.attemptLater(wasOpen);
         }
         callbacks.publish();
     }
 
     /**
-     * A server that is behind what the client has seen hangs up. If all of them do so for long after the session expired,
-     * it is not that they are behind: their data was set back.
+     * A server that is behind the client's zxid closes the connection. If all servers do so long after the session expired, their data was
+     * restored to an earlier state.
      */
     private void forgetZxidIfNoServerHasIt() {
         if (identity.lastZxid() > 0 && silence.isRenewingInVain(nowMs())) {
@@ -531,8 +407,7 @@ final class Session {
     }
 
     /**
-     * A login by SASL has failed, on either side. One that worked before may work again, when the KDC is back or at another server; all
-     * others would fail for ever.
+     * SASL authentication has failed, on either side. If it succeeded before, it may succeed again when the KDC is back, or at another server.
      */
     void onLoginRefused(Link from, String why) {
         if (loggedIn) {
@@ -543,26 +418,6 @@ final class Session {
         finish(SessionState.AUTH_FAILED, why);
     }
 
-    private void moveTo(Server server) {
-        if (servers.contains(server)) {
-            servers.prefer(server);
-            link.leave("another server takes writes");
-        } else {
-            searchWriter(); // It was taken off the list meanwhile.
-        }
-    }
-
-    private void searchWriter() {
-        writerSearch = WriterSearch.start(loop, options, servers, this::moveTo);
-    }
-
-    private void stopSearch() {
-        if (writerSearch != null) {
-            writerSearch.stop();
-            writerSearch = null;
-        }
-    }
-
     // ---- Time.
 
     private void onTick() {
@@ -571,11 +426,11 @@ final class Session {
         if (callbacks.isStuck(nowMs) && callbacks.isExecutorEnded()) {
             callbacks.rescue();
         }
-        if (link != null) {
-            link.onTick(nowMs, identity.timeoutMs());
+        if (connector.link() != null) {
+            connector.link().onTick(nowMs, identity.timeoutMs());
         }
-        if (link == null || !link.isOpen()) {
-            waiting.failOverdue(nowMs, lastFailure);
+        if (!connector.isOpen()) {
+            dispatcher.failOverdue(nowMs, connector.lastFailure());
             if (!over) {
                 expireIfTooLate();
             }
@@ -597,7 +452,7 @@ final class Session {
 
     private boolean expireIfTooLate() {
         long nowMs = nowMs();
-        if (silence.isTooLong(nowMs) && (link == null || !link.isOpen())) {
+        if (silence.isTooLong(nowMs) && !connector.isOpen()) {
             expire("no server answered for " + silence.ms(nowMs) + " ms");
             return true;
         }
@@ -613,14 +468,13 @@ final class Session {
             return;
         }
         dropLink();
-        waiting.failAll(ErrorCode.SESSION_EXPIRED, "the session has expired");
+        dispatcher.failAll(ErrorCode.SESSION_EXPIRED, "the session has expired");
         watches.endOneShot();
         identity.forget();
         silence.onRenewing(nowMs());
         setState(SessionState.EXPIRED);
         setState(SessionState.CONNECTING);
-        cancel(retry);
-        retry = loop.executor().schedule(this::attempt, servers.pauseMs(), TimeUnit.MILLISECONDS);
+        connector.attemptLater(false);
         callbacks.publish();
     }
 
@@ -637,10 +491,9 @@ final class Session {
         over = true;
         endReason = why;
         ticker.stop();
-        cancel(retry);
-        stopSearch();
+        cancel(closeTimeout);
         dropLink();
-        waiting.failAll(endError(last), why);
+        dispatcher.failAll(endError(last), why);
         watches.endAll();
         setState(last);
         connectionWaiters.ended(this::ended);
@@ -652,18 +505,17 @@ final class Session {
                 identity.name(),
                 options.connectString().servers(),
                 abandoned ? "is left to its timeout" : "has ended: " + last);
-        acceptAll(); // Whatever came behind the end fails now.
+        acceptAll(); // Calls that came after the end fail now.
         callbacks.add(end::leave);
         callbacks.publish();
         end.watch();
     }
 
     private void dropLink() {
-        Link last = link;
-        link = null;
+        Link last = connector.link();
+        connector.stop();
         if (last != null) {
-            waiting.noteLost(last.pendingSync());
-            last.failPending(ErrorCode.SESSION_EXPIRED, "the session has ended");
+            dispatcher.onDisconnected(last, ErrorCode.SESSION_EXPIRED, "the session has ended");
             last.close("the session has ended");
         }
     }
@@ -675,12 +527,11 @@ final class Session {
             return;
         }
         closing = call;
-        if (!moving && (link == null || !link.stay())) {
+        if (!connector.tryStay()) {
             abandoned = true;
             finish(SessionState.CLOSED, "the client was closed");
         } else {
-            pump(); // What waited for another server comes first.
-            loop.executor()
+            closeTimeout = loop.executor()
                     .schedule(
                             () -> {
                                 finish(SessionState.CLOSED, "the client was closed");
@@ -688,6 +539,7 @@ final class Session {
                             },
                             Math.max(identity.timeoutMs() / 3, 1),
                             TimeUnit.MILLISECONDS);
+            dispatcher.endBackoff(); // The waiting calls go before the close.
         }
     }
 

@@ -23,6 +23,7 @@ import io.paddock.client.TransactionResult;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
 import io.paddock.client.Watcher;
+import io.paddock.client.compound.Creates;
 import io.paddock.client.watch.PersistentWatch;
 import io.paddock.client.watch.WatchTable;
 import io.paddock.client.watch.WatchTable.OneShot;
@@ -99,6 +100,9 @@ public final class SessionClient implements Client {
 
     @Override
     public CompletableFuture<Created> create(NewNode node) {
+        if (node.isProtected() || node.parentMode().isPresent()) {
+            return Creates.create(this, node);
+        }
         Create request;
         try {
             request = creates.of(node);

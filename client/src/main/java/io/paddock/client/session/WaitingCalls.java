@@ -4,79 +4,70 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /**
- * Calls that wait for a connection, in order, each for a while. Before them goes a sync that was lost: what was called behind it
- * must not see older data than it would have.
+ * Calls that wait to be sent, in the order of the calls. A lost sync is sent before them, so that they see no older data than they would have.
  *
  * <p>Owned by the I/O thread.
  */
 final class WaitingCalls {
 
-    private final ArrayDeque<Call<?>> calls = new ArrayDeque<>();
-    private final long waitMs;
+    private final Queue<Call<?>> calls = new ArrayDeque<>();
+
+    /** These have had their turn, so all of them are older than those in {@link #calls}. */
+    private final Queue<Call<?>> putBack = new PriorityQueue<>(Comparator.comparingLong(call -> call.order));
 
     /** Null for none. */
     private ClientRequest lostSync;
 
-    /** @param waitMs how long a call waits */
-    WaitingCalls(long waitMs) {
-        this.waitMs = waitMs;
-    }
-
     boolean isEmpty() {
-        return calls.isEmpty();
+        return calls.isEmpty() && putBack.isEmpty();
     }
 
-    void add(Call<?> call, long nowMs) {
-        call.waitUntilMs = nowMs + waitMs;
+    void add(Call<?> call) {
         calls.add(call);
     }
 
-    /** Puts back a call whose turn has come but that cannot be sent yet. */
-    void addFirst(Call<?> call, long nowMs) {
-        call.waitUntilMs = nowMs + waitMs;
-        calls.addFirst(call);
+    /** Returns a call whose turn has come to its place in the order. */
+    void putBack(Call<?> call) {
+        putBack.add(call);
     }
 
     Call<?> remove() {
-        return calls.remove();
+        return oldest().remove();
     }
 
-    /** @param sync the last one that was lost with a connection; null if none was */
-    void noteLost(ClientRequest sync) {
-        if (sync != null) {
-            lostSync = sync;
+    private Queue<Call<?>> oldest() {
+        return putBack.isEmpty() ? calls : putBack;
+    }
+
+    void noteLost(Call<?> call) {
+        if (call.op() == OpCode.SYNC) {
+            lostSync = call.request();
         }
     }
 
-    /** Null if none was lost since it was last taken. */
+    /** Returns null if no sync was lost since the last call of this method. */
     ClientRequest takeLostSync() {
         ClientRequest sync = lostSync;
         lostSync = null;
         return sync;
     }
 
-    /** @param lastFailure why there is no connection */
-    void failOverdue(long nowMs, String lastFailure) {
-        while (!calls.isEmpty() && nowMs > calls.peek().waitUntilMs) {
-            fail(
-                    calls.remove(),
-                    ErrorCode.CONNECTION_LOSS,
-                    "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure);
-        }
+    boolean hasOverdue(long nowMs) {
+        return !isEmpty() && nowMs > oldest().element().waitUntilMs;
     }
 
-    /** The session has ended. */
-    void failAll(ErrorCode error, String why) {
-        calls.forEach(call -> fail(call, error, why));
-        calls.clear();
-    }
-
-    private void fail(Call<?> call, ErrorCode error, String why) {
-        if (call.op() == OpCode.SYNC) {
-            noteLost(call.request());
+    void failOldest(ErrorCode error, String why) {
+        Call<?> call = remove();
+        noteLost(call);
+        if (call.wasLost) {
+            call.settleUnknown(error, why);
+        } else {
+            call.settleUnsent(error, why);
         }
-        call.settleUnsent(error, why);
     }
 }

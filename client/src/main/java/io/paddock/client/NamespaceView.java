@@ -1,0 +1,332 @@
+package io.paddock.client;
+
+import io.paddock.client.compound.Steps;
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.WatchType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+
+/** Implements {@link Client#namespace}: passes each call to another client, and translates the paths in both directions. Thread-safe. */
+final class NamespaceView implements Client {
+
+    private final Client client;
+    private final Namespace namespace;
+
+    /** True once a server has responded to the create of the namespace's znode. */
+    private volatile boolean created;
+
+    NamespaceView(Client client, Namespace namespace) {
+        this.client = client;
+        this.namespace = namespace;
+    }
+
+    @Override
+    public CompletableFuture<Created> create(NewNode node) {
+        NewNode outer = namespace.outer(node);
+        if (outer.path().equals(namespace.root())) {
+            outer = outer.withParents();
+        } else {
+            createNamespace();
+        }
+        return inner(client.create(outer), namespace::inner);
+    }
+
+    /** The caller's request follows without waiting, and so keeps its place in the order. It also reports any problem. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void createNamespace() {
+        if (created || namespace.root().isEmpty()) {
+            return;
+        }
+        String root = namespace.root();
+        if (!client.chroot().isEmpty()) {
+            client.create(NewNode.persistent("/"));
+        }
+        for (int slash = root.indexOf('/', 1); slash > 0; slash = root.indexOf('/', slash + 1)) {
+            client.create(NewNode.persistent(root.substring(0, slash)));
+        }
+        client.create(NewNode.persistent(root)).whenComplete((node, failure) -> {
+            if (failure == null
+                    || failure instanceof RefusedException.NodeExists
+                    || failure instanceof RefusedException.NoAuth) {
+                created = true;
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<TransactionResult> commit(Transaction transaction) {
+        Transaction outer = namespace.outer(transaction);
+        List<String> creates = outer.changes().stream()
+                .filter(change -> change instanceof Transaction.Creation)
+                .map(Transaction.Change::path)
+                .toList();
+        if (!creates.isEmpty() && !creates.contains(namespace.root())) {
+            createNamespace();
+        }
+        return inner(client.commit(outer), result -> {
+            List<Object> results = new ArrayList<>(result.all());
+            results.replaceAll(part -> part instanceof Created node ? namespace.inner(node) : part);
+            return new TransactionResult(transaction, results, result.zxid());
+        });
+    }
+
+    @Override
+    public CompletableFuture<ReadBatchResult> read(ReadBatch batch) {
+        return inner(client.read(namespace.outer(batch)), result -> {
+            List<Object> results = new ArrayList<>(result.all());
+            results.replaceAll(part -> part instanceof RefusedException refusal ? namespace.inner(refusal) : part);
+            return new ReadBatchResult(batch, results, result.zxid());
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> delete(String path, int version) {
+        created &= !path.equals("/");
+        return inner(client.delete(namespace.outer(path), version));
+    }
+
+    @Override
+    public CompletableFuture<Void> deleteRecursive(String path) {
+        created &= !path.equals("/");
+        return inner(client.deleteRecursive(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Stat>> exists(String path) {
+        return inner(client.exists(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Stat>> exists(String path, Watcher watcher) {
+        return inner(client.exists(namespace.outer(path), namespace.outer(watcher)));
+    }
+
+    @Override
+    public CompletableFuture<NodeData> getData(String path) {
+        return inner(client.getData(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<NodeData> getData(String path, Watcher watcher) {
+        return inner(client.getData(namespace.outer(path), namespace.outer(watcher)));
+    }
+
+    @Override
+    public CompletableFuture<Stat> setData(String path, byte[] data, int version) {
+        return inner(client.setData(namespace.outer(path), data, version));
+    }
+
+    @Override
+    public CompletableFuture<Children> getChildren(String path) {
+        return inner(client.getChildren(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<Children> getChildren(String path, Watcher watcher) {
+        return inner(client.getChildren(namespace.outer(path), namespace.outer(watcher)));
+    }
+
+    @Override
+    public CompletableFuture<ChildPage> getChildPage(String path) {
+        return innerPage(client.getChildPage(namespace.outer(path)));
+    }
+
+    private CompletableFuture<ChildPage> innerPage(CompletableFuture<ChildPage> outer) {
+        return inner(
+                outer,
+                page -> page.next() == null
+                        ? page
+                        : new ChildPage(
+                                page.names(),
+                                page.stat(),
+                                () -> innerPage(page.next().read())));
+    }
+
+    @Override
+    public CompletableFuture<NodeAcl> getAcl(String path) {
+        return inner(client.getAcl(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<Stat> setAcl(String path, List<Acl> acl, int aclVersion) {
+        return inner(client.setAcl(namespace.outer(path), acl, aclVersion));
+    }
+
+    @Override
+    public CompletableFuture<Void> sync(String path) {
+        return inner(client.sync(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> getEphemerals(String pathPrefix) {
+        boolean all = pathPrefix.isBlank() || pathPrefix.trim().equals("/");
+        return inner(
+                client.getEphemerals(namespace.root() + (all ? "" : pathPrefix)),
+                paths -> paths.stream()
+                        .filter(namespace::holds)
+                        .map(namespace::inner)
+                        .toList());
+    }
+
+    @Override
+    public CompletableFuture<Integer> getAllChildrenNumber(String path) {
+        return inner(client.getAllChildrenNumber(namespace.outer(path)));
+    }
+
+    @Override
+    public CompletableFuture<Watch> addWatch(String path, AddWatchMode mode, Watcher watcher) {
+        return inner(client.addWatch(namespace.outer(path), mode, namespace.outer(watcher)), watch -> new Watch() {
+            @Override
+            public String path() {
+                return path;
+            }
+
+            @Override
+            public AddWatchMode mode() {
+                return mode;
+            }
+
+            @Override
+            public CompletableFuture<Void> remove() {
+                return inner(watch.remove());
+            }
+        });
+    }
+
+    @Override
+    public Flow.Publisher<WatchEvent> events(String path, AddWatchMode mode) {
+        Flow.Publisher<WatchEvent> outer = client.events(namespace.outer(path), mode);
+        return subscriber -> outer.subscribe(namespace.outer(Objects.requireNonNull(subscriber)));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> hasWatch(String path, WatchType type) {
+        return inner(client.hasWatch(namespace.outer(path), type));
+    }
+
+    @Override
+    public CompletableFuture<Void> removeWatches(String path, WatchType type) {
+        return inner(client.removeWatches(namespace.outer(path), type));
+    }
+
+    @Override
+    public CompletableFuture<Void> forgetWatches(String path, WatchType type) {
+        return inner(client.forgetWatches(namespace.outer(path), type));
+    }
+
+    @Override
+    public void forgetWatcher(String path, Watcher watcher) {
+        client.forgetWatcher(namespace.outer(path), namespace.outer(watcher));
+    }
+
+    @Override
+    public String chroot() {
+        return client.chroot() + namespace.root();
+    }
+
+    private <T> CompletableFuture<T> inner(CompletableFuture<T> outer) {
+        return inner(outer, Function.identity());
+    }
+
+    private <T> CompletableFuture<T> inner(CompletableFuture<T> outer, Function<T, T> translation) {
+        Steps<T> result = new Steps<>(client);
+        result.after(
+                outer,
+                value -> result.complete(translation.apply(value)),
+                failure -> result.completeExceptionally(namespace.inner(failure)));
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<List<AuthId>> whoAmI() {
+        return client.whoAmI();
+    }
+
+    @Override
+    public CompletableFuture<Void> addAuth(String scheme, byte[] auth) {
+        return client.addAuth(scheme, auth);
+    }
+
+    @Override
+    public CompletableFuture<NodeData> getConfig() {
+        return client.getConfig();
+    }
+
+    @Override
+    public CompletableFuture<NodeData> getConfig(Watcher watcher) {
+        return client.getConfig(watcher);
+    }
+
+    @Override
+    public CompletableFuture<NodeData> reconfig(Reconfiguration change) {
+        return client.reconfig(change);
+    }
+
+    @Override
+    public SessionState state() {
+        return client.state();
+    }
+
+    @Override
+    public boolean isEnded() {
+        return client.isEnded();
+    }
+
+    @Override
+    public CompletableFuture<Void> connected() {
+        return client.connected();
+    }
+
+    @Override
+    public Optional<SessionInfo> session() {
+        return client.session();
+    }
+
+    @Override
+    public void addListener(SessionListener listener) {
+        client.addListener(listener);
+    }
+
+    @Override
+    public void removeListener(SessionListener listener) {
+        client.removeListener(listener);
+    }
+
+    @Override
+    public void updateServers(String connectString) {
+        client.updateServers(connectString);
+    }
+
+    @Override
+    public boolean isCallbackThread() {
+        return client.isCallbackThread();
+    }
+
+    @Override
+    public CompletableFuture<Void> closeAsync() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> abandon() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void close() {
+        // The session belongs to the client behind the view.
+    }
+
+    @Override
+    public String toString() {
+        return "Namespace " + namespace.root() + " of " + client;
+    }
+}

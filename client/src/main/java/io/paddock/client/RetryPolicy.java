@@ -1,0 +1,57 @@
+package io.paddock.client;
+
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/**
+ * How long and how often a client repeats requests that are safe to repeat: {@code builder.retry(RetryPolicy.within(Duration.ofMinutes(1)))}.
+ * Immutable.
+ *
+ * <ul>
+ *   <li>A request that was not sent waits for a connection until the deadline, instead of {@link ClientBuilder#connectionWait}.
+ *   <li>A read is sent again if its response was lost, or if the server throttled it.
+ *   <li>A write that the server throttled is sent again, unless a later request has been sent.
+ *   <li>A write whose response was lost is never sent again. It fails with {@link MayHaveHappenedException}.
+ * </ul>
+ *
+ * <p>Writes keep the order of the calls, because requests that are not sent yet wait behind a retry. A repeated read may see writes that were
+ * called after it. No request is carried into a {@linkplain ClientBuilder#renewSession renewed session}.
+ */
+public final class RetryPolicy {
+
+    private final Duration deadline;
+    private final long firstPauseMs;
+    private final long pauseMsMax;
+
+    private RetryPolicy(Duration deadline, long firstPauseMs, long pauseMsMax) {
+        this.deadline = deadline;
+        this.firstPauseMs = firstPauseMs;
+        this.pauseMsMax = pauseMsMax;
+    }
+
+    /** Retries for this long after the call, with pauses that grow from 20 ms to 2 s. The deadline does not interrupt a request in flight. */
+    public static RetryPolicy within(Duration deadline) {
+        return new RetryPolicy(ClientBuilder.requirePositive(deadline, "retry deadline"), 20, 2_000);
+    }
+
+    /** With other pauses. The pause doubles with each retry of a request, and jitter shortens it by up to half. */
+    public RetryPolicy backoff(Duration first, Duration longest) {
+        ClientBuilder.requirePositive(first, "first pause");
+        ClientBuilder.requirePositive(longest, "longest pause");
+        if (first.compareTo(longest) > 0) {
+            throw new IllegalArgumentException(
+                    "Invalid backoff: the first pause " + first + " exceeds the longest pause " + longest);
+        }
+        return new RetryPolicy(deadline, Math.max(1, first.toMillis()), Math.max(1, longest.toMillis()));
+    }
+
+    public Duration deadline() {
+        return deadline;
+    }
+
+    /** Returns the pause for a request that has had so many retries already. */
+    public Duration pause(int retries, RandomGenerator random) {
+        long fullMs = Math.min(pauseMsMax, firstPauseMs << Math.min(retries, Integer.SIZE - 1));
+        return Duration.ofMillis(fullMs - random.nextLong(fullMs / 2 + 1));
+    }
+}

@@ -1,0 +1,16 @@
+package io.paddock.client.compound;
+
+/** Joins and splits valid paths. */
+public final class Paths {
+
+    private Paths() {}
+
+    public static String join(String parent, String name) {
+        return parent.equals("/") ? "/" + name : parent + "/" + name;
+    }
+
+    /** The parent of the root is the root. */
+    static String parent(String path) {
+        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+    }
+}

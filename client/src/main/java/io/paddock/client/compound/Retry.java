@@ -1,0 +1,177 @@
+package io.paddock.client.compound;
+
+import io.paddock.client.Client;
+import io.paddock.client.ClientException;
+import io.paddock.client.DidNotHappenException;
+import io.paddock.client.MayHaveHappenedException;
+import io.paddock.client.SessionInfo;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Repeats a step that may safely run twice. {@link #read} and {@link #write} repeat it only after a lost response: if no connection came up in
+ * time, or too many requests are outstanding, nothing has happened and the caller should know. {@link #inSession} and {@link #acrossSessions} are
+ * for steps that must be finished, and repeat them after those failures too.
+ *
+ * <p>Usable by any thread.
+ */
+public final class Retry {
+
+    private static final long PAUSE_MS_MIN = 10;
+    private static final int PAUSE_DOUBLINGS_MAX = 10;
+
+    private Retry() {}
+
+    /** For an operation that changes nothing that matters. */
+    public static <T> CompletableFuture<T> read(Client client, Supplier<CompletableFuture<T>> operation) {
+        return new Repetition<>(client, operation, Retry::isLoss, false).start();
+    }
+
+    /** For an operation whose effect matters. After a lost response, every failure is a {@link MayHaveHappenedException}. */
+    public static <T> CompletableFuture<T> write(Client client, Supplier<CompletableFuture<T>> operation) {
+        return new Repetition<>(client, operation, Retry::isLoss, true).start();
+    }
+
+    /** Repeats the operation while that session lasts, and then fails with {@code SESSION_EXPIRED}. */
+    public static <T> CompletableFuture<T> inSession(
+            Client client, long session, Supplier<CompletableFuture<T>> operation) {
+        Supplier<CompletableFuture<T>> bound = () -> session != 0 && sessionId(client) == session
+                ? operation.get()
+                : CompletableFuture.failedFuture(sessionOver());
+        return new Repetition<>(client, bound, Retry::isPassing, false).start();
+    }
+
+    /** Repeats the operation until the client ends, also in a renewed session. */
+    public static <T> CompletableFuture<T> acrossSessions(Client client, Supplier<CompletableFuture<T>> operation) {
+        Predicate<Throwable> passing =
+                failure -> isPassing(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
+        return new Repetition<>(client, operation, passing, false).start();
+    }
+
+    /** Runs the task on another thread, after a pause that grows with the attempts from 10 ms to 10 s. */
+    public static void later(int attempts, Runnable task) {
+        long pauseMs = PAUSE_MS_MIN << Math.min(attempts, PAUSE_DOUBLINGS_MAX);
+        CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
+                .execute(task);
+    }
+
+    /** Whether the response was lost with the connection. The session may still be alive. */
+    public static boolean isLoss(Throwable failure) {
+        return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.CONNECTION_LOSS);
+    }
+
+    /** Whether the failure is temporary: no connection, or too many requests. */
+    public static boolean isPassing(Throwable failure) {
+        return is(failure, ErrorCode.CONNECTION_LOSS) || is(failure, ErrorCode.THROTTLED_OP);
+    }
+
+    /** Whether an immediate retry would fail again, for example because the request is not permitted or too large. */
+    public static boolean isLasting(Throwable failure) {
+        return !isPassing(failure) && !is(failure, ErrorCode.SESSION_EXPIRED);
+    }
+
+    /**
+     * Returns the exception for a write whose response was lost and whose outcome could not be determined.
+     *
+     * @param lost the failure of the write
+     * @param failure the failure of the attempt to determine the outcome
+     */
+    public static MayHaveHappenedException unsettled(Throwable lost, Throwable failure) {
+        ClientException write = (ClientException) cause(lost);
+        ErrorCode error = cause(failure) instanceof ClientException e && e.error() != null
+                ? e.error()
+                : ErrorCode.CONNECTION_LOSS;
+        return new MayHaveHappenedException(
+                error,
+                write.operation(),
+                write.path(),
+                "the response was lost, and the outcome could not be determined: "
+                        + cause(failure).getMessage());
+    }
+
+    public static boolean is(Throwable failure, ErrorCode error) {
+        return cause(failure) instanceof ClientException e && e.is(error);
+    }
+
+    /** Removes the wrappers that futures add. */
+    public static Throwable cause(Throwable failure) {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+
+    /** Returns 0 between sessions. */
+    public static long sessionId(Client client) {
+        return client.session().map(SessionInfo::id).orElse(0L);
+    }
+
+    private static DidNotHappenException sessionOver() {
+        return new DidNotHappenException(
+                ErrorCode.SESSION_EXPIRED, OpCode.CREATE_SESSION, null, "the session has ended");
+    }
+
+    /** One operation, from its first attempt to its result. Each attempt starts when the previous attempt has ended. */
+    private static final class Repetition<T> {
+
+        private final Supplier<CompletableFuture<T>> operation;
+        private final Predicate<Throwable> passing;
+        private final boolean write;
+        private final ClientFuture<T> result;
+
+        /** The failure of the first attempt that may have been executed; null if there was none. */
+        private Throwable lost;
+
+        private int pauses;
+
+        Repetition(
+                Client client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> passing, boolean write) {
+            this.operation = operation;
+            this.passing = passing;
+            this.write = write;
+            this.result = new ClientFuture<>(client);
+        }
+
+        CompletableFuture<T> start() {
+            attempt();
+            return result;
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+        private void attempt() {
+            if (result.isDone()) {
+                return; // Cancelled meanwhile.
+            }
+            operation.get().whenComplete((value, failure) -> {
+                if (failure == null) {
+                    result.complete(value);
+                } else if (passing.test(failure)) {
+                    repeat(failure);
+                } else {
+                    result.completeExceptionally(write && lost != null ? unsettled(lost, failure) : cause(failure));
+                }
+            });
+        }
+
+        /** Without a connection no pause is needed, because the next attempt waits for a connection. */
+        private void repeat(Throwable failure) {
+            if (lost == null && isLoss(failure)) {
+                lost = failure;
+            }
+            if (is(failure, ErrorCode.CONNECTION_LOSS)) {
+                attempt();
+            } else {
+                later(Math.min(pauses++, 6), this::attempt);
+            }
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.paddock.client.compound;
+
+import io.paddock.client.Client;
+import io.paddock.client.ClientException;
+import io.paddock.client.DidNotHappenException;
+import io.paddock.client.MayHaveHappenedException;
+import io.paddock.client.RefusedException;
+import io.paddock.client.Transaction;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Deletes a subtree while it lists it, children first, in transactions of many deletes. A znode that is already gone counts as deleted. Little is in
+ * flight at a time, because the server may be short of memory and has other clients.
+ *
+ * <p>A pass continues after a refused delete, and ends at a failed read or a lost response. Another pass follows if the cause was temporary.
+ */
+public final class SubtreeDelete {
+
+    private static final int BATCH_SIZE = 1_000;
+    private static final int BATCH_BYTES = 128 << 10;
+    private static final int DELETES_IN_FLIGHT = 100;
+    private static final int BYTES_IN_FLIGHT = 256 << 10;
+
+    /** What a delete adds to a transaction besides its path. */
+    private static final int DELETE_BYTES = 17;
+
+    /** Bounds the attempts against an application that keeps creating znodes. */
+    private static final int PASSES_MAX = 10;
+
+    private record Batch(List<String> paths, CompletableFuture<?> result) {}
+
+    private final Client client;
+    private final String root;
+    private final int batchSize;
+    private final int batchBytes;
+    private final Steps<Void> result;
+
+    /** Znodes whose children are deleted or come earlier in this queue. */
+    private final Deque<SubtreeWalk.Node> listed = new ArrayDeque<>();
+
+    /** The paths of failed transactions. They are deleted one by one, before {@link #listed}. */
+    private final Deque<String> singles = new ArrayDeque<>();
+
+    private long listedPathChars;
+    private SubtreeWalk walk;
+    private int passes;
+    private long deletedInPass;
+    private boolean mayHaveDeleted;
+
+    /** The first failure of this pass, or null. */
+    private ClientException failure;
+
+    private boolean passEnded;
+
+    private SubtreeDelete(Client client, String root, int batchSize, int batchBytes) {
+        this.client = client;
+        this.root = root;
+        this.batchSize = Math.max(1, batchSize);
+        this.batchBytes = batchBytes;
+        this.result = new Steps<>(client);
+    }
+
+    /** See {@link Client#deleteRecursive}. */
+    public static CompletableFuture<Void> start(Client client, String root) {
+        if (root.equals("/") && client.chroot().isEmpty()) {
+            return CompletableFuture.failedFuture(new DidNotHappenException(
+                    ErrorCode.BAD_ARGUMENTS, OpCode.DELETE, root, "the root of the tree cannot be deleted"));
+        }
+        return start(client, root, BATCH_SIZE, BATCH_BYTES);
+    }
+
+    /** With other limits for a transaction. If znodes may be gone when it fails, the first failure is the cause of the exception. */
+    public static CompletableFuture<Void> start(Client client, String root, int batchSize, int batchBytes) {
+        SubtreeDelete delete = new SubtreeDelete(client, root, batchSize, batchBytes);
+        delete.startPass();
+        return delete.result;
+    }
+
+    private void startPass() {
+        passes++;
+        walk = new SubtreeWalk(client, root, false);
+        listed.clear();
+        listedPathChars = 0;
+        singles.clear();
+        deletedInPass = 0;
+        failure = null;
+        passEnded = false;
+        step();
+    }
+
+    /** The reads go first, so that they do not wait for the fsync of the deletes. */
+    private void step() {
+        if (passEnded || (!walk.hasNext() && listed.isEmpty() && singles.isEmpty())) {
+            endPass();
+            return;
+        }
+        boolean complete = !walk.hasNext();
+        CompletableFuture<List<SubtreeWalk.Node>> round =
+                complete || hasFullBatches(2) ? CompletableFuture.completedFuture(List.of()) : walk.next();
+        List<Batch> batches = sendBatches(complete);
+        List<CompletableFuture<?>> all = new ArrayList<>(List.of(round));
+        batches.forEach(batch -> all.add(batch.result));
+        result.after(
+                CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+                        .exceptionally(anyFailure -> null),
+                done -> {
+                    batches.forEach(this::takeBatch);
+                    takeRound(round);
+                    step();
+                });
+    }
+
+    private boolean hasFullBatches(long count) {
+        return listed.size() >= count * batchSize
+                || listedPathChars + (long) DELETE_BYTES * listed.size() >= count * batchBytes;
+    }
+
+    /** Sends only full batches while the listing continues, so that a small subtree is deleted in one transaction. */
+    private List<Batch> sendBatches(boolean complete) {
+        List<Batch> batches = new ArrayList<>();
+        int chrootBytes = utf8Length(client.chroot());
+        int deletes = 0;
+        long bytes = 0;
+        while (bytes < BYTES_IN_FLIGHT && (batches.size() < 2 || deletes < DELETES_IN_FLIGHT)) {
+            List<String> paths = new ArrayList<>();
+            long limit = bytes + batchBytes;
+            if (!singles.isEmpty()) {
+                paths.add(singles.remove());
+                bytes += paths.get(0).length();
+            } else if (complete ? !listed.isEmpty() : hasFullBatches(1)) {
+                while (!listed.isEmpty() && paths.size() < batchSize) {
+                    String path = listed.peek().path();
+                    int size = DELETE_BYTES + chrootBytes + utf8Length(path);
+                    if (!paths.isEmpty() && bytes + size > limit) {
+                        break;
+                    }
+                    listedPathChars -= listed.remove().pathChars();
+                    paths.add(path);
+                    bytes += size;
+                }
+            } else {
+                break;
+            }
+            deletes += paths.size();
+            batches.add(new Batch(paths, send(paths)));
+        }
+        return batches;
+    }
+
+    private static int utf8Length(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private CompletableFuture<?> send(List<String> paths) {
+        if (paths.size() == 1) {
+            return client.delete(paths.get(0), Client.ANY_VERSION);
+        }
+        Transaction transaction = new Transaction();
+        paths.forEach(path -> transaction.delete(path, Client.ANY_VERSION));
+        return client.commit(transaction);
+    }
+
+    private void takeBatch(Batch batch) {
+        ClientException e = failureOf(batch.result);
+        if (e == null) {
+            deletedInPass += batch.paths.size();
+            mayHaveDeleted = true;
+            return;
+        }
+        // One vanished znode fails its whole transaction, and so perhaps the delete of a parent in the next request.
+        boolean changed = e.is(ErrorCode.NO_NODE) || e.is(ErrorCode.NOT_EMPTY);
+        boolean tooLarge = e instanceof DidNotHappenException && e.is(ErrorCode.MARSHALLING_ERROR);
+        if (batch.paths.size() > 1 && (changed || tooLarge)) {
+            singles.addAll(batch.paths);
+        } else if (!e.is(ErrorCode.NO_NODE)) {
+            mayHaveDeleted |= e instanceof MayHaveHappenedException;
+            fail(e, !(e instanceof RefusedException));
+        }
+    }
+
+    private void takeRound(CompletableFuture<List<SubtreeWalk.Node>> round) {
+        ClientException e = failureOf(round);
+        if (e instanceof RefusedException.NoNode) {
+            passEnded = true;
+        } else if (e != null) {
+            fail(e, true);
+        } else {
+            for (SubtreeWalk.Node node : round.join()) {
+                if (node.refusal() != null) {
+                    fail(node.refusal(), true);
+                }
+                listed.add(node);
+                listedPathChars += node.pathChars();
+            }
+        }
+    }
+
+    private static ClientException failureOf(CompletableFuture<?> done) {
+        try {
+            done.join();
+            return null;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof ClientException cause) {
+                return cause;
+            }
+            throw e;
+        }
+    }
+
+    private void fail(ClientException e, boolean endsPass) {
+        failure = failure == null ? e : failure;
+        passEnded |= endsPass;
+    }
+
+    private void endPass() {
+        if (failure == null) {
+            result.complete(null);
+            return;
+        }
+        boolean temporary = failure.is(ErrorCode.CONNECTION_LOSS) || failure.is(ErrorCode.NOT_EMPTY);
+        boolean promising = deletedInPass > 0 || (passes == 1 && (Retry.isLoss(failure) || !passEnded));
+        if (temporary && promising && passes < PASSES_MAX) {
+            startPass();
+        } else if (mayHaveDeleted) {
+            result.completeExceptionally(new MayHaveHappenedException(
+                            failure.error() == null ? ErrorCode.RUNTIME_INCONSISTENCY : failure.error(),
+                            OpCode.DELETE,
+                            root,
+                            "a part of the subtree may be deleted: " + failure.getMessage())
+                    .initCause(failure));
+        } else {
+            result.completeExceptionally(failure);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.paddock.client.compound;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.NodeData;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Stat;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Writes that start again when another client came between their steps. They never repeat a write whose response was lost. */
+public final class Updates {
+
+    private Updates() {}
+
+    /** See {@link Client#createOrSet}. */
+    public static CompletableFuture<Stat> createOrSet(Client client, NewNode node) {
+        if (node.mode().isSequential()) {
+            throw new IllegalArgumentException("createOrSet needs a fixed path, but " + node.path() + " is sequential");
+        }
+        Steps<Stat> result = new Steps<>(client);
+        createOrSet(client, node, result);
+        return result;
+    }
+
+    /** The setData comes first: the znode usually exists, and then the client needs no permission on the parent. */
+    private static void createOrSet(Client client, NewNode node, Steps<Stat> result) {
+        Runnable create = () -> result.after(
+                Creates.create(client, node),
+                created -> result.complete(created.stat()),
+                on(ErrorCode.NODE_EXISTS, () -> createOrSet(client, node, result), result));
+        result.after(
+                client.setData(node.path(), node.data(), Client.ANY_VERSION),
+                result::complete,
+                on(ErrorCode.NO_NODE, create, result));
+    }
+
+    /** See {@link Client#update}. */
+    public static CompletableFuture<NodeData> update(Client client, String path, Function<NodeData, byte[]> change) {
+        Steps<NodeData> result = new Steps<>(client);
+        update(client, path, change, result);
+        return result;
+    }
+
+    private static void update(Client client, String path, Function<NodeData, byte[]> change, Steps<NodeData> result) {
+        result.after(Retry.read(client, () -> client.getData(path)), before -> {
+            byte[] data = change.apply(before);
+            result.after(
+                    client.setData(path, data, before.version()),
+                    stat -> result.complete(new NodeData(data, stat)),
+                    on(ErrorCode.BAD_VERSION, () -> update(client, path, change, result), result));
+        });
+    }
+
+    private static Consumer<Throwable> on(ErrorCode expected, Runnable next, Steps<?> result) {
+        return failure -> {
+            if (Retry.is(failure, expected)) {
+                next.run();
+            } else {
+                result.completeExceptionally(failure);
+            }
+        };
+    }
+}

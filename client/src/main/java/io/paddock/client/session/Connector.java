@@ -1,0 +1,140 @@
+package io.paddock.client.session;
+
+import io.paddock.client.ClientOptions;
+import io.paddock.client.ConnectString;
+import io.paddock.client.ConnectString.Server;
+import java.util.SplittableRandom;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides which server a session connects to, and when. There is at most one {@link Link} at a time; between links a timer waits for the next
+ * attempt.
+ *
+ * <p>Owned by the I/O thread.
+ */
+final class Connector {
+
+    private static final long PAUSE_MS_MAX = 5_000;
+
+    /** The number of attempts that must fit into the session timeout. */
+    private static final int ATTEMPTS_MIN = 3;
+
+    private static final long ATTEMPT_MS_MIN = 5;
+
+    private final Session session;
+    private final ClientOptions options;
+    private final SessionIdentity identity;
+    private final Servers servers;
+
+    /** Null between attempts. */
+    private Link link;
+
+    private long connectedMs;
+
+    /** True from when a connection was left for another server until the attempt there has ended. */
+    private boolean moving;
+
+    private String lastFailure = "no attempt to connect has ended yet";
+    private ScheduledFuture<?> nextAttempt;
+
+    /** Null unless the client is connected to a read-only server. */
+    private WriterSearch writerSearch;
+
+    Connector(Session session, ClientOptions options, SessionIdentity identity) {
+        this.session = session;
+        this.options = options;
+        this.identity = identity;
+        this.servers = new Servers(options.connectString().servers(), new SplittableRandom(), PAUSE_MS_MAX);
+    }
+
+    /** Returns null between attempts. */
+    Link link() {
+        return link;
+    }
+
+    boolean isOpen() {
+        return link != null && link.isOpen();
+    }
+
+    String lastFailure() {
+        return lastFailure;
+    }
+
+    /** Keeps a connection that was about to be left. Returns false if the client has no connection and expects none at once. */
+    boolean tryStay() {
+        return moving || (link != null && link.stay());
+    }
+
+    void attempt() {
+        // The only server may have just started and may ignore early connections. The session must outlive that.
+        int attempts = Math.max(servers.count(), identity.isResumable() ? ATTEMPTS_MIN : 1);
+        long limitMs = Math.max(identity.timeoutMs() / attempts, ATTEMPT_MS_MIN);
+        link = new Link(session, servers.next(), Session.nowMs() + limitMs);
+        link.start();
+    }
+
+    /** @param wasOpen whether the last attempt had led to a connection */
+    void attemptLater(boolean wasOpen) {
+        long pauseMs = wasOpen ? servers.pauseAfterMs(Session.nowMs() - connectedMs) : servers.pauseMs();
+        nextAttempt = session.loop().executor().schedule(this::attempt, pauseMs, TimeUnit.MILLISECONDS);
+    }
+
+    void onConnected(boolean readOnly) {
+        moving = false;
+        servers.onConnected();
+        connectedMs = Session.nowMs();
+        if (readOnly) {
+            searchWriter();
+        }
+    }
+
+    /** Returns false if the link has been replaced already. */
+    boolean onClosed(Link from, String why) {
+        if (!from.equals(link)) {
+            return false;
+        }
+        stop();
+        moving = from.isLeft();
+        lastFailure = from.server() + ": " + why;
+        return true;
+    }
+
+    /** Stops connecting, and forgets the link without closing it. */
+    void stop() {
+        link = null;
+        if (nextAttempt != null) {
+            nextAttempt.cancel(false);
+        }
+        if (writerSearch != null) {
+            writerSearch.stop();
+            writerSearch = null;
+        }
+    }
+
+    /** Replaces the servers, and moves if the connected server is not among them. */
+    void updateServers(ConnectString update) {
+        servers.replace(update.servers());
+        if (link != null && !servers.contains(link.server())) {
+            link.leave("the server is no longer in the list");
+        }
+    }
+
+    /** Prefers these servers from now on, but keeps a working connection. */
+    void followMembers(ConnectString members) {
+        servers.follow(members.servers());
+    }
+
+    private void searchWriter() {
+        writerSearch = WriterSearch.start(session.loop(), options, servers, this::moveTo);
+    }
+
+    private void moveTo(Server server) {
+        if (servers.contains(server)) {
+            servers.prefer(server);
+            link.leave("another server takes writes");
+        } else {
+            searchWriter(); // The server was taken off the list meanwhile.
+        }
+    }
+}

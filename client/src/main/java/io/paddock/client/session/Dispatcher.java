@@ -1,0 +1,207 @@
+package io.paddock.client.session;
+
+import io.paddock.client.ClientBuilder.Credential;
+import io.paddock.client.ClientOptions;
+import io.paddock.client.RetryPolicy;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AddWatch;
+import io.paddock.common.protocol.Auth;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.wire.WireInput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the requests of a session in the order of the calls, holds them while there is no connection, and applies the {@link RetryPolicy}.
+ *
+ * <p>A write is sent again only if the server did not execute it and no later request has been sent. So the executed writes are in the order of
+ * the calls, with gaps where the caller got an exception.
+ *
+ * <p>Owned by the I/O thread.
+ */
+final class Dispatcher {
+
+    private final ScheduledExecutorService timer;
+    private final CallbackQueue callbacks;
+    private final SessionWatches watches;
+    private final List<Credential> credentials;
+    private final WaitingCalls waiting = new WaitingCalls();
+    private final long waitMs;
+
+    /** Null for none. */
+    private final RetryPolicy policy;
+
+    /** Null while the session has no connection. */
+    private Link link;
+
+    /** Null unless a retry is backing off. Nothing is sent meanwhile. */
+    private ScheduledFuture<?> backoff;
+
+    private long lastAccepted;
+    private long lastSent;
+
+    Dispatcher(ClientOptions options, ScheduledExecutorService timer, CallbackQueue callbacks, SessionWatches watches) {
+        this.timer = timer;
+        this.callbacks = callbacks;
+        this.watches = watches;
+        this.credentials = new ArrayList<>(options.credentials());
+        this.policy = options.retryPolicy();
+        this.waitMs = (policy == null ? options.connectionWait() : policy.deadline()).toMillis();
+    }
+
+    /** Sends the call, or queues it. The caller flushes with {@link #pump}. */
+    void accept(Call<?> call, long nowMs) {
+        call.order = ++lastAccepted;
+        call.waitUntilMs = nowMs + waitMs;
+        if (waiting.isEmpty() && isSendable()) {
+            send(call);
+        } else {
+            waiting.add(call);
+        }
+    }
+
+    /** Sends the waiting calls, as far as the connection takes them. */
+    void pump() {
+        while (!waiting.isEmpty() && isSendable()) {
+            send(waiting.remove());
+        }
+        if (link != null && link.isOpen()) {
+            link.flush();
+        }
+        callbacks.publish();
+    }
+
+    private boolean isSendable() {
+        return link != null && link.isSendable() && backoff == null;
+    }
+
+    private void send(Call<?> call) {
+        if (call.isNeedless()) {
+            call.settleLocally(null);
+            return;
+        }
+        if (call.request() instanceof AddWatch add) {
+            watches.onAddSent(add);
+        } else if (call.request() instanceof Auth auth) {
+            credentials.add(new Credential(auth.scheme(), auth.auth()));
+        } else if (call.request() instanceof GetChildrenPage page) {
+            if (link.paging() == Link.Paging.UNKNOWN) {
+                waiting.putBack(call);
+                probePaging(link);
+                return;
+            } else if (link.paging() == Link.Paging.ABSENT && !PageRead.isFirst(page)) {
+                call.settleUnsent(
+                        ErrorCode.CONNECTION_LOSS,
+                        "the client has reconnected to " + link.server()
+                                + ", which offers no paging; start the listing again");
+                return;
+            }
+        }
+        lastSent = Math.max(lastSent, call.order);
+        link.send(call);
+    }
+
+    private void probePaging(Link to) {
+        GetData probe = new GetData(GetChildrenPage.PROBE, false);
+        to.paging(Link.Paging.PROBING);
+        to.send(new Call<>(callbacks, OpCode.GET_DATA, null, probe, ReplyReader.nothing(), () -> {})
+                .watching((code, table) -> {
+                    to.paging(code == 0 ? Link.Paging.OFFERED : Link.Paging.ABSENT);
+                    if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
+                        pump();
+                    } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
+                        waiting.remove().settle(code, 0, null, table);
+                    }
+                }));
+    }
+
+    /** Restores the credentials, the watches and a lost sync on a new connection. The caller continues with {@link #pump}. */
+    void onConnected(Link to, long lastZxid) {
+        link = to;
+        for (Credential credential : credentials) {
+            to.sendAuth(new Auth(0, credential.scheme(), credential.auth()));
+        }
+        watches.resets(lastZxid).forEach(to::sendWatches);
+        ClientRequest lostSync = waiting.takeLostSync();
+        if (lostSync != null) {
+            to.send(new Call<>(callbacks, OpCode.SYNC, null, lostSync, ReplyReader.nothing(), () -> {}));
+        }
+    }
+
+    void onResponse(Call<?> call, int code, long zxid, WireInput body) {
+        if (call.request() instanceof AddWatch add) {
+            watches.onAddAnswered(add);
+        }
+        boolean repeatable = code == ErrorCode.THROTTLED_OP.code()
+                && (call.op().kind() == OpCode.Kind.READ || call.order == lastSent);
+        if (!repeatable || !tryRetry(call)) {
+            call.settle(code, zxid, body, watches.table());
+        }
+    }
+
+    /** Fails or retries the calls that got no response. */
+    void onDisconnected(Link from, ErrorCode error, String why) {
+        link = null;
+        watches.onConnectionLost();
+        for (Call<?> call : from.takePending()) {
+            waiting.noteLost(call);
+            call.wasLost = true;
+            boolean isRead = call.op().kind() == OpCode.Kind.READ || call.op() == OpCode.SYNC;
+            if (error != ErrorCode.CONNECTION_LOSS || !isRead || !tryRetry(call)) {
+                call.settleUnknown(error, why);
+            }
+        }
+    }
+
+    private boolean tryRetry(Call<?> call) {
+        long leftMs = call.waitUntilMs - Session.nowMs();
+        if (policy == null || call.order == 0 || leftMs <= 0) {
+            return false;
+        }
+        waiting.putBack(call);
+        if (backoff == null) {
+            long pauseMs =
+                    policy.pause(call.retries, ThreadLocalRandom.current()).toMillis();
+            backoff = timer.schedule(this::endBackoff, Math.min(pauseMs, leftMs), TimeUnit.MILLISECONDS);
+        }
+        call.retries++;
+        return true;
+    }
+
+    /** Sends the waiting calls now, even if a retry is backing off. */
+    void endBackoff() {
+        cancelBackoff();
+        pump();
+    }
+
+    private void cancelBackoff() {
+        if (backoff != null) {
+            backoff.cancel(false);
+            backoff = null;
+        }
+    }
+
+    /** @param lastFailure why there is no connection */
+    void failOverdue(long nowMs, String lastFailure) {
+        while (waiting.hasOverdue(nowMs)) {
+            waiting.failOldest(
+                    ErrorCode.CONNECTION_LOSS,
+                    "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure);
+        }
+    }
+
+    /** The session has ended. No call is carried into the next session, where its caller may no longer hold a lock. */
+    void failAll(ErrorCode error, String why) {
+        cancelBackoff();
+        while (!waiting.isEmpty()) {
+            waiting.failOldest(error, why);
+        }
+    }
+}
