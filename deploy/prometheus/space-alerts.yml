@@ -1,4 +1,4 @@
-# Prometheus alerts on tree, heap and disk space. docs/operations/monitoring.md explains them, and lists the other conditions to alert on.
+# Prometheus alerts on tree, heap and disk space. alerts.yml has the other alerts.
 # The runbook paths are relative to the installation directory.
 groups:
   - name: paddock-space
@@ -27,7 +27,7 @@ groups:
           severity: warning
         annotations:
           summary: No leader enforces the tree limit of {{ $labels.instance }}.
-          runbook: docs/operations/space.md
+          runbook: docs/runbooks/heap-full.md#the-tree-limit-is-not-enforced
 
       - alert: PaddockClientAtSpaceLimit
         expr: increase(space_refusals{key!~"tree|disk"}[5m]) > 0
@@ -35,7 +35,7 @@ groups:
           severity: warning
         annotations:
           summary: The leader {{ $labels.instance }} refuses requests at the limit {{ $labels.key }}.
-          runbook: docs/operations/troubleshooting.md
+          runbook: docs/runbooks/client-problems.md#a-client-reaches-a-space-limit
 
       - alert: PaddockClientStateNearLimit
         expr: client_state_bytes / client_state_limit_bytes > 0.8
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: Watches and connections on {{ $labels.instance }} use {{ $value | humanizePercentage }} of their limit.
-          runbook: docs/operations/limits.md
+          runbook: docs/runbooks/heap-full.md#watches-or-connections-are-refused
 
       - alert: PaddockHeapNearLimit
         expr: heap_after_gc_bytes / heap_limit_bytes > 0.9

@@ -1,0 +1,253 @@
+# Unit tests of the alert rules, for promtool test rules. Samples are one minute apart.
+rule_files:
+  - ../../deploy/prometheus/alerts.yml
+  - ../../deploy/prometheus/space-alerts.yml
+evaluation_interval: 1m
+group_eval_order: [paddock, paddock-space]
+
+tests:
+  - name: each alert fires beyond its threshold, and is silent just before it
+    interval: 1m
+    input_series:
+      # The server bad is beyond every threshold, and ok is just within. The server bad2 takes the other branch of a rule.
+      - {series: 'up{job="p", instance="bad"}', values: 1+0x70}
+      - {series: 'up{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'up{job="p", instance="bad2"}', values: 1+0x70}
+      - {series: 'tree_limit_bytes{job="p", instance="bad"}', values: 100+0x70}
+      - {series: 'tree_limit_bytes{job="p", instance="ok"}', values: 100+0x70}
+      - {series: 'tree_limit_bytes{job="p", instance="bad2"}', values: 100+0x70}
+      - {series: 'leader_uptime{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'quorum_size{job="p", instance="bad"}', values: 3+0x70}
+      - {series: 'quorum_size{job="p", instance="ok"}', values: 3+0x70}
+      - {series: 'synced_followers{job="p", instance="bad"}', values: 1+0x70}
+      - {series: 'synced_followers{job="p", instance="ok"}', values: 2+0x70}
+      - {series: 'server_ready{job="p", instance="bad"}', values: 0+0x70}
+      - {series: 'server_ready{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'looking_count{job="p", instance="bad"}', values: 0+0.4x70}
+      - {series: 'looking_count{job="p", instance="ok"}', values: 0+0.3x70}
+      - {series: 'digest_mismatches_count{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'digest_mismatches_count{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'updatelatency_count{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'updatelatency_count{job="p", instance="ok"}', values: 0+1x70}
+      - {series: 'updatelatency_sum{job="p", instance="bad"}', values: 0+101x70}
+      - {series: 'updatelatency_sum{job="p", instance="ok"}', values: 0+99x70}
+      - {series: 'readlatency_count{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'readlatency_count{job="p", instance="ok"}', values: 0+1x70}
+      - {series: 'readlatency_sum{job="p", instance="bad"}', values: 0+51x70}
+      - {series: 'readlatency_sum{job="p", instance="ok"}', values: 0+49x70}
+      - {series: 'fsynctime_count{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'fsynctime_count{job="p", instance="ok"}', values: 0+1x70}
+      - {series: 'fsynctime_sum{job="p", instance="bad"}', values: 0+21x70}
+      - {series: 'fsynctime_sum{job="p", instance="ok"}', values: 0+19x70}
+      - {series: 'learner_lag{job="p", instance="bad", key="2"}', values: 10001+0x70}
+      - {series: 'learner_lag{job="p", instance="ok", key="2"}', values: 10000+0x70}
+      - {series: 'lag{job="p", instance="ok"}', values: 10000+0x70}
+      - {series: 'lag{job="p", instance="bad2"}', values: 10001+0x70}
+      - {series: 'outstanding_requests{job="p", instance="bad"}', values: 501+0x70}
+      - {series: 'outstanding_requests{job="p", instance="ok"}', values: 500+0x70}
+      - {series: 'leader_held_requests{job="p", instance="ok"}', values: 0+0x70}
+      - {series: 'leader_held_requests{job="p", instance="bad2"}', values: 1+0x70}
+      - {series: 'replica_busy_share{job="p", instance="bad"}', values: 0.81+0x70}
+      - {series: 'replica_busy_share{job="p", instance="ok"}', values: 0.8+0x70}
+      - {series: 'client_io_busy_share{job="p", instance="ok"}', values: 0.8+0x70}
+      - {series: 'client_io_busy_share{job="p", instance="bad2"}', values: 0.81+0x70}
+      - {series: 'global_sessions{job="p", instance="bad"}', values: 5+0x70}
+      - {series: 'global_sessions{job="p", instance="ok"}', values: 1000+0x70}
+      - {series: 'global_sessions{job="p", instance="bad2"}', values: 5+0x70}
+      - {series: 'stale_sessions_expired{job="p", instance="bad"}', values: 0+2x70}
+      - {series: 'stale_sessions_expired{job="p", instance="ok"}', values: 0+9x70}
+      - {series: 'stale_sessions_expired{job="p", instance="bad2"}', values: 0+0.9x70}
+      - {series: 'connection_rejected{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'connection_rejected{job="p", instance="ok"}', values: 0+0x57 9+0x12}
+      - {series: 'max_file_descriptor_count{job="p", instance="bad"}', values: 100+0x70}
+      - {series: 'max_file_descriptor_count{job="p", instance="ok"}', values: 100+0x70}
+      - {series: 'open_file_descriptor_count{job="p", instance="bad"}', values: 81+0x70}
+      - {series: 'open_file_descriptor_count{job="p", instance="ok"}', values: 80+0x70}
+      - {series: 'client_state_watches_refused{job="p", instance="bad"}', values: 0+1x70}
+      - {series: 'client_state_watches_refused{job="p", instance="ok"}', values: 7+0x70}
+      - {series: 'auth_failed_count{job="p", instance="bad"}', values: 0+31x70}
+      - {series: 'auth_failed_count{job="p", instance="ok"}', values: 0+29x70}
+      - {series: 'unsuccessful_handshake{job="p", instance="bad"}', values: 0+31x70}
+      - {series: 'unsuccessful_handshake{job="p", instance="ok"}', values: 0+29x70}
+      - {series: 'tls_certificate_days{job="p", instance="bad"}', values: 29+0x70}
+      - {series: 'tls_certificate_days{job="p", instance="ok"}', values: 30+0x70}
+      - {series: 'tls_certificate_days{job="p", instance="bad2"}', values: 6+0x70}
+      - {series: 'tree_bytes{job="p", instance="bad"}', values: 81+0x70}
+      - {series: 'tree_bytes{job="p", instance="ok"}', values: 80+0x70}
+      - {series: 'tree_limit_enforced{job="p", instance="bad"}', values: 0+0x70}
+      - {series: 'tree_limit_enforced{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'space_refusals{job="p", instance="bad", key="tree"}', values: 0+1x70}
+      - {series: 'space_refusals{job="p", instance="ok", key="tree"}', values: 1+0x70}
+      - {series: 'space_refusals{job="p", instance="bad", key="disk"}', values: 0+1x70}
+      - {series: 'space_refusals{job="p", instance="ok", key="disk"}', values: 1+0x70}
+      - {series: 'space_refusals{job="p", instance="bad", key="sessions"}', values: 0+1x70}
+      - {series: 'space_refusals{job="p", instance="ok", key="sessions"}', values: 1+0x70}
+      - {series: 'space_allows_only_deletes{job="p", instance="ok"}', values: 0+0x70}
+      - {series: 'space_allows_only_deletes{job="p", instance="bad2"}', values: 1+0x70}
+      - {series: 'client_state_limit_bytes{job="p", instance="bad"}', values: 100+0x70}
+      - {series: 'client_state_limit_bytes{job="p", instance="ok"}', values: 100+0x70}
+      - {series: 'client_state_limit_bytes{job="p", instance="bad2"}', values: -1+0x70}
+      - {series: 'client_state_bytes{job="p", instance="bad"}', values: 81+0x70}
+      - {series: 'client_state_bytes{job="p", instance="ok"}', values: 80+0x70}
+      - {series: 'client_state_bytes{job="p", instance="bad2"}', values: 500+0x70}
+      - {series: 'heap_limit_bytes{job="p", instance="bad"}', values: 100+0x70}
+      - {series: 'heap_limit_bytes{job="p", instance="ok"}', values: 100+0x70}
+      - {series: 'heap_after_gc_bytes{job="p", instance="bad"}', values: 91+0x70}
+      - {series: 'heap_after_gc_bytes{job="p", instance="ok"}', values: 90+0x70}
+      - {series: 'disk_low{job="p", instance="bad", key="log"}', values: 1+0x70}
+      - {series: 'disk_low{job="p", instance="ok", key="log"}', values: 0+0x70}
+      # Servers that are not ready on purpose.
+      - {series: 'up{job="p", instance="drained"}', values: 1+0x70}
+      - {series: 'tree_limit_bytes{job="p", instance="drained"}', values: 100+0x70}
+      - {series: 'server_ready{job="p", instance="drained"}', values: 0+0x70}
+      - {series: 'server_drained{job="p", instance="drained"}', values: 1+0x70}
+      - {series: 'up{job="p", instance="leader"}', values: 1+0x70}
+      - {series: 'tree_limit_bytes{job="p", instance="leader"}', values: 100+0x70}
+      - {series: 'server_ready{job="p", instance="leader"}', values: 0+0x70}
+      - {series: 'leader_uptime{job="p", instance="leader"}', values: 1+0x70}
+      # Another program with some of the same metric names, and one that is down.
+      - {series: 'up{job="other", instance="x"}', values: 1+0x70}
+      - {series: 'lag{job="other", instance="x"}', values: 99999+0x70}
+      - {series: 'outstanding_requests{job="other", instance="x"}', values: 999+0x70}
+      - {series: 'server_ready{job="other", instance="x"}', values: 0+0x70}
+      - {series: 'looking_count{job="other", instance="x"}', values: 0+9x70}
+      - {series: 'up{job="other", instance="y"}', values: 0+0x70}
+    promql_expr_test:
+      # Only the alerts without a waiting time fire at once.
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockTreeFull", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockClientAtSpaceLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockDiskFull", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockDiskFull", instance="bad2"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - {labels: '{alertname="PaddockVoterMissing", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockServerNotReady", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockRepeatedElections", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSlowWrites", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSlowReads", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSlowFsync", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockServerLagging", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockBackpressure", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockThreadBusy", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockSessionsExpiring", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockConnectionsRejected", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockFileDescriptorsNearLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockAuthenticationFailures", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockCertificateExpiresSoon", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockTreeNearLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockTreeFull", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockTreeLimitNotEnforced", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockClientAtSpaceLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockClientStateNearLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockHeapNearLimit", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockDiskLow", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockDiskFull", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockServerLagging", instance="bad2"}', value: 1}
+          - {labels: '{alertname="PaddockBackpressure", instance="bad2"}', value: 1}
+          - {labels: '{alertname="PaddockThreadBusy", instance="bad2"}', value: 1}
+          - {labels: '{alertname="PaddockCertificateExpiring", instance="bad2"}', value: 1}
+          - {labels: '{alertname="PaddockDiskFull", instance="bad2"}', value: 1}
+
+  - name: the quorum alert judges each ensemble separately
+    interval: 1m
+    input_series:
+      # One of three stops, and the leader stays.
+      - {series: 'up{job="p", ensemble="one", instance="a1"}', values: 1+0x130}
+      - {series: 'leader_uptime{job="p", ensemble="one", instance="a1"}', values: 1+0x130}
+      - {series: 'up{job="p", ensemble="one", instance="a2"}', values: 1+0x130}
+      - {series: 'lag{job="p", ensemble="one", instance="a2"}', values: 1+0x130}
+      - {series: 'up{job="p", ensemble="one", instance="a3"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", ensemble="one", instance="a3"}', values: 1+0x4 stale}
+      # Two of three stop. The third runs without a role.
+      - {series: 'up{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'leader_uptime{job="p", ensemble="two", instance="b1"}', values: 1+0x4 stale}
+      - {series: 'znode_count{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'quorum_size{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'up{job="p", ensemble="two", instance="b2"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", ensemble="two", instance="b2"}', values: 1+0x4 stale}
+      - {series: 'up{job="p", ensemble="two", instance="b3"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", ensemble="two", instance="b3"}', values: 1+0x4 stale}
+      # All three stop. The targets have no ensemble label.
+      - {series: 'up{job="three", instance="c1"}', values: 1+0x4 0+0x125}
+      - {series: 'tree_limit_bytes{job="three", instance="c1"}', values: 1+0x4 stale}
+      - {series: 'leader_uptime{job="three", instance="c1"}', values: 1+0x4 stale}
+      - {series: 'up{job="three", instance="c2"}', values: 1+0x4 0+0x125}
+      - {series: 'tree_limit_bytes{job="three", instance="c2"}', values: 1+0x4 stale}
+      - {series: 'lag{job="three", instance="c2"}', values: 1+0x4 stale}
+      - {series: 'up{job="three", instance="c3"}', values: 1+0x4 0+0x125}
+      - {series: 'tree_limit_bytes{job="three", instance="c3"}', values: 1+0x4 stale}
+      - {series: 'lag{job="three", instance="c3"}', values: 1+0x4 stale}
+      # No server has ever answered.
+      - {series: 'up{job="p", ensemble="never", instance="d1"}', values: 0+0x130}
+      # The pods are deleted, so their targets disappear.
+      - {series: 'up{job="k", namespace="deleted", instance="pod-0"}', values: 1+0x4 stale}
+      - {series: 'tree_limit_bytes{job="k", namespace="deleted", instance="pod-0"}', values: 1+0x4 stale}
+      - {series: 'leader_uptime{job="k", namespace="deleted", instance="pod-0"}', values: 1+0x4 stale}
+      # The same names in another namespace, with one short election.
+      - {series: 'up{job="k", namespace="running", instance="pod-0"}', values: 1+0x130}
+      - {series: 'tree_limit_bytes{job="k", namespace="running", instance="pod-0"}', values: 1+0x130}
+      - {series: 'leader_uptime{job="k", namespace="running", instance="pod-0"}', values: 1+0x4 stale 1+0x124}
+      # Only the leader cannot be scraped.
+      - {series: 'up{job="p", ensemble="hidden", instance="e1"}', values: 1+0x4 0+0x125}
+      - {series: 'leader_uptime{job="p", ensemble="hidden", instance="e1"}', values: 1+0x4 stale}
+      - {series: 'up{job="p", ensemble="hidden", instance="e2"}', values: 1+0x130}
+      - {series: 'lag{job="p", ensemble="hidden", instance="e2"}', values: 1+0x130}
+      # A standalone server.
+      - {series: 'up{job="standalone", instance="f1"}', values: 1+0x130}
+      - {series: 'tree_limit_bytes{job="standalone", instance="f1"}', values: 1+0x130}
+      - {series: 'znode_count{job="standalone", instance="f1"}', values: 1+0x130}
+    promql_expr_test:
+      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{job="p", ensemble="never"}', value: 1}
+      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{job="p", ensemble="never"}', value: 1}
+          - {labels: '{job="p", ensemble="two"}', value: 1}
+          - {labels: '{job="three"}', value: 1}
+          - {labels: '{job="k", namespace="deleted"}', value: 1}
+      # An ensemble without targets is forgotten after an hour. The others are not.
+      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+        eval_time: 125m
+        exp_samples:
+          - {labels: '{job="p", ensemble="never"}', value: 1}
+          - {labels: '{job="p", ensemble="two"}', value: 1}
+          - {labels: '{job="three"}', value: 1}
+      - expr: count by (instance) (ALERTS{alertstate="firing", alertname="PaddockServerDown"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{instance="d1"}', value: 1}
+      - expr: count by (instance) (ALERTS{alertstate="firing", alertname="PaddockServerDown"})
+        eval_time: 125m
+        exp_samples:
+          - {labels: '{instance="a3"}', value: 1}
+          - {labels: '{instance="b2"}', value: 1}
+          - {labels: '{instance="b3"}', value: 1}
+          - {labels: '{instance="c1"}', value: 1}
+          - {labels: '{instance="c2"}', value: 1}
+          - {labels: '{instance="c3"}', value: 1}
+          - {labels: '{instance="d1"}', value: 1}
+          - {labels: '{instance="e1"}', value: 1}
+
+  - name: the quorum alert names the ensemble
+    interval: 1m
+    input_series:
+      - {series: 'up{job="p", namespace="shop", ensemble="main", instance="a"}', values: 0+0x5}
+    alert_rule_test:
+      - alertname: PaddockNoQuorum
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: p, namespace: shop, ensemble: main, severity: critical}
+            exp_annotations:
+              summary: The ensemble main in shop has no quorum, or none of its servers can be scraped.
+              runbook: docs/runbooks/no-quorum.md
