@@ -13,12 +13,15 @@ import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.recipes.Barrier;
+import io.paddock.client.recipes.Codec;
 import io.paddock.client.recipes.ConfigNode;
 import io.paddock.client.recipes.Counter;
 import io.paddock.client.recipes.DoubleBarrier;
 import io.paddock.client.recipes.GroupMembership;
 import io.paddock.client.recipes.LeaderElection;
 import io.paddock.client.recipes.Lock;
+import io.paddock.client.recipes.NodeCache;
+import io.paddock.client.recipes.PersistentNode;
 import io.paddock.client.recipes.Queue;
 import io.paddock.client.recipes.ReadWriteLock;
 import io.paddock.client.recipes.SequentialName;
@@ -74,6 +77,21 @@ class DefaultAclTest {
                 recipe("unique id", client -> new SequentialName(client, PATH, "n-").nextId()),
                 recipe("barrier", client -> new Barrier(client, PATH).raise()),
                 recipe("double barrier", client -> new DoubleBarrier(client, PATH, "a", 1).enter()),
+                recipe(
+                        "Curator's double barrier",
+                        client -> new DoubleBarrier(client, PATH, "a", 1)
+                                .curatorLayout()
+                                .enter()),
+                recipe(
+                        "Curator's counter",
+                        client -> new Counter(client, PATH).curatorLongLayout().add(1)),
+                recipe(
+                        "node cache",
+                        client -> NodeCache.follow(client, PATH, Codec.bytes()).update(old -> DATA)),
+                recipe(
+                        "persistent node",
+                        client -> PersistentNode.keep(client, NewNode.ephemeral(PATH))
+                                .created()),
                 recipe("counter", client -> new Counter(client, PATH).add(1)),
                 recipe(
                         "queue",

@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A piece of configuration in one znode: read at once, followed, and changed without losing a change of somebody else.
  *
+ * <p>{@link NodeCache} adds a {@link Codec} to this class.
+ *
  * <p>Usable by any thread; listeners run on the client's callback executor. Values only go forward: each is newer than the
  * one before, though values that follow each other quickly may be skipped.
  */
@@ -57,9 +59,13 @@ public final class ConfigNode implements AutoCloseable {
     /** Begins to follow the znode, which need not exist. */
     public static ConfigNode follow(Client client, String path) {
         ConfigNode node = new ConfigNode(client, path);
-        Retry.acrossSessions(client, () -> client.addWatch(path, AddWatchMode.PERSISTENT, node::onEvent))
-                .whenComplete(node::onWatch);
+        node.start();
         return node;
+    }
+
+    void start() {
+        Retry.acrossSessions(client, () -> client.addWatch(path, AddWatchMode.PERSISTENT, this::onEvent))
+                .whenComplete(this::onWatch);
     }
 
     /** Completes when the value is known for the first time; fails if the client ends before, cancelled by {@link #close}. */

@@ -4,136 +4,217 @@ import io.paddock.client.Client;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
+import io.paddock.client.Part;
+import io.paddock.client.ReadBatch;
+import io.paddock.client.ReadBatchResult;
+import io.paddock.client.RefusedException;
+import io.paddock.client.Transaction;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A number that many processes change, each change counted once. It stands as text in one znode: the number, then the marks
- * of the last changes, by which a process whose answer was lost finds out whether its change was made.
+ * A number that many processes change, with each change counted once. Every change stores a random marker. After a lost response, the
+ * process looks for its marker to learn whether the change was made.
  *
- * <p>Usable by any thread.
+ * <p>By default the znode holds text: the number, then the markers of the last changes. In Curator's layouts the znode holds only the
+ * binary number, because Curator's {@code compareAndSet} compares all bytes. The same transaction then writes the markers to a child.
+ *
+ * <p>Thread-safe.
  */
 public final class Counter {
 
-    /** So many changes of others may come between a lost answer and the look for it. */
-    private static final int MARKS_MAX = 32;
+    private static final int MARKERS_MAX = 32;
+    private static final String MARKERS_CHILD = "markers";
+    private static final int MISSING = -1;
 
     private final Client client;
     private final String path;
+    private final Layout layout;
 
-    /** The number is 0 while the znode is not there; it is made with the first change. */
-    public Counter(Client client, String path) {
-        this.client = client;
-        this.path = path;
-    }
-
-    private record State(long value, List<String> marks, int version) {
-
-        static final State NONE = new State(0, List.of(), -1);
-
-        static State parse(NodeData data) {
-            String[] words = data.text().strip().split("\\s+");
-            try {
-                return new State(
-                        words[0].isEmpty() ? 0 : Long.parseLong(words[0]),
-                        List.of(words).subList(1, words.length),
-                        data.version());
-            } catch (NumberFormatException e) {
-                throw new IllegalStateException("The counter's znode does not contain a number: \"" + words[0] + "\"");
-            }
-        }
-
-        byte[] next(long newValue, String mark) {
-            List<String> words = new ArrayList<>();
-            words.add(Long.toString(newValue));
-            words.add(mark);
-            words.addAll(marks.subList(0, Math.min(marks.size(), MARKS_MAX - 1)));
-            return String.join(" ", words).getBytes(StandardCharsets.UTF_8);
-        }
-    }
-
-    /** The number as the connected server knows it. */
-    public CompletableFuture<Long> get() {
-        return read().thenApply(State::value);
+    private enum Layout {
+        TEXT,
+        CURATOR_LONG,
+        CURATOR_INT
     }
 
     /**
-     * Adds to the number; gives the new one. Fails with {@link MayHaveHappenedException} only if the answer was lost and it
-     * could not be found out what became of it: because others made more than 32 changes before this process was connected
-     * again, or because it was not connected again in time. Every other failure says that nothing was added.
+     * The counter at one moment.
+     *
+     * @param markers newest first
+     * @param version of the counter's znode, or {@link #MISSING}
+     * @param markersVersion of the znode that holds the markers, or {@link #MISSING}
+     */
+    private record State(long value, List<String> markers, int version, int markersVersion) {}
+
+    /** The number is 0 while the znode is missing. The first change creates the znode. */
+    public Counter(Client client, String path) {
+        this(client, path, Layout.TEXT);
+    }
+
+    private Counter(Client client, String path, Layout layout) {
+        this.client = client;
+        this.path = path;
+        this.layout = layout;
+    }
+
+    /** Returns a counter that shares its znode with Curator's {@code DistributedAtomicLong}. All clients must use that layout. */
+    public Counter curatorLongLayout() {
+        return new Counter(client, path, Layout.CURATOR_LONG);
+    }
+
+    /**
+     * Returns a counter that shares its znode with Curator's {@code DistributedAtomicInteger} and {@code SharedCount}. All clients must use
+     * that layout. The number overflows like an {@code int}.
+     */
+    public Counter curatorIntLayout() {
+        return new Counter(client, path, Layout.CURATOR_INT);
+    }
+
+    /** Returns the number as the connected server knows it. */
+    public CompletableFuture<Long> get() {
+        return Retry.read(client, this::read).thenApply(State::value);
+    }
+
+    /**
+     * Adds to the number and returns the new number. Fails with {@link MayHaveHappenedException} only if the response was lost and the
+     * outcome is unknown: other clients made more than 32 changes before this client reconnected, or it did not reconnect in time. After any
+     * other failure, nothing was added.
      */
     public CompletableFuture<Long> add(long delta) {
-        return read().thenCompose(found -> change(found, found.value() + delta, delta));
+        return Retry.read(client, this::read).thenCompose(found -> change(found, delta));
     }
 
-    private CompletableFuture<Long> change(State found, long value, long delta) {
-        String mark = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
-        byte[] data = found.next(value, mark);
-        boolean missing = found.version() < 0;
-        CompletableFuture<?> written = missing
-                ? client.create(NewNode.persistent(path).data(data))
-                : client.setData(path, data, found.version());
-        return written.handle((done, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(value);
-                    }
-                    if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
-                        return add(delta);
-                    }
-                    if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                        return Znodes.createParents(client, path).thenCompose(made -> add(delta));
-                    }
-                    return Retry.isLoss(failure)
-                            ? settle(failure, mark, found.version() + 1, value, delta)
-                            : CompletableFuture.<Long>failedFuture(Retry.cause(failure));
-                })
-                .thenCompose(next -> next);
+    private CompletableFuture<Long> change(State found, long delta) {
+        long value = layout == Layout.CURATOR_INT ? (int) (found.value() + delta) : found.value() + delta;
+        String marker = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
+        return write(found, value, marker).thenApply(written -> value).exceptionallyCompose(failure -> {
+            if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
+                return add(delta);
+            }
+            if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                return Znodes.createParents(client, path).thenCompose(made -> add(delta));
+            }
+            if (!Retry.isLoss(failure)) {
+                return CompletableFuture.failedFuture(Retry.cause(failure));
+            }
+            return wasWritten(marker, found.markersVersion() + 1, failure)
+                    .thenCompose(written -> written ? CompletableFuture.completedFuture(value) : add(delta));
+        });
     }
 
-    /** The answer was lost. If the change was made, it gave this version, and its mark is that many places down. */
-    private CompletableFuture<Long> settle(Throwable lost, String mark, int version, long value, long delta) {
-        return Retry.read(client, () -> Znodes.synced(client, path, this::readOnce))
-                .handle((now, failure) -> {
-                    if (failure != null) {
-                        return CompletableFuture.<Long>failedFuture(Retry.unsettled(lost, failure));
-                    }
-                    if (now.marks().contains(mark)) {
-                        return CompletableFuture.completedFuture(value);
-                    }
-                    int place = now.version() - version;
-                    return place < now.marks().size() || place < 0
-                            ? add(delta)
-                            : CompletableFuture.<Long>failedFuture(new MayHaveHappenedException(
-                                    ErrorCode.CONNECTION_LOSS,
-                                    OpCode.SET_DATA,
-                                    path,
-                                    "the response was lost, and other clients have since made too many changes to"
-                                            + " determine the outcome"));
-                })
-                .thenCompose(next -> next);
+    /** If the change was made, it gave the markers this version. Each later version has moved its marker down by one place. */
+    private CompletableFuture<Boolean> wasWritten(String marker, int markersVersion, Throwable lost) {
+        return Retry.read(client, () -> Znodes.synced(client, path, this::read)).handle((now, failure) -> {
+            if (failure != null) {
+                throw Retry.unsettled(lost, failure);
+            }
+            boolean found = now.markers().contains(marker);
+            if (!found && now.markersVersion() - markersVersion >= now.markers().size()) {
+                throw new MayHaveHappenedException(
+                        ErrorCode.CONNECTION_LOSS,
+                        OpCode.SET_DATA,
+                        path,
+                        "the response was lost, and other clients have since made too many changes to determine the outcome");
+            }
+            return found;
+        });
+    }
+
+    private CompletableFuture<?> write(State found, long value, String marker) {
+        List<String> markers = new ArrayList<>(List.of(marker));
+        markers.addAll(found.markers().subList(0, Math.min(found.markers().size(), MARKERS_MAX - 1)));
+        String markersText = String.join(" ", markers);
+        byte[] data = switch (layout) {
+            case TEXT -> (value + " " + markersText).getBytes(StandardCharsets.UTF_8);
+            case CURATOR_LONG -> ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+            case CURATOR_INT ->
+                ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array();
+        };
+        if (layout == Layout.TEXT) {
+            return found.version() == MISSING
+                    ? client.create(NewNode.persistent(path).data(data))
+                    : client.setData(path, data, found.version());
+        }
+        Transaction transaction = new Transaction();
+        put(transaction, path, data, found.version());
+        put(
+                transaction,
+                Znodes.join(path, MARKERS_CHILD),
+                markersText.getBytes(StandardCharsets.UTF_8),
+                found.markersVersion());
+        return client.commit(transaction);
+    }
+
+    private static void put(Transaction transaction, String znode, byte[] data, int version) {
+        if (version == MISSING) {
+            transaction.create(NewNode.persistent(znode).data(data));
+        } else {
+            transaction.setData(znode, data, version);
+        }
     }
 
     private CompletableFuture<State> read() {
-        return Retry.read(client, this::readOnce);
+        if (layout == Layout.TEXT) {
+            return client.getData(path)
+                    .thenApply(this::parseText)
+                    .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
+                            ? CompletableFuture.completedFuture(new State(0, List.of(), MISSING, MISSING))
+                            : CompletableFuture.failedFuture(Retry.cause(failure)));
+        }
+        ReadBatch batch = new ReadBatch();
+        Part<NodeData> numberPart = batch.data(path);
+        Part<NodeData> markersPart = batch.data(Znodes.join(path, MARKERS_CHILD));
+        return client.read(batch).thenApply(result -> {
+            NodeData number = orNull(result, numberPart);
+            NodeData markers = orNull(result, markersPart);
+            return new State(
+                    number == null ? 0 : parseBinary(number.data()),
+                    markers == null ? List.of() : words(markers),
+                    number == null ? MISSING : number.version(),
+                    markers == null ? MISSING : markers.version());
+        });
     }
 
-    private CompletableFuture<State> readOnce() {
-        return client.getData(path)
-                .handle((data, failure) -> {
-                    if (failure == null) {
-                        return CompletableFuture.completedFuture(Optional.of(data));
-                    }
-                    return Retry.is(failure, ErrorCode.NO_NODE)
-                            ? CompletableFuture.completedFuture(Optional.<NodeData>empty())
-                            : CompletableFuture.<Optional<NodeData>>failedFuture(Retry.cause(failure));
-                })
-                .thenCompose(next -> next)
-                .thenApply(data -> data.map(State::parse).orElse(State.NONE));
+    private State parseText(NodeData data) {
+        List<String> words = words(data);
+        try {
+            long value = words.get(0).isEmpty() ? 0 : Long.parseLong(words.get(0));
+            return new State(value, words.subList(1, words.size()), data.version(), data.version());
+        } catch (NumberFormatException e) {
+            throw wrongLayout("a decimal number", data.data());
+        }
+    }
+
+    private long parseBinary(byte[] data) {
+        if (data == null || data.length == 0) {
+            return 0;
+        }
+        int sizeBytes = layout == Layout.CURATOR_LONG ? Long.BYTES : Integer.BYTES;
+        if (data.length != sizeBytes) {
+            throw wrongLayout("a number of " + sizeBytes + " bytes", data);
+        }
+        return layout == Layout.CURATOR_LONG
+                ? ByteBuffer.wrap(data).getLong()
+                : ByteBuffer.wrap(data).getInt();
+    }
+
+    private IllegalStateException wrongLayout(String expected, byte[] data) {
+        return new IllegalStateException(
+                "The counter " + path + " does not contain " + expected + "; its data has " + data.length
+                        + " bytes. Use the layout that wrote it: curatorLongLayout() for 8 bytes, curatorIntLayout() for 4, the default for text.");
+    }
+
+    private static List<String> words(NodeData data) {
+        return List.of(data.text().strip().split("\\s+", -1));
+    }
+
+    private static NodeData orNull(ReadBatchResult result, Part<NodeData> part) {
+        return result.refusalOf(part) instanceof RefusedException.NoNode ? null : result.of(part);
     }
 }

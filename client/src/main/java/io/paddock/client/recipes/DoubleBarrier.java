@@ -4,127 +4,164 @@ import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
-import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
 import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Lets a number of processes begin together and end together, round after round. Each has a name of its own.
+ * Lets a number of processes start together and finish together, round after round. Each process has its own name.
  *
- * <p>Whoever enters makes a znode of its own below the barrier. When there are enough, one of them writes the names of the
- * znodes that are there into the barrier: that is the round, and those have entered. A round is over when none of its znodes
- * is there any more, and the next one begins only then. No znode has a name twice, so whoever leaves waits for those of its
- * own round, whoever comes meanwhile; and a round whose members have all died holds up nobody.
+ * <ol>
+ *   <li>A process enters by creating an ephemeral sequential znode below the barrier. No znode name is used twice.
+ *   <li>The process that completes the number writes the names of the waiting znodes into the barrier's data. Those znodes are the round.
+ *       The other processes watch only that data and their own znode, so an arrival wakes nobody.
+ *   <li>A round is over when all of its znodes are gone. The next round starts only then.
+ *   <li>On leaving, the process with the lowest znode name keeps its znode until the others are gone. The others delete theirs and watch
+ *       the lowest. So a departure wakes at most one process, except for the last departure.
+ * </ol>
  *
- * <p>A process whose session ends counts no more. One that was started again enters anew; until its former session has ended
- * it counts once all the same. Usable by any thread.
+ * <p>A process whose session has ended no longer counts. A restarted process counts once, even while its old session lives. Thread-safe.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
 public final class DoubleBarrier {
 
     private static final int MARK_LENGTH = "_c_".length() + 36 + "-".length();
     private static final int SEQUENCE_DIGITS = 10;
 
+    /** In Curator's layout, this child exists while a round is running. */
+    private static final String READY = "ready";
+
     private final Client client;
     private final String path;
     private final String name;
     private final int members;
+    private final boolean curatorLayout;
 
-    /** From enter to leave; null between. Guarded by this. */
-    private Stay stay;
+    /** Null unless the process is between enter and leave. Guarded by this. */
+    private Visit visit;
 
     /**
-     * A place at the barrier at this path, which is made when needed and whose data is the barrier's own.
+     * Creates one participant. The recipe creates the znode at the path when needed, and owns its data.
      *
-     * @param name unlike that of every other process
-     * @param members so many begin together; more only if more came at the same moment
+     * @param name differs from the name of every other process
+     * @param members the number of processes that start together; a round has more if more arrive at the same moment
      */
     public DoubleBarrier(Client client, String path, String name, int members) {
+        this(client, path, name, members, false);
+    }
+
+    private DoubleBarrier(Client client, String path, String name, int members, boolean curatorLayout) {
         this.client = client;
         this.path = path;
         this.name = name;
         this.members = members;
+        this.curatorLayout = curatorLayout;
     }
 
     /**
-     * Completes when all have entered; fails if the session ends before. While the members of the round before have not all
-     * left, it waits for that too. Cancelling it leaves.
+     * Returns a participant that shares the barrier with Curator's {@code DistributedDoubleBarrier}. All participants must use that layout.
+     * It has Curator's rules: every znode counts, a late process joins the running round, and the path may be used again only after every
+     * participant has finished leaving.
+     */
+    public DoubleBarrier curatorLayout() {
+        return new DoubleBarrier(client, path, name, members, true);
+    }
+
+    /**
+     * Completes when enough processes have entered and the previous round is over. Fails if the session ends before that. Cancelling the
+     * future leaves the barrier.
      *
-     * @throws IllegalStateException if it has entered already, or is about to, and has not left
+     * @throws IllegalStateException if this participant has called {@code enter} and has not left since
      */
     public CompletableFuture<Void> enter() {
-        Stay next;
+        Visit next;
         synchronized (this) {
-            if (stay != null) {
+            if (visit != null) {
                 throw new IllegalStateException("\"" + name + "\" is at the barrier " + path + " already: leave first");
             }
-            next = new Stay();
-            stay = next;
+            next = new Visit();
+            visit = next;
         }
-        try {
-            next.begin();
-        } catch (RuntimeException e) {
-            forget(next); // No valid path.
-            throw e;
-        }
+        next.enter();
         return next.entered;
     }
 
     /**
-     * Completes when all of the round have left; fails if the session ends before, or has ended since. Whoever has not
-     * entered has nobody to wait for. Either way it can enter again.
+     * Completes when all processes of the round have left, or at once if this participant has not entered. Fails if the session has ended.
+     * In either case the participant can enter again.
      */
     public CompletableFuture<Void> leave() {
-        Stay last;
+        Visit last;
         synchronized (this) {
-            last = stay;
-            stay = null;
+            last = visit;
+            visit = null;
         }
         return last == null ? CompletableFuture.completedFuture(null) : last.leave();
     }
 
-    private synchronized void forget(Stay over) {
-        if (stay == over) {
-            stay = null;
+    private synchronized void forget(Visit failed) {
+        if (visit == failed) {
+            visit = null;
         }
     }
 
-    /** One time at the barrier. */
-    private final class Stay {
+    /** Returns the newest znode of each process name. */
+    private static Collection<String> newestOfEachName(List<String> oldestFirst) {
+        Map<String, String> newest = new TreeMap<>();
+        oldestFirst.forEach(znode -> newest.put(znode.substring(MARK_LENGTH, znode.length() - SEQUENCE_DIGITS), znode));
+        return newest.values();
+    }
+
+    private static <T> CompletableFuture<T> done(T value) {
+        return CompletableFuture.completedFuture(value);
+    }
+
+    /** What a check of the barrier has found. */
+    private enum Outcome {
+        PASSED,
+        CHECK_AGAIN,
+        WAIT
+    }
+
+    /** One enter and its leave. */
+    private final class Visit {
 
         private final CompletableFuture<Void> entered = new RecipeFuture<>(client);
         private final CompletableFuture<Void> left = new RecipeFuture<>(client);
-        private CompletableFuture<Created> created;
+        private final CompletableFuture<Created> created = Znodes.createMarked(
+                client, NewNode.ephemeral(Znodes.join(path, name + "-")).sequential());
 
-        /** What the present wait has set; null before. Written by callbacks, read by whoever ends the wait. */
-        private volatile Wakeup wakeup;
+        /** Tests whether a child belongs to our round. Written before {@link #entered} completes. */
+        private volatile Predicate<String> round = child -> !child.equals(READY);
 
-        /** The znodes of the round, ours among them; empty before. Written before {@link #entered} completes. */
-        private volatile Set<String> round = Set.of();
+        /** Ends the current wait. Written by callbacks, read by the thread that cancels. */
+        private volatile CompletableFuture<Void> waiting = done(null);
 
-        void begin() {
-            created = Znodes.createMarked(
-                    client, NewNode.ephemeral(Znodes.join(path, name + "-")).sequential());
-            entered.whenComplete((done, failure) -> {
-                forgetWakeup();
+        void enter() {
+            entered.whenComplete((passed, failure) -> {
                 if (failure != null) {
                     forget(this);
-                    goAway();
+                    abort();
                 }
             });
-            left.whenComplete((done, failure) -> forgetWakeup());
             created.whenComplete((own, failure) -> {
                 if (failure == null) {
-                    look();
+                    repeat(entered, curatorLayout ? this::checkReady : this::checkRound);
                 } else {
                     entered.completeExceptionally(Retry.cause(failure));
                 }
@@ -133,122 +170,178 @@ public final class DoubleBarrier {
 
         CompletableFuture<Void> leave() {
             entered.cancel(false);
-            goAway().whenComplete((gone, failure) -> {
-                if (failure == null) {
-                    awaitOthers();
-                } else {
-                    left.completeExceptionally(Retry.cause(failure));
+            if (entered.isCompletedExceptionally()) {
+                return deleteOwn();
+            }
+            left.whenComplete((passed, failure) -> {
+                if (failure != null) {
+                    abort();
                 }
             });
+            repeat(left, this::checkDepartures);
             return left;
         }
 
-        private CompletableFuture<Void> goAway() {
-            return created.handle((own, failure) -> own)
-                    .thenCompose(own -> own == null
-                            ? CompletableFuture.<Void>completedFuture(null)
-                            : Znodes.deleteOwn(client, own));
+        private void abort() {
+            waiting.complete(null);
+            deleteOwn();
+        }
+
+        /** Repeats the check until it passes. The next check starts only after the previous one has ended. */
+        private void repeat(CompletableFuture<Void> result, Function<Watches, CompletableFuture<Outcome>> check) {
+            Watches watches = new Watches();
+            waiting = watches.fired;
+            if (result.isDone()) {
+                return;
+            }
+            check.apply(watches).whenComplete((outcome, failure) -> {
+                if (outcome != Outcome.WAIT) {
+                    watches.fired.complete(null);
+                }
+                watches.fired.thenRun(() -> {
+                    watches.forget();
+                    if (failure != null) {
+                        result.completeExceptionally(Retry.cause(failure));
+                    } else if (outcome == Outcome.PASSED) {
+                        result.complete(null);
+                    } else if (!result.isDone()) {
+                        repeat(result, check);
+                    }
+                });
+            });
+        }
+
+        /** Reads the round before the children: a znode of the round that is missing from the children is gone for good. */
+        private CompletableFuture<Outcome> checkRound(Watches watches) {
+            return watches.read(path).thenCompose(barrier -> {
+                Set<String> last = new HashSet<>(List.of(barrier.text().split("\n", -1)));
+                if (last.contains(own().name())) {
+                    round = last::contains;
+                    return done(Outcome.PASSED);
+                }
+                return watches.read(own().path())
+                        .thenCompose(present -> barrier.stat().numChildren() < members
+                                ? done(Outcome.WAIT)
+                                : children().thenCompose(children -> tryStart(watches, barrier, last, children)));
+            });
+        }
+
+        /**
+         * Only a process that has enough others before it starts a round. Whenever enough processes wait, the newest of them is such a
+         * process.
+         */
+        private CompletableFuture<Outcome> tryStart(
+                Watches watches, NodeData barrier, Set<String> last, List<String> children) {
+            List<String> arrivals = children.stream()
+                    .filter(child -> child.startsWith("_c_")
+                            && child.length() > MARK_LENGTH + SEQUENCE_DIGITS
+                            && !last.contains(child))
+                    .sorted(Comparator.comparing(child -> child.substring(child.length() - SEQUENCE_DIGITS)))
+                    .toList();
+            if (newestOfEachName(arrivals.subList(0, arrivals.indexOf(own().name()) + 1))
+                            .size()
+                    < members) {
+                return done(Outcome.WAIT);
+            }
+            List<String> remaining = children.stream().filter(last::contains).toList();
+            if (!remaining.isEmpty()) {
+                // With a random choice, no order of departures wakes this process for each of them.
+                return watches.awaitDeletion(
+                        remaining.get(ThreadLocalRandom.current().nextInt(remaining.size())));
+            }
+            Collection<String> next = newestOfEachName(arrivals);
+            Transaction transaction = new Transaction();
+            transaction.setData(path, String.join("\n", next).getBytes(StandardCharsets.UTF_8), barrier.version());
+            next.forEach(child -> transaction.check(Znodes.join(path, child), Client.ANY_VERSION));
+            return inSession(() -> client.commit(transaction))
+                    .thenApply(started -> Outcome.CHECK_AGAIN)
+                    .exceptionallyCompose(failure -> Retry.cause(failure) instanceof TransactionRefusedException refusal
+                                    && (refusal.is(ErrorCode.BAD_VERSION) || refusal.is(ErrorCode.NO_NODE))
+                            ? done(Outcome.CHECK_AGAIN)
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        private CompletableFuture<Outcome> checkReady(Watches watches) {
+            String ready = Znodes.join(path, READY);
+            Wakeup wakeup = watches.on(ready);
+            return inSession(() -> client.exists(ready, wakeup))
+                    .thenCompose(running -> running.isPresent()
+                            ? done(Outcome.PASSED)
+                            : watches.read(own().path())
+                                    .thenCompose(present -> inSession(() -> client.getData(path)))
+                                    .thenCompose(barrier -> barrier.stat().numChildren() < members
+                                            ? done(Outcome.WAIT)
+                                            : inSession(() -> Znodes.ensure(client, NewNode.persistent(ready)))
+                                                    .thenApply(made -> Outcome.PASSED)));
+        }
+
+        private CompletableFuture<Outcome> checkDepartures(Watches watches) {
+            return children().thenCompose(children -> {
+                List<String> others =
+                        new ArrayList<>(children.stream().filter(round).toList());
+                boolean present = others.remove(own().name());
+                if (others.isEmpty()) {
+                    return (present ? deleteOwn() : DoubleBarrier.<Void>done(null))
+                            .thenCompose(gone -> curatorLayout
+                                    ? inSession(() -> Znodes.delete(client, Znodes.join(path, READY)))
+                                    : done(null))
+                            .thenApply(over -> Outcome.PASSED);
+                }
+                String lowest = Collections.min(others);
+                if (!present) {
+                    return watches.awaitDeletion(lowest);
+                }
+                return own().name().compareTo(lowest) < 0
+                        ? watches.awaitDeletion(Collections.max(others))
+                        : deleteOwn().thenCompose(gone -> watches.awaitDeletion(lowest));
+            });
+        }
+
+        private CompletableFuture<Void> deleteOwn() {
+            return created.exceptionally(failure -> null)
+                    .thenCompose(own -> own == null ? done(null) : Znodes.deleteOwn(client, own));
+        }
+
+        private CompletableFuture<List<String>> children() {
+            return inSession(() -> Znodes.children(client, path)).thenApply(children -> children.names());
         }
 
         private <T> CompletableFuture<T> inSession(Supplier<CompletableFuture<T>> operation) {
-            return Retry.inSession(client, created.join().stat().ephemeralOwner(), operation);
+            return Retry.inSession(client, own().stat().ephemeralOwner(), operation);
         }
 
-        private Wakeup nextWakeup(Runnable then) {
-            Wakeup next = new Wakeup(client, then, path);
-            wakeup = next;
-            return next;
+        private Created own() {
+            return created.join();
         }
 
-        private void forgetWakeup() {
-            Wakeup last = wakeup;
-            if (last != null) {
-                last.forget();
+        /** The watches of one check. The steps of the check use it one after another. */
+        private final class Watches {
+
+            private final CompletableFuture<Void> fired = new CompletableFuture<>();
+            private final List<Wakeup> wakeups = new ArrayList<>();
+
+            Wakeup on(String znode) {
+                Wakeup wakeup = new Wakeup(client, () -> fired.complete(null), znode);
+                wakeups.add(wakeup);
+                return wakeup;
             }
-        }
 
-        /** The round first: whoever of it is not among the children that are read after it is gone for good. */
-        private void look() {
-            if (entered.isDone()) {
-                return;
+            CompletableFuture<NodeData> read(String znode) {
+                Wakeup wakeup = on(znode);
+                return inSession(() -> client.getData(znode, wakeup));
             }
-            Wakeup next = nextWakeup(this::look);
-            inSession(() -> client.getData(path, next))
-                    .thenCompose(barrier -> inSession(() -> client.getChildren(path, next))
-                            .thenAccept(children -> judge(barrier, children.names())))
-                    .whenComplete((done, failure) -> {
-                        if (entered.isDone()) {
-                            next.forget();
-                        } else if (failure != null) {
-                            entered.completeExceptionally(Retry.cause(failure));
-                        }
-                    });
-        }
 
-        private void judge(NodeData barrier, List<String> present) {
-            Set<String> last = new HashSet<>(List.of(barrier.text().split("\n")));
-            String own = created.join().name();
-            if (last.contains(own)) {
-                round = last;
-                entered.complete(null);
-            } else if (!present.contains(own)) {
-                entered.completeExceptionally(RefusedException.of(
-                        ErrorCode.NO_NODE.code(), OpCode.CREATE2, created.join().path()));
-            } else if (present.stream().noneMatch(last::contains)) {
-                List<String> next = newestOfEachName(present);
-                if (next.size() >= members) {
-                    begin(next, barrier.version());
-                }
+            CompletableFuture<Outcome> awaitDeletion(String child) {
+                return read(Znodes.join(path, child))
+                        .thenApply(present -> Outcome.WAIT)
+                        .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
+                                ? done(Outcome.CHECK_AGAIN)
+                                : CompletableFuture.failedFuture(failure));
             }
-        }
 
-        /** Begins a round with these, if they are all there still and nobody else has begun one. Then we look again. */
-        private void begin(List<String> those, int version) {
-            Transaction transaction = new Transaction();
-            transaction.setData(path, String.join("\n", those).getBytes(StandardCharsets.UTF_8), version);
-            those.forEach(znode -> transaction.check(Znodes.join(path, znode), Client.ANY_VERSION));
-            inSession(() -> client.commit(transaction)).whenComplete((done, failure) -> {
-                if (failure == null || Retry.cause(failure) instanceof TransactionRefusedException) {
-                    look();
-                } else {
-                    entered.completeExceptionally(Retry.cause(failure));
-                }
-            });
-        }
-
-        private void awaitOthers() {
-            if (left.isDone()) {
-                return;
+            void forget() {
+                wakeups.forEach(Wakeup::forget);
             }
-            Wakeup next = nextWakeup(this::awaitOthers);
-            inSession(() -> client.getChildren(path, next)).whenComplete((children, failure) -> {
-                if (failure != null && !Retry.is(failure, ErrorCode.NO_NODE)) {
-                    left.completeExceptionally(Retry.cause(failure));
-                } else if (failure != null || children.names().stream().noneMatch(round::contains)) {
-                    left.complete(null);
-                }
-                if (left.isDone()) {
-                    next.forget();
-                }
-            });
-        }
-
-        private List<String> newestOfEachName(List<String> znodes) {
-            TreeMap<String, String> newest = new TreeMap<>();
-            for (String znode : znodes) {
-                int digits = znode.length() - SEQUENCE_DIGITS;
-                if (znode.startsWith("_c_") && digits > MARK_LENGTH) {
-                    newest.merge(
-                            znode.substring(MARK_LENGTH, digits),
-                            znode,
-                            (a, b) -> a.substring(a.length() - SEQUENCE_DIGITS)
-                                                    .compareTo(b.substring(b.length() - SEQUENCE_DIGITS))
-                                            > 0
-                                    ? a
-                                    : b);
-                }
-            }
-            return new ArrayList<>(newest.values());
         }
     }
 }

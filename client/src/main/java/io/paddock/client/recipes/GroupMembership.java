@@ -1,9 +1,10 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -20,6 +21,9 @@ public final class GroupMembership implements AutoCloseable {
     private final TreeCache cache;
     private final CopyOnWriteArrayList<Listener> listeners = new CopyOnWriteArrayList<>();
 
+    /** Written by the listener of the cache. */
+    private volatile ImmutableTreeMap<byte[]> members = ImmutableTreeMap.empty();
+
     /** Told when members come, go, or change their data. */
     @FunctionalInterface
     public interface Listener {
@@ -31,14 +35,7 @@ public final class GroupMembership implements AutoCloseable {
     private GroupMembership(Client client, String path) {
         this.client = client;
         this.path = path;
-        this.cache = TreeCache.follow(client, path);
-        cache.addListener((now, changes) -> {
-            if (changes.stream().allMatch(change -> change.path().equals(path))) {
-                return; // The place itself, not a member.
-            }
-            Map<String, byte[]> members = members(now);
-            listeners.forEach(listener -> Listeners.tell(() -> listener.onMembers(members)));
-        });
+        this.cache = TreeCache.follow(client, path, (now, changes) -> apply(changes));
     }
 
     /** Follows the group at this path, which need not exist. */
@@ -52,7 +49,8 @@ public final class GroupMembership implements AutoCloseable {
      * name is taken, it joins when the other has gone.
      */
     public static Member join(Client client, String path, String name, byte[] data) {
-        return new Member(KeptNode.keep(client, Znodes.join(path, name), data));
+        return new Member(PersistentNode.keep(
+                client, NewNode.ephemeral(Znodes.join(path, name)).data(data)));
     }
 
     /** {@link #join(Client, String, String, byte[])} to the group that this follows. */
@@ -72,7 +70,7 @@ public final class GroupMembership implements AutoCloseable {
 
     /** All members by name, with their data, as last heard of; unmodifiable. */
     public Map<String, byte[]> members() {
-        return members(cache.snapshot());
+        return Collections.unmodifiableMap(members);
     }
 
     public void addListener(Listener listener) {
@@ -89,20 +87,31 @@ public final class GroupMembership implements AutoCloseable {
         cache.close();
     }
 
-    private Map<String, byte[]> members(TreeSnapshot tree) {
-        Map<String, byte[]> members = new TreeMap<>();
-        for (String name : tree.children(path)) {
-            members.put(name, tree.nodes().get(Znodes.join(path, name)).data());
+    private void apply(List<TreeCache.Change> changes) {
+        ImmutableTreeMap<byte[]> next = members;
+        boolean changed = false;
+        for (TreeCache.Change change : changes) {
+            String name = change.nameIn(path);
+            if (name != null) {
+                next = change.after() == null
+                        ? next.without(name)
+                        : next.with(name, change.after().data());
+                changed = true;
+            }
         }
-        return Collections.unmodifiableMap(members);
+        if (changed) {
+            members = next;
+            Map<String, byte[]> now = members();
+            listeners.forEach(listener -> Listeners.tell(() -> listener.onMembers(now)));
+        }
     }
 
     /** One member. Usable by any thread. */
     public static final class Member implements AutoCloseable {
 
-        private final KeptNode node;
+        private final PersistentNode node;
 
-        private Member(KeptNode node) {
+        private Member(PersistentNode node) {
             this.node = node;
         }
 
@@ -111,7 +120,7 @@ public final class GroupMembership implements AutoCloseable {
          * before, and is cancelled if the member leaves before; then it does not join any more.
          */
         public CompletableFuture<Void> joined() {
-            return node.first();
+            return node.created();
         }
 
         /** Shows other data from now on, or, while the name is somebody else's, from the moment when it joins. */
@@ -121,7 +130,7 @@ public final class GroupMembership implements AutoCloseable {
 
         /** Leaves the group; it is done when the others can know. A member of somebody else stays. */
         public CompletableFuture<Void> leave() {
-            return node.leave();
+            return node.closeAsync();
         }
 
         /** {@link #leave}, without waiting for it. */

@@ -16,6 +16,12 @@ final class RecipeFuture<T> extends CompletableFuture<T> {
         this.client = client;
     }
 
+    static <T> CompletableFuture<T> completed(Client client, T value) {
+        CompletableFuture<T> future = new RecipeFuture<>(client);
+        future.complete(value);
+        return future;
+    }
+
     /** For what waits: before anything is sent. */
     static void requireOutside(Client client) {
         if (client.isCallbackThread()) {

@@ -14,9 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>A znode is read when it comes or its data changes. What its stat says about children ({@code cversion}, {@code
  * numChildren}, {@code pzxid}) is of that moment: ask {@link TreeSnapshot#children}.
  *
- * <p>Each publication copies the table of znodes: meant for thousands of them, not for millions. Znodes that this client
+ * <p>A snapshot shares its unchanged znodes with the previous one, so a change costs O(log n). Znodes that this client
  * may not read are not there.
  *
  * <p>Usable by any thread; listeners run on the client's callback executor, in order.
@@ -55,7 +54,13 @@ public final class TreeCache implements AutoCloseable {
     private volatile TreeSnapshot published = TreeSnapshot.EMPTY;
 
     /** Guarded by this, as the rest. */
-    private NavigableMap<String, NodeData> nodes = new TreeMap<>();
+    private ImmutableTreeMap<NodeData> nodes = ImmutableTreeMap.empty();
+
+    /** The paths at which {@link #nodes} may differ from the published snapshot. */
+    private final Set<String> touched = new TreeSet<>();
+
+    /** True while listeners run. No read starts then, so listeners get the changes in order on whichever thread a read completes. */
+    private boolean publishing;
 
     private final Set<String> toRead = new LinkedHashSet<>();
     private Watch watch;
@@ -72,7 +77,17 @@ public final class TreeCache implements AutoCloseable {
      * @param before null if the znode was not there
      * @param after null if it is there no more
      */
-    public record Change(String path, NodeData before, NodeData after) {}
+    public record Change(String path, NodeData before, NodeData after) {
+
+        /** Returns the znode's name if it is a direct child of the parent, else null. */
+        String nameIn(String parent) {
+            String prefix = Znodes.join(parent, "");
+            boolean child = path.length() > prefix.length()
+                    && path.startsWith(prefix)
+                    && path.indexOf('/', prefix.length()) < 0;
+            return child ? path.substring(prefix.length()) : null;
+        }
+    }
 
     /** Told of each publication that differs from the one before. */
     @FunctionalInterface
@@ -90,10 +105,20 @@ public final class TreeCache implements AutoCloseable {
 
     /** Begins to follow the subtree with this root, which need not exist. */
     public static TreeCache follow(Client client, String root) {
+        return new TreeCache(client, root).start();
+    }
+
+    /** Starts a cache whose listener also gets the first snapshot. */
+    static TreeCache follow(Client client, String root, Listener listener) {
         TreeCache cache = new TreeCache(client, root);
-        Retry.acrossSessions(client, () -> client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, cache::onEvent))
-                .whenComplete(cache::onWatch);
-        return cache;
+        cache.addListener(listener);
+        return cache.start();
+    }
+
+    private TreeCache start() {
+        Retry.acrossSessions(client, () -> client.addWatch(root, AddWatchMode.PERSISTENT_RECURSIVE, this::onEvent))
+                .whenComplete(this::onWatch);
+        return this;
     }
 
     /** Completes with the first publication; fails if the cache ends before, cancelled by {@link #close}. */
@@ -188,7 +213,7 @@ public final class TreeCache implements AutoCloseable {
         List<String> batch;
         boolean load;
         synchronized (this) {
-            if (reading || closed || watch == null || !everything && toRead.isEmpty()) {
+            if (reading || publishing || closed || watch == null || !everything && toRead.isEmpty()) {
                 return;
             }
             reading = true;
@@ -227,7 +252,8 @@ public final class TreeCache implements AutoCloseable {
             synchronized (this) {
                 reading = false;
                 if (failure == null) {
-                    parts.forEach((path, part) -> put(nodes, path, part, result));
+                    parts.forEach((path, part) -> nodes = with(nodes, path, part, result));
+                    touched.addAll(batch);
                     zxid = Math.max(zxid, result.zxid());
                 } else {
                     toRead.addAll(batch);
@@ -248,63 +274,69 @@ public final class TreeCache implements AutoCloseable {
         }
     }
 
-    private static boolean put(Map<String, NodeData> to, String path, Part<NodeData> part, ReadBatchResult result) {
-        if (result.refusalOf(part) == null) {
-            to.put(path, result.of(part));
-            return true;
-        }
-        to.remove(path);
-        return false;
+    private static ImmutableTreeMap<NodeData> with(
+            ImmutableTreeMap<NodeData> table, String path, Part<NodeData> part, ReadBatchResult result) {
+        return result.refusalOf(part) == null ? table.with(path, result.of(part)) : table.without(path);
     }
 
     private void publishAndGoOn() {
-        TreeSnapshot before = null;
         TreeSnapshot now = null;
+        List<Change> changes = null;
         synchronized (this) {
             boolean quiet = toRead.isEmpty() && !everything;
-            if (!reading && !closed && zxid >= 0 && (quiet || ++rounds > ROUNDS_MAX)) {
+            if (!reading && !publishing && !closed && zxid >= 0 && (quiet || ++rounds > ROUNDS_MAX)) {
                 rounds = 0;
-                before = published;
-                now = new TreeSnapshot(new TreeMap<>(nodes), zxid);
+                publishing = true;
+                changes = takeChanges();
+                now = new TreeSnapshot(nodes, zxid);
                 published = now;
             }
         }
         if (now != null) {
-            tell(before, now);
+            tell(now, changes);
             ready.complete(this);
         }
         goOn();
     }
 
-    private void tell(TreeSnapshot before, TreeSnapshot now) {
-        List<Change> changes = changes(before.nodes(), now.nodes());
-        if (!changes.isEmpty()) {
-            listeners.forEach(listener -> Listeners.tell(() -> listener.onChange(now, changes)));
+    private void tell(TreeSnapshot now, List<Change> changes) {
+        try {
+            if (!changes.isEmpty()) {
+                listeners.forEach(listener -> Listeners.tell(() -> listener.onChange(now, changes)));
+            }
+        } finally {
+            synchronized (this) {
+                publishing = false;
+            }
         }
     }
 
-    private static List<Change> changes(Map<String, NodeData> before, Map<String, NodeData> now) {
+    /** Returns the differences from the published snapshot: new and changed znodes in path order, then the deleted ones. */
+    private List<Change> takeChanges() {
         List<Change> changes = new ArrayList<>();
-        now.forEach((path, data) -> {
-            NodeData old = before.get(path);
-            if (old == null
+        List<Change> deletions = new ArrayList<>();
+        for (String path : touched) {
+            NodeData old = published.get(path).orElse(null);
+            NodeData data = nodes.get(path);
+            if (data == null) {
+                if (old != null) {
+                    deletions.add(new Change(path, old, null));
+                }
+            } else if (old == null
                     || old.stat().mzxid() != data.stat().mzxid()
                     || old.stat().czxid() != data.stat().czxid()) {
                 changes.add(new Change(path, old, data));
             }
-        });
-        before.forEach((path, data) -> {
-            if (!now.containsKey(path)) {
-                changes.add(new Change(path, data, null));
-            }
-        });
+        }
+        touched.clear();
+        changes.addAll(deletions);
         return changes;
     }
 
     /** Reads the whole subtree, batch by batch, into a table of its own. */
     private final class Load {
 
-        private final NavigableMap<String, NodeData> loaded = new TreeMap<>();
+        private ImmutableTreeMap<NodeData> loaded = ImmutableTreeMap.empty();
         private final Set<String> left = new LinkedHashSet<>(List.of(root));
         private long loadZxid = -1;
 
@@ -338,8 +370,8 @@ public final class TreeCache implements AutoCloseable {
                 if (failure == null) {
                     loadZxid = Math.max(loadZxid, result.zxid());
                     for (String path : batch) {
-                        boolean readable = put(loaded, path, data.get(path), result);
-                        if (readable && result.refusalOf(children.get(path)) == null) {
+                        loaded = with(loaded, path, data.get(path), result);
+                        if (loaded.containsKey(path) && result.refusalOf(children.get(path)) == null) {
                             result.of(children.get(path)).forEach(name -> left.add(Znodes.join(path, name)));
                         }
                     }
@@ -350,6 +382,8 @@ public final class TreeCache implements AutoCloseable {
                 if (finished) {
                     reading = false;
                     if (left.isEmpty()) {
+                        touched.addAll(nodes.keySet());
+                        touched.addAll(loaded.keySet());
                         nodes = loaded;
                         zxid = loadZxid;
                     } else {

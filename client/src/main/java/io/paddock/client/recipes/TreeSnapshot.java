@@ -11,20 +11,25 @@ import java.util.TreeMap;
 /** A subtree at one moment. Immutable. */
 public final class TreeSnapshot {
 
-    static final TreeSnapshot EMPTY = new TreeSnapshot(new TreeMap<>(), -1);
+    static final TreeSnapshot EMPTY = new TreeSnapshot(ImmutableTreeMap.empty(), -1);
 
-    private final NavigableMap<String, NodeData> nodes;
+    private final ImmutableTreeMap<NodeData> nodes;
     private final long zxid;
 
-    /** Takes ownership of the map. */
-    TreeSnapshot(NavigableMap<String, NodeData> nodes, long zxid) {
-        this.nodes = Collections.unmodifiableNavigableMap(nodes);
+    /** Null until {@link #nodes} is called. Threads that race build equal copies. */
+    private volatile NavigableMap<String, NodeData> copy;
+
+    TreeSnapshot(ImmutableTreeMap<NodeData> nodes, long zxid) {
+        this.nodes = nodes;
         this.zxid = zxid;
     }
 
-    /** All znodes by path, the root of the subtree first if it is there. */
+    /** All znodes by path, the root of the subtree first if it is there. The first call on a snapshot copies its table. */
     public NavigableMap<String, NodeData> nodes() {
-        return nodes;
+        if (copy == null) {
+            copy = Collections.unmodifiableNavigableMap(new TreeMap<>(nodes));
+        }
+        return copy;
     }
 
     public Optional<NodeData> get(String path) {
@@ -35,12 +40,12 @@ public final class TreeSnapshot {
     public List<String> children(String path) {
         String prefix = path.equals("/") ? "/" : path + "/";
         List<String> names = new ArrayList<>();
-        String next = nodes.higherKey(prefix);
+        String next = nodes.ceilingKey(prefix + "\0");
         while (next != null && next.startsWith(prefix)) {
             int end = next.indexOf('/', prefix.length());
             if (end < 0) {
                 names.add(next.substring(prefix.length()));
-                next = nodes.higherKey(next);
+                next = nodes.ceilingKey(next + "\0");
             } else {
                 // What is below one child stands together: go past it, '0' being what follows '/'.
                 next = nodes.ceilingKey(next.substring(0, end) + "0");

@@ -151,6 +151,11 @@ final class FakeClient {
         inCallback = yes;
     }
 
+    /** The client gets no more events, and its session stays open. */
+    void freeze() {
+        deaf = true;
+    }
+
     /** The session ends and another begins, and no callback tells of it, nor of anything else. */
     void renewUnheard() {
         deaf = true;

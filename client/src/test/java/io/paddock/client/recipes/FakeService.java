@@ -43,7 +43,11 @@ final class FakeService {
         }
 
         Stat stat() {
-            return new Stat(czxid, mzxid, 0, 0, version, nextChild, 0, owner, 0, 0, czxid);
+            return stat(0);
+        }
+
+        Stat stat(int children) {
+            return new Stat(czxid, mzxid, 0, 0, version, nextChild, 0, owner, 0, children, czxid);
         }
     }
 
@@ -143,7 +147,7 @@ final class FakeService {
 
     synchronized NodeData getData(String path) {
         Node node = require(path, Client.ANY_VERSION, OpCode.GET_DATA);
-        return new NodeData(node.data(), node.stat());
+        return new NodeData(node.data(), node.stat(names(path).size()));
     }
 
     synchronized Stat setData(String path, byte[] data, int version) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.NodeData;
 import io.paddock.common.Stat;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TreeSnapshotTest {
@@ -12,10 +11,10 @@ class TreeSnapshotTest {
     @Test
     void childrenAreTheDirectOnesWhateverSortsBetweenThem() {
         NodeData data = new NodeData(null, new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
-        TreeMap<String, NodeData> nodes = new TreeMap<>();
+        ImmutableTreeMap<NodeData> nodes = ImmutableTreeMap.empty();
         for (String path :
                 new String[] {"/", "/a", "/a/b", "/a/b/c", "/a-b", "/a-b/x", "/a0", "/b", "/a/b0", "/a/b-0"}) {
-            nodes.put(path, data);
+            nodes = nodes.with(path, data);
         }
         TreeSnapshot tree = new TreeSnapshot(nodes, 1);
         assertThat(tree.children("/")).containsExactly("a", "a-b", "a0", "b");

@@ -48,6 +48,7 @@ class WaitingTest {
         assertThat(one.watchers()).isEqualTo(before);
         assertThat(service.names("/lock")).hasSize(1);
         assertThat(service.names("/double")).isEmpty();
+        assertThat(service.names("/queue/takers")).isEmpty();
         get(held.releaseAsync());
     }
 
@@ -245,6 +246,40 @@ class WaitingTest {
         assertThat(former).isCompletedExceptionally();
         get(new DoubleBarrier(two.client(), "/double", "b", 2).enter());
         get(again);
+    }
+
+    @Test
+    void takersThatDoNotRespondDoNotBlockTheQueue() throws Exception {
+        Queue queue = new Queue(two.client(), "/queue");
+        CompletableFuture<Queue.Item> first = new Queue(one.client(), "/queue").take();
+        CompletableFuture<Queue.Item> second = queue.take();
+        one.freeze();
+        get(queue.put(bytes("job")));
+        assertThat(get(second).data()).isEqualTo(bytes("job"));
+        assertThat(first).isNotDone();
+    }
+
+    @Test
+    void aTakerWhoseTicketIsDeletedStillGetsAnItem() throws Exception {
+        Queue queue = new Queue(one.client(), "/queue");
+        CompletableFuture<Queue.Item> taken = queue.take();
+        get(two.client()
+                .delete("/queue/takers/" + service.names("/queue/takers").get(0), -1));
+        get(queue.put(bytes("job")));
+        assertThat(get(taken).data()).isEqualTo(bytes("job"));
+    }
+
+    @Test
+    void aCancelledLeaveDoesNotBlockTheRound() throws Exception {
+        DoubleBarrier a = new DoubleBarrier(one.client(), "/double", "a", 2);
+        DoubleBarrier b = new DoubleBarrier(two.client(), "/double", "b", 2);
+        get(CompletableFuture.allOf(a.enter(), b.enter()));
+        // The lowest znode stays during its leave.
+        boolean aIsLowest = service.names("/double").get(0).matches(".*-a-\\d{10}");
+        (aIsLowest ? a : b).leave().cancel(false);
+        assertThat(service.names("/double")).hasSize(1);
+        get((aIsLowest ? b : a).leave());
+        assertThat(one.watchers() + two.watchers()).isZero();
     }
 
     @Test

@@ -11,12 +11,15 @@ import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.recipes.Balancer;
 import io.paddock.client.recipes.Barrier;
+import io.paddock.client.recipes.Codec;
 import io.paddock.client.recipes.ConfigNode;
 import io.paddock.client.recipes.Counter;
 import io.paddock.client.recipes.DoubleBarrier;
 import io.paddock.client.recipes.GroupMembership;
 import io.paddock.client.recipes.LeaderElection;
 import io.paddock.client.recipes.Lock;
+import io.paddock.client.recipes.NodeCache;
+import io.paddock.client.recipes.PersistentNode;
 import io.paddock.client.recipes.Queue;
 import io.paddock.client.recipes.ReadWriteLock;
 import io.paddock.client.recipes.SequentialName;
@@ -285,11 +288,62 @@ class RecipeFaultsTest extends ClientSuite {
     }
 
     @Test
+    void aSequentialPersistentNodeExistsOnce() throws Exception {
+        Scenario scenario = (failing, path, proxy) -> {
+            PersistentNode node =
+                    PersistentNode.keep(failing, NewNode.ephemeral(path + "/n-").sequential());
+            get(node.created());
+            succeeds(node.update(bytes("2")));
+            Eventually.eventually(SOON, () -> {
+                assertThat(children(path)).containsExactly(node.path().substring(path.length() + 1));
+                assertThat(steady.getData(node.path()).join().text()).isEqualTo("2");
+            });
+            get(node.closeAsync());
+            Eventually.eventually(SOON, () -> assertThat(children(path)).isEmpty());
+        };
+        cutAtEveryStep(scenario);
+        killAtEveryStep(true, scenario);
+    }
+
+    @Test
+    void curatorsLayoutsSurviveCuts() throws Exception {
+        cutAtEveryStep((failing, path, proxy) -> {
+            Counter counter = new Counter(failing, path + "/counter").curatorLongLayout();
+            assertThat(get(counter.add(1))).isEqualTo(1);
+            assertThat(get(counter.add(1))).isEqualTo(2);
+            DoubleBarrier ours = new DoubleBarrier(failing, path + "/double", "a", 2).curatorLayout();
+            DoubleBarrier theirs = new DoubleBarrier(steady, path + "/double", "b", 2).curatorLayout();
+            get(CompletableFuture.allOf(theirs.enter(), ours.enter()));
+            get(CompletableFuture.allOf(theirs.leave(), ours.leave()));
+            assertThat(children(path + "/double")).isEmpty();
+        });
+    }
+
+    @Test
+    void aWaitingTakerSurvivesCutsAndLeavesNoTicket() throws Exception {
+        cutAtEveryStep((failing, path, proxy) -> {
+            Queue queue = new Queue(steady, path);
+            CompletableFuture<Queue.Item> first = queue.take();
+            Eventually.eventually(
+                    SOON, () -> assertThat(children(path + "/takers")).hasSize(1));
+            CompletableFuture<Queue.Item> second = new Queue(failing, path).take();
+            Eventually.eventually(
+                    SOON, () -> assertThat(children(path + "/takers")).hasSize(2));
+            get(queue.put(bytes("a")));
+            get(queue.put(bytes("b")));
+            assertThat(List.of(get(first).data(), get(second).data()))
+                    .containsExactlyInAnyOrder(bytes("a"), bytes("b"));
+            assertThat(children(path + "/takers")).isEmpty();
+        });
+    }
+
+    @Test
     void aFollowerSurvivesCutsAndSessions() throws Exception {
         Scenario scenario = (failing, path, proxy) -> {
             steady.create(NewNode.persistent(path + "/tree")).join();
             TreeCache cache = TreeCache.follow(failing, path + "/tree");
             ConfigNode config = ConfigNode.follow(failing, path + "/tree/config");
+            NodeCache<String> typed = NodeCache.follow(failing, path + "/tree/config", Codec.text());
             steady.create(NewNode.persistent(path + "/tree/config").data("0")).join();
             get(cache.ready());
             get(config.ready());
@@ -301,11 +355,13 @@ class RecipeFaultsTest extends ClientSuite {
             }
             Eventually.eventually(SOON, () -> {
                 assertThat(config.current()).map(NodeData::text).contains("3");
+                assertThat(typed.current()).contains("3");
                 assertThat(cache.snapshot().children(path + "/tree")).containsExactly("1", "2", "3", "config");
                 assertThat(cache.snapshot().get(path + "/tree/config"))
                         .map(NodeData::text)
                         .contains("3");
             });
+            typed.close();
             config.close();
             cache.close();
         };

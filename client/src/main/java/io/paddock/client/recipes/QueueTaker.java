@@ -1,0 +1,372 @@
+package io.paddock.client.recipes;
+
+import io.paddock.client.Client;
+import io.paddock.client.Created;
+import io.paddock.client.NewNode;
+import io.paddock.client.NodeData;
+import io.paddock.client.Part;
+import io.paddock.client.ReadBatch;
+import io.paddock.client.ReadBatchResult;
+import io.paddock.client.RefusedException;
+import io.paddock.client.Transaction;
+import io.paddock.client.TransactionRefusedException;
+import io.paddock.common.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One call of {@link Queue#take}. The claim transaction alone decides who gets an item. The rules below only keep takers from colliding, so
+ * a taker that ignores them, such as one of an earlier release, does no harm.
+ *
+ * <ol>
+ *   <li>A taker that finds a free item and no tickets claims the first free item.
+ *   <li>Any other taker creates a ticket, an ephemeral sequential znode. Its rank is the number of older tickets.
+ *   <li>The taker of rank r claims free item number r, counted from 0. The claim deletes the ticket in the same transaction, so the other
+ *       takers keep their items.
+ *   <li>Without such an item, rank 0 watches the items and the claims. Every other taker watches the ticket before its own.
+ *   <li>The ticket of a dead process stays until its session expires. So a taker also polls, rarely, and then claims the first free item
+ *       whatever its rank. A taker whose predecessor has left ignores its rank too, which keeps the takers behind a dead one working.
+ * </ol>
+ *
+ * <p>The steps run one after another, each started by the previous one. Any thread may cancel the result.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
+final class QueueTaker {
+
+    private static final int SEQUENCE_DIGITS = 10;
+    private static final long POLL_MS_MIN = 1_000;
+    private static final long POLL_MS_MAX = 60_000;
+
+    private final Queue queue;
+    private final Client client;
+    private final CompletableFuture<Queue.Item> taken;
+
+    /** The data of our claim. The owner does not identify a claim, because other takers may share the session. */
+    private final String mark = UUID.randomUUID().toString();
+
+    /** The session of this take, or 0 before the first response. */
+    private volatile long session;
+
+    /** Null while the taker has no ticket. */
+    private volatile Created ticket;
+
+    /** Ends the current wait, or null before the first wait. */
+    private volatile CompletableFuture<Trigger> waiting;
+
+    /** Why the taker reads the queue. */
+    private enum Trigger {
+        OWN_STEP,
+        WATCH,
+        POLL
+    }
+
+    private QueueTaker(Queue queue, Client client) {
+        this.queue = queue;
+        this.client = client;
+        this.taken = new RecipeFuture<>(client);
+    }
+
+    static CompletableFuture<Queue.Item> take(Queue queue, Client client) {
+        QueueTaker taker = new QueueTaker(queue, client);
+        taker.taken.whenComplete((item, failure) -> taker.cleanUp());
+        String oldest = queue.oldestKnown();
+        if (oldest != null) {
+            taker.tryOldest(oldest);
+        } else if (queue.isContended()) {
+            taker.lineUp();
+        } else {
+            taker.look(Trigger.OWN_STEP);
+        }
+        return taker.taken;
+    }
+
+    /** Saves a single consumer from listing the whole backlog for each item. */
+    private void tryOldest(String name) {
+        ReadBatch batch = new ReadBatch();
+        Part<NodeData> item = batch.data(queue.item(name));
+        Part<NodeData> claim = batch.data(queue.claim(name));
+        Part<List<String>> tickets = batch.children(queue.takers());
+        then(read(batch), result -> {
+            if (result.refusalOf(item) == null
+                    && result.refusalOf(claim) != null
+                    && names(result, tickets).isEmpty()) {
+                claim(name, result.of(item));
+            } else {
+                look(Trigger.OWN_STEP);
+            }
+        });
+    }
+
+    private void look(Trigger trigger) {
+        ReadBatch batch = new ReadBatch();
+        Part<List<String>> items = batch.children(queue.items());
+        Part<List<String>> claims = batch.children(queue.claims());
+        Part<List<String>> tickets = batch.children(queue.takers());
+        then(read(batch), result -> {
+            List<String> all = sorted(names(result, items));
+            List<String> claimed = names(result, claims);
+            List<String> line = sorted(names(result, tickets));
+            List<String> free = without(all, claimed);
+            Created own = ticket;
+            int rank = own == null ? -1 : line.indexOf(own.name());
+            boolean alone = line.size() == (rank < 0 ? 0 : 1);
+            queue.remember(alone && claimed.isEmpty() ? all : List.of(), !alone);
+            if (rank >= 0) {
+                choose(free, line, rank, trigger);
+                return;
+            }
+            ticket = null;
+            if (alone && !free.isEmpty()) {
+                fetch(free.get(0));
+            } else {
+                lineUp();
+            }
+        });
+    }
+
+    private void choose(List<String> free, List<String> line, int rank, Trigger trigger) {
+        int index = switch (trigger) {
+            case OWN_STEP -> rank;
+            case WATCH -> Math.min(rank, free.size() - 1);
+            case POLL -> 0;
+        };
+        if (index >= 0 && index < free.size()) {
+            fetch(free.get(index));
+        } else if (rank == 0) {
+            watchItems();
+        } else {
+            watchTicket(Znodes.join(queue.takers(), line.get(rank - 1)), rank);
+        }
+    }
+
+    private void lineUp() {
+        Znodes.createMarked(
+                        client,
+                        NewNode.ephemeral(Znodes.join(queue.takers(), "taker-")).sequential())
+                .whenComplete((created, failure) -> {
+                    if (failure != null) {
+                        fail(failure);
+                        return;
+                    }
+                    ticket = created;
+                    session = session == 0 ? created.stat().ephemeralOwner() : session;
+                    if (taken.isDone()) {
+                        cleanUp();
+                    } else {
+                        look(Trigger.OWN_STEP);
+                    }
+                });
+    }
+
+    private void watchItems() {
+        CompletableFuture<Trigger> woken = new CompletableFuture<>();
+        Wakeup wakeup = new Wakeup(client, () -> woken.complete(Trigger.WATCH), queue.items(), queue.claims());
+        inSession(() -> client.getChildren(queue.items(), wakeup))
+                .thenCombine(
+                        inSession(() -> client.getChildren(queue.claims(), wakeup)),
+                        (all, claimed) -> without(sorted(all.names()), claimed.names()))
+                .whenComplete((free, failure) -> {
+                    if (failure == null && free.isEmpty()) {
+                        await(woken, wakeup, trigger -> watchItems());
+                        return;
+                    }
+                    wakeup.forget();
+                    if (failure == null) {
+                        fetch(free.get(0));
+                    } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                        then(ensure(queue.items()).thenCompose(made -> ensure(queue.claims())), made -> watchItems());
+                    } else {
+                        fail(failure);
+                    }
+                });
+    }
+
+    private void watchTicket(String predecessor, int rank) {
+        CompletableFuture<Trigger> woken = new CompletableFuture<>();
+        Wakeup wakeup = new Wakeup(client, () -> woken.complete(Trigger.WATCH), predecessor);
+        inSession(() -> client.getData(predecessor, wakeup)).whenComplete((data, failure) -> {
+            if (failure == null) {
+                // The pause grows with the rank, so a long line does not poll much more often than a short one.
+                long spreadMs = Math.min(2 * POLL_MS_MIN * rank, POLL_MS_MAX - POLL_MS_MIN);
+                long pauseMs = POLL_MS_MIN + ThreadLocalRandom.current().nextLong(spreadMs);
+                await(woken.completeOnTimeout(Trigger.POLL, pauseMs, TimeUnit.MILLISECONDS), wakeup, this::look);
+            } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                look(Trigger.WATCH);
+            } else {
+                fail(failure);
+            }
+        });
+    }
+
+    private void await(CompletableFuture<Trigger> woken, Wakeup wakeup, Consumer<Trigger> next) {
+        waiting = woken;
+        if (taken.isDone()) {
+            woken.complete(Trigger.OWN_STEP);
+        }
+        woken.thenRun(wakeup::forget);
+        then(woken, next);
+    }
+
+    private void fetch(String name) {
+        inSession(() -> client.getData(queue.item(name))).whenComplete((item, failure) -> {
+            if (failure == null) {
+                claim(name, item);
+            } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                onCollision();
+            } else {
+                fail(failure);
+            }
+        });
+    }
+
+    private void claim(String name, NodeData item) {
+        if (taken.isDone()) {
+            return;
+        }
+        Transaction transaction = new Transaction();
+        Part<Created> claim =
+                transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
+        transaction.setData(queue.item(name), item.data(), item.version());
+        if (ticket != null) {
+            transaction.delete(ticket.path(), Client.ANY_VERSION);
+        }
+        client.commit(transaction).whenComplete((result, failure) -> {
+            if (failure == null) {
+                deliver(name, item, result.of(claim).stat().ephemeralOwner());
+            } else if (Retry.isLoss(failure)) {
+                findClaim(name, item, failure);
+            } else if (!(Retry.cause(failure) instanceof TransactionRefusedException refusal)) {
+                fail(failure);
+            } else if (refusal.failedIndex() == 0 && refusal.is(ErrorCode.NO_NODE)) {
+                then(ensure(queue.claims()), made -> claim(name, item));
+            } else if (refusal.is(ErrorCode.NODE_EXISTS)
+                    || refusal.is(ErrorCode.NO_NODE)
+                    || refusal.is(ErrorCode.BAD_VERSION)) {
+                onCollision();
+            } else {
+                fail(failure);
+            }
+        });
+    }
+
+    /** The response to the claim was lost. */
+    private void findClaim(String name, NodeData item, Throwable lost) {
+        String claim = queue.claim(name);
+        inSession(() -> Znodes.synced(client, claim, () -> client.getData(claim)))
+                .whenComplete((found, failure) -> {
+                    if (failure == null && found.text().equals(mark)) {
+                        deliver(name, item, found.stat().ephemeralOwner());
+                    } else if (failure == null) {
+                        onCollision();
+                    } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                        claim(name, item);
+                    } else {
+                        // A claim does not outlive its session.
+                        fail(Retry.is(failure, ErrorCode.SESSION_EXPIRED) ? failure : Retry.unsettled(lost, failure));
+                    }
+                });
+    }
+
+    private void onCollision() {
+        if (ticket == null) {
+            lineUp();
+        } else {
+            look(Trigger.OWN_STEP);
+        }
+    }
+
+    private void deliver(String name, NodeData item, long owner) {
+        ticket = null;
+        Queue.Item claimed = queue.new Item(name, item.data(), item.version() + 1, owner);
+        if (!taken.complete(claimed)) {
+            claimed.release();
+        }
+    }
+
+    private void fail(Throwable failure) {
+        taken.completeExceptionally(Retry.cause(failure));
+    }
+
+    private void cleanUp() {
+        CompletableFuture<Trigger> woken = waiting;
+        if (woken != null) {
+            woken.complete(Trigger.OWN_STEP);
+        }
+        Created own = ticket;
+        if (own != null) {
+            Znodes.deleteOwn(client, own);
+        }
+    }
+
+    /** Runs the next step unless the take has ended. A failure of either step fails the take. */
+    private <T> void then(CompletableFuture<T> step, Consumer<T> next) {
+        step.thenAccept(result -> {
+                    if (!taken.isDone()) {
+                        next.accept(result);
+                    }
+                })
+                .exceptionally(failure -> {
+                    fail(failure);
+                    return null;
+                });
+    }
+
+    /** The first request of a take fails if no connection comes up in time. Later requests wait while the session lives. */
+    private CompletableFuture<ReadBatchResult> read(ReadBatch batch) {
+        if (session != 0) {
+            return inSession(() -> client.read(batch));
+        }
+        return Retry.read(client, () -> client.read(batch)).thenApply(result -> {
+            session = Znodes.sessionId(client);
+            return result;
+        });
+    }
+
+    private <T> CompletableFuture<T> inSession(Supplier<CompletableFuture<T>> operation) {
+        return Retry.inSession(client, session, operation);
+    }
+
+    private CompletableFuture<Void> ensure(String container) {
+        return inSession(() -> Znodes.ensure(client, NewNode.container(container)));
+    }
+
+    /** The server deletes empty containers, so a missing parent has no children. */
+    private static List<String> names(ReadBatchResult result, Part<List<String>> children) {
+        return result.refusalOf(children) instanceof RefusedException.NoNode ? List.of() : result.of(children);
+    }
+
+    private static List<String> without(List<String> items, List<String> claims) {
+        Set<String> claimed = new HashSet<>(claims);
+        return claimed.isEmpty()
+                ? items
+                : items.stream().filter(name -> !claimed.contains(name)).toList();
+    }
+
+    private static List<String> sorted(List<String> names) {
+        List<String> sorted = new ArrayList<>(names);
+        sorted.sort(QueueTaker::compareSequences);
+        return sorted;
+    }
+
+    private static int compareSequences(String a, String b) {
+        for (int fromEnd = SEQUENCE_DIGITS; fromEnd > 0; fromEnd--) {
+            int order = charFromEnd(a, fromEnd) - charFromEnd(b, fromEnd);
+            if (order != 0) {
+                return order;
+            }
+        }
+        return 0;
+    }
+
+    private static char charFromEnd(String name, int fromEnd) {
+        return fromEnd > name.length() ? '0' : name.charAt(name.length() - fromEnd);
+    }
+}
