@@ -7,6 +7,7 @@ import io.paddock.server.tree.AclRules;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Who may do what (client protocol, sections 7.4 and 7.5; server semantics, section 8). Any thread. */
 public final class AccessRules implements AclRules {
@@ -33,8 +34,12 @@ public final class AccessRules implements AclRules {
     private final Schemes schemes;
 
     public AccessRules(AuthOptions options) {
+        this(options, Set.of());
+    }
+
+    public AccessRules(AuthOptions options, Set<String> customSchemes) {
         skipAcl = options.skipAcl();
-        schemes = new Schemes(options);
+        schemes = new Schemes(options, customSchemes);
     }
 
     /** Several bits in {@code perm} ask for any of them, as getACL does for READ or ADMIN. */

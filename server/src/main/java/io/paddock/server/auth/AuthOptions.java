@@ -3,7 +3,6 @@ package io.paddock.server.auth;
 import io.paddock.server.config.AccessConfig;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * How this server authenticates and authorizes (operations, section 3.4). The schemes {@code world} and {@code ip} are
@@ -80,11 +79,9 @@ public record AuthOptions(
                 access.requiredSchemes());
     }
 
-    /** The configured provider classes that mean nothing here, for a warning. */
-    public static Set<String> unknownProviders(AccessConfig access) {
-        Set<String> unknown = new TreeSet<>(access.providers().values());
-        unknown.removeAll(KNOWN_PROVIDERS);
-        return unknown;
+    /** Returns true for the ZooKeeper class names that stand for built-in schemes. */
+    static boolean isBuiltIn(String providerClass) {
+        return KNOWN_PROVIDERS.contains(providerClass);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.paddock.server.auth;
 
 import io.paddock.common.AuthId;
 import java.util.List;
+import java.util.Set;
 
 /** Judges auth packets (opcode 100) and whether a client has authenticated enough (client protocol, sections 7.2, 7.6). */
 public final class AuthPackets {
@@ -16,7 +17,11 @@ public final class AuthPackets {
     private final List<String> enforced;
 
     public AuthPackets(AuthOptions options) {
-        schemes = new Schemes(options);
+        this(options, Set.of());
+    }
+
+    public AuthPackets(AuthOptions options, Set<String> customSchemes) {
+        schemes = new Schemes(options, customSchemes);
         enforced = options.enforcedSchemes();
     }
 

@@ -3,13 +3,15 @@ package io.paddock.server.auth;
 import io.paddock.common.AuthId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The schemes that are on, by name. {@code world}, {@code auth} and {@code super} are none: the rules know them. */
 final class Schemes {
 
     private final Map<String, Scheme> byName = new LinkedHashMap<>();
 
-    Schemes(AuthOptions options) {
+    Schemes(AuthOptions options, Set<String> customSchemes) {
+        customSchemes.forEach(name -> add(new CustomScheme(name)));
         add(new IpScheme());
         if (options.digestEnabled()) {
             add(new DigestScheme(options.digestAlg(), options.superDigest()));

@@ -10,4 +10,8 @@ public final class UnusableLogin extends RuntimeException {
     UnusableLogin(LoginException why) {
         super(why.getMessage(), why);
     }
+
+    UnusableLogin(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -19,6 +19,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.replica.WakeFilter;
 import io.paddock.server.session.GradualClose;
 import io.paddock.server.session.SessionShard;
@@ -128,12 +129,13 @@ public final class ClientPort {
             Supplier<ShardMeter> meters,
             WordPort words,
             ClientLogins logins,
+            CustomProviders providers,
             long touchIntervalMs,
             Consumer<Channel> wires,
             Consumer<Throwable> onFailure) {
         this.options = options;
         this.wires = wires;
-        this.desk = new LoginDesk(logins);
+        this.desk = new LoginDesk(logins, providers);
         this.limits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         this.secureLimits = new ConnectionLimits(options.connectionsPerAddressMax(), options.connectionsMax());
         boolean epoll = Epoll.isAvailable();
@@ -303,7 +305,8 @@ public final class ClientPort {
      */
     public InnerClient connect(InetSocketAddress from, InnerClient.Listener listener) {
         Loop loop = loopList.get(Math.floorMod(innerClients.getAndIncrement(), loopList.size()));
-        InnerClient client = new InnerClient(loop.services, loop.executor, from, options.frameBytesMax(), listener);
+        InnerClient client =
+                new InnerClient(loop.services, desk, loop.executor, from, options.frameBytesMax(), listener);
         execute(loop, client::enter);
         return client;
     }

@@ -11,10 +11,10 @@ import io.paddock.server.tls.LiveTls;
 import io.paddock.server.tls.PlaintextAlert;
 import io.paddock.server.tls.TlsGuard;
 import java.net.InetSocketAddress;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 /**
@@ -48,15 +48,22 @@ public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, b
 
     /** Adds who the client is by its certificate, if it has shown one. Behind the handshake. */
     List<AuthId> identities(ChannelHandlerContext context, List<AuthId> who) {
+        List<X509Certificate> chain = certificates(context);
+        return chain.isEmpty() ? who : login.with(who, chain.get(0));
+    }
+
+    /** The client's verified chain, with its own certificate first. Empty without TLS or without a certificate. */
+    static List<X509Certificate> certificates(ChannelHandlerContext context) {
         SslHandler handler = context.pipeline().get(SslHandler.class);
         if (handler == null) {
-            return who;
+            return List.of();
         }
         try {
-            Certificate shown = handler.engine().getSession().getPeerCertificates()[0];
-            return login.with(who, (X509Certificate) shown);
+            return Stream.of(handler.engine().getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
         } catch (SSLPeerUnverifiedException anonymous) {
-            return who;
+            return List.of();
         }
     }
 }

@@ -38,6 +38,7 @@ public final class InnerClient implements Located {
     private static final int OUTPUT_BYTES_KEPT = 1 << 16;
 
     private final LoopServices loop;
+    private final LoginDesk desk;
     private final EventExecutor executor;
     private final InetSocketAddress peer;
     private final int frameBytesMax;
@@ -52,8 +53,14 @@ public final class InnerClient implements Located {
     private Connection connection;
 
     InnerClient(
-            LoopServices loop, EventExecutor executor, InetSocketAddress peer, int frameBytesMax, Listener listener) {
+            LoopServices loop,
+            LoginDesk desk,
+            EventExecutor executor,
+            InetSocketAddress peer,
+            int frameBytesMax,
+            Listener listener) {
         this.loop = loop;
+        this.desk = desk;
         this.executor = executor;
         this.peer = peer;
         this.frameBytesMax = frameBytesMax;
@@ -169,6 +176,18 @@ public final class InnerClient implements Located {
     @Override
     public LoginStep login(byte[] token, List<AuthId> identities) {
         return new LoginStep(ErrorCode.AUTH_FAILED, null, identities);
+    }
+
+    @Override
+    public boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
+        return desk.tryAskProvider(
+                scheme,
+                credentials,
+                peer,
+                List::of,
+                identities,
+                loop,
+                verdict -> shard.onProviderResult(connection, verdict));
     }
 
     @Override

@@ -4,18 +4,24 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
+import io.paddock.server.auth.Decision;
 import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.pipeline.Authenticator;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where clients log in by SASL. Steps that may take long are for threads of their own, so that no event loop waits; each connection
+ * Where clients log in by SASL or with a custom provider. Steps that may take long are for threads of their own, so that no event loop waits; each connection
  * has one step under way at most, which limits what waits for them. Any thread.
  */
 final class LoginDesk {
@@ -25,12 +31,14 @@ final class LoginDesk {
     private static final int IDLE_S = 10;
 
     private final ClientLogins logins;
+    private final CustomProviders providers;
     private final OccasionalWarning failures = new OccasionalWarning(LOG);
     private final OccasionalWarning mechanisms = new OccasionalWarning(LOG);
     /** Null if no step takes long. */
     private final ThreadPoolExecutor threads;
 
-    LoginDesk(ClientLogins logins) {
+    LoginDesk(ClientLogins logins, CustomProviders providers) {
+        this.providers = providers;
         this.logins = logins;
         if (logins.areSlow()) {
             threads = new ThreadPoolExecutor(
@@ -82,6 +90,34 @@ final class LoginDesk {
                             + " tried SASL with GSSAPI or PLAIN, but this server accepts only DIGEST-MD5. Configure the client for DIGEST-MD5, with a user name and password");
         }
         return new LoginStep(step.err(), step.token(), step.identities());
+    }
+
+    /**
+     * Returns false if no custom provider has this scheme. Otherwise {@code later} gets the verdict in a later task of the loop.
+     *
+     * @param certificates supplies the client's verified chain
+     */
+    boolean tryAskProvider(
+            String scheme,
+            byte[] credentials,
+            InetSocketAddress client,
+            Supplier<List<X509Certificate>> certificates,
+            List<AuthId> who,
+            LoopServices loop,
+            Consumer<Authenticator.Verdict> later) {
+        if (!providers.has(scheme)) {
+            return false;
+        }
+        var unused = providers
+                .authenticate(scheme, credentials, client.getAddress(), certificates.get(), who)
+                .thenAccept(decision -> loop.execute(() -> loop.guarded(serving -> {
+                    later.accept(new Authenticator.Verdict(
+                            decision.outcome() == Decision.Outcome.ACCEPTED,
+                            decision.outcome() == Decision.Outcome.CLOSED,
+                            decision.identities()));
+                    serving.endOfBurst();
+                })));
+        return true;
     }
 
     void close() {

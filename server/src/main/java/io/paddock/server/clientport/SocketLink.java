@@ -350,6 +350,18 @@ final class SocketLink implements Located {
                 login, token, identities, toString(), step -> context.executor().execute(() -> onSaslResult(step)));
     }
 
+    @Override
+    public boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
+        return desk.tryAskProvider(
+                scheme,
+                credentials,
+                peer,
+                () -> ClientTls.certificates(context),
+                identities,
+                loop,
+                verdict -> shard.onProviderResult(connection, verdict));
+    }
+
     private void onSaslResult(LoginStep step) {
         loop.guarded(serving -> {
             shard.onSaslResult(connection, step); // Does nothing if the connection belongs to an earlier term.

@@ -20,10 +20,11 @@ import java.util.SortedMap;
  * @param trustForwardedFor the admin server takes the client address from {@code X-Forwarded-For}
  * @param x509SuperUser subject of the superuser's certificate, or null
  * @param saslSuperUsers user names that are super in scheme {@code sasl}
- * @param providers classes of further schemes, by the suffix of their key
+ * @param providers classes of further schemes, and the options of custom providers, by the suffix of their key
  * @param requiredSchemes one of these must have authenticated a client before its first request; empty: none needed
  * @param anySaslUserId an id in ACLs that every user of scheme {@code sasl} matches, or null
  * @param ensembleNames names that scheme {@code ensemble} accepts; empty: all
+ * @param providerTimeoutMs how long a client waits for a custom provider
  */
 public record AccessConfig(
         boolean skipAcl,
@@ -37,7 +38,8 @@ public record AccessConfig(
         SortedMap<String, String> providers,
         List<String> requiredSchemes,
         String anySaslUserId,
-        List<String> ensembleNames) {
+        List<String> ensembleNames,
+        int providerTimeoutMs) {
 
     static AccessConfig read(Settings settings) {
         return new AccessConfig(
@@ -52,7 +54,19 @@ public record AccessConfig(
                 settings.allUnder(Keys.AUTH_PROVIDER),
                 requiredSchemes(settings),
                 settings.text(Keys.ANY_SASL_USER),
-                commaList(settings.text(Keys.ENSEMBLE_NAMES)));
+                commaList(settings.text(Keys.ENSEMBLE_NAMES)),
+                providerTimeoutMs(settings));
+    }
+
+    private static int providerTimeoutMs(Settings settings) {
+        int timeoutMs = settings.int32(Keys.AUTH_PROVIDER_TIMEOUT);
+        if (timeoutMs < 1) {
+            settings.refuse(
+                    settings.find(Keys.AUTH_PROVIDER_TIMEOUT),
+                    "No authentication provider could answer in time",
+                    "a positive number of milliseconds");
+        }
+        return timeoutMs;
     }
 
     private static String digestAlgorithm(Settings settings) {

@@ -58,6 +58,7 @@ public final class PaddockServer {
     private final long startedNanos = System.nanoTime();
 
     // What there is of it, in the order in which it comes when the server starts.
+    private Access access;
     private ServerTls tls;
     private Database database;
     private PeerLoop peerLoop;
@@ -116,7 +117,7 @@ public final class PaddockServer {
     }
 
     private void assemble() throws IOException {
-        Access access = Access.of(config.access(), config.sasl(), config.tls());
+        access = Access.of(config.access(), config.sasl(), config.tls());
         if (!access.missingSchemes().isEmpty()) {
             throw new UnavailableScheme(access.missingSchemes().get(0));
         }
@@ -232,6 +233,9 @@ public final class PaddockServer {
         }
         if (replicaThread != null) {
             replicaThread.awaitEnd();
+        }
+        if (access != null) {
+            access.providers().stop();
         }
     }
 

@@ -24,6 +24,7 @@ import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.notify.ClientStateLimit;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.session.notify.WatchRequests;
+import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
 import io.paddock.server.session.pipeline.ReadyQueue;
@@ -185,6 +186,19 @@ public final class SessionShard {
     public void onSaslResult(Connection connection, LoginStep result) {
         if (connection.phase() == Connection.Phase.AUTHENTICATING) {
             decoder.onSaslResult(connection, result);
+            decodeHeldFrames(connection);
+        }
+    }
+
+    /** A custom provider has decided an auth packet on another thread. Call {@link #endOfBurst} afterwards. */
+    public void onProviderResult(Connection connection, Authenticator.Verdict verdict) {
+        if (connection.phase() != Connection.Phase.AUTHENTICATING) {
+            return;
+        }
+        if (verdict.silent()) {
+            close(connection);
+        } else {
+            decoder.onProviderResult(connection, verdict);
             decodeHeldFrames(connection);
         }
     }

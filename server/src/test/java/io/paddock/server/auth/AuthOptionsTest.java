@@ -30,7 +30,7 @@ class AuthOptionsTest {
         assertThat(options.saslEnabled()).isEqualTo(sasl);
         assertThat(options.x509Enabled()).isEqualTo(x509);
         assertThat(options.ensembleEnabled()).isEqualTo(ensemble);
-        assertThat(AuthOptions.unknownProviders(access)).isEmpty();
+        assertThat(access.providers().values()).allMatch(AuthOptions::isBuiltIn);
     }
 
     @Test
@@ -38,15 +38,9 @@ class AuthOptionsTest {
         assertThat(AuthOptions.of(access(Map.of()), false, true)).isEqualTo(AuthOptions.DEFAULT);
     }
 
-    @Test
-    void aProviderOfSomebodyElseIsNamed() {
-        assertThat(AuthOptions.unknownProviders(access(Map.of("7", "com.example.Tokens"))))
-                .containsExactly("com.example.Tokens");
-    }
-
     private static AccessConfig access(Map<String, String> providers) {
         SortedMap<String, String> sorted = new TreeMap<>(providers);
         return new AccessConfig(
-                false, false, true, "SHA1", null, false, null, List.of(), sorted, List.of(), null, List.of());
+                false, false, true, "SHA1", null, false, null, List.of(), sorted, List.of(), null, List.of(), 3000);
     }
 }

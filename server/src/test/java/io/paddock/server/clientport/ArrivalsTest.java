@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.session.SilentMeter;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,6 +33,7 @@ class ArrivalsTest {
             SilentMeter::new,
             new ClientPortBench.Words(),
             ClientLogins.NONE,
+            CustomProviders.NONE,
             1_000,
             this::onAccepted,
             acceptedInATurn::completeExceptionally);

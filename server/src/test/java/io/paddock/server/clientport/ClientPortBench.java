@@ -17,6 +17,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.TrafficMemory;
@@ -220,7 +221,8 @@ final class ClientPortBench implements AfterEachCallback {
             byte[] ip = InetAddress.getByName(address).getAddress();
             ClientChannel channel = new ClientChannel(new InetSocketAddress(InetAddress.getByAddress(ip), 4711));
             channel.pipeline()
-                    .addLast(new AdmissionHandler(loop, limits, options, new LoginDesk(ClientLogins.NONE), tls));
+                    .addLast(new AdmissionHandler(
+                            loop, limits, options, new LoginDesk(ClientLogins.NONE, CustomProviders.NONE), tls));
             channel.register();
             channel.freezeTime();
             channel.runPendingTasks();

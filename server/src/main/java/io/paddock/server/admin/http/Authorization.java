@@ -7,6 +7,7 @@ import io.paddock.server.admin.http.DataAccess.Judgement;
 import io.paddock.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Access checks for the commands that reveal or replace znodes (operations, section 10.3). A sender that the client port would
@@ -20,8 +21,8 @@ public final class Authorization {
                     + " admin.needClientAuth=true, and present a certificate that both ssl.trustStore and"
                     + " ssl.quorum.trustStore accept";
 
-    private interface Check {
-        Judgement of(String scheme, byte[] credential, Sender sender);
+    private interface Check<T> {
+        T of(String scheme, byte[] credential, Sender sender);
     }
 
     private final ServerConfig config;
@@ -30,6 +31,24 @@ public final class Authorization {
     Authorization(ServerConfig config, DataAccess data) {
         this.config = config;
         this.data = data;
+    }
+
+    /**
+     * Comes before the checks below, because a custom provider may be slow and this thread must not wait for it. The result is ready at once
+     * unless the request names such a provider's scheme. It is null if the provider cannot decide now: see {@link #providerUnavailable}.
+     */
+    CompletableFuture<Sender> askProvider(HttpHeaders headers, Sender sender) {
+        CompletableFuture<Sender> unchanged = CompletableFuture.completedFuture(sender);
+        return headers.contains(HttpHeaderNames.AUTHORIZATION)
+                ? withCredentials(data::askProvider, headers, sender.behindProxy(headers, config.access()), unchanged)
+                : unchanged;
+    }
+
+    static TextAnswer providerUnavailable(String name) {
+        return TextAnswer.failure(
+                HttpResponseStatus.SERVICE_UNAVAILABLE,
+                name,
+                "The authentication provider cannot decide now; try again later, and see the server log");
     }
 
     /**
@@ -63,11 +82,15 @@ public final class Authorization {
                 && (whitelist.contains("*") || whitelist.stream().anyMatch(word -> Command.named(word) == command));
     }
 
-    private static Judgement withCredentials(Check check, HttpHeaders headers, Sender sender) {
+    private static Judgement withCredentials(Check<Judgement> check, HttpHeaders headers, Sender sender) {
+        return withCredentials(check, headers, sender, Judgement.NOT_AUTHENTICATED);
+    }
+
+    private static <T> T withCredentials(Check<T> check, HttpHeaders headers, Sender sender, T ifMalformed) {
         String[] words = headers.get(HttpHeaderNames.AUTHORIZATION).split(" ", -1);
         // Netty makes a character of each byte of a header: this gives the bytes back.
         byte[] credential = words.length == 2 ? words[1].getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
-        return words.length <= 2 ? check.of(words[0], credential, sender) : Judgement.NOT_AUTHENTICATED;
+        return words.length <= 2 ? check.of(words[0], credential, sender) : ifMalformed;
     }
 
     private TextAnswer refusal(String name, Judgement judgement) {
@@ -83,7 +106,7 @@ public final class Authorization {
                         "This server requires authentication with "
                                 + String.join(" or ", config.access().requiredSchemes())
                                 + " (enforce.auth.schemes or sessionRequireClientSASLAuth). HTTP requests can use only"
-                                + " digest, ip and x509");
+                                + " digest, ip, x509 and the schemes of custom providers");
         };
     }
 }

@@ -97,6 +97,11 @@ enum Command {
         return this == DUMP || this == WATCHES || this == WATCHES_BY_PATH || this == ACTIVITY;
     }
 
+    /** Whether the command may depend on the {@code Authorization} header. A restore is checked before its upload. */
+    boolean checksCredentials() {
+        return listsPaths() || isMaintenance() || this == SNAPSHOT || this == LARGEST_SUBTREES;
+    }
+
     /** Whether the command changes something on the server. Most of these are GET requests, as in ZooKeeper. */
     boolean hasSideEffects() {
         return switch (this) {

@@ -27,6 +27,13 @@ public interface DataAccess {
     record Taken(Path file, long zxid) {}
 
     /**
+     * Asks the custom provider of this scheme, without waiting. Without such a provider the result is ready at once.
+     *
+     * @return the sender to pass to {@link #judge} and {@link #admit}, or null if the provider cannot decide now
+     */
+    CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender);
+
+    /**
      * Waits for the owner of the tree.
      *
      * @param credential the bytes that came, in the form of the scheme, such as {@code user:password}

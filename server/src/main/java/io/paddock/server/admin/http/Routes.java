@@ -1,6 +1,7 @@
 package io.paddock.server.admin.http;
 
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -107,22 +108,42 @@ final class Routes {
         if (refusal != null) {
             return now(refusal);
         }
+        CompletableFuture<Sender> sender = Command.named(name).checksCredentials()
+                ? askProvider(request, channel)
+                : CompletableFuture.completedFuture(Sender.of(channel));
+        if (sender.isDone()) {
+            return answerCommand(name, request, parameters, sender.join(), port);
+        }
+        // The caller releases the request, so the provider's wait needs a copy that the garbage collector frees.
+        FullHttpRequest kept = request.replace(Unpooled.wrappedBuffer(ByteBufUtil.getBytes(request.content())));
+        return sender.thenComposeAsync(known -> answerCommand(name, kept, parameters, known, port), port);
+    }
+
+    /** See {@link Authorization#askProvider}. */
+    CompletableFuture<Sender> askProvider(HttpRequest request, Channel channel) {
+        return authorization.askProvider(request.headers(), Sender.of(channel));
+    }
+
+    private CompletableFuture<Answer> answerCommand(
+            String name, FullHttpRequest request, Map<String, List<String>> parameters, Sender sender, Executor port) {
+        if (sender == null) {
+            return now(Authorization.providerUnavailable(name));
+        }
         Command command = Command.named(name);
-        TextAnswer denied = command.listsPaths()
-                ? authorization.listingRefusal(command, name, request.headers(), Sender.of(channel))
-                : null;
+        TextAnswer denied =
+                command.listsPaths() ? authorization.listingRefusal(command, name, request.headers(), sender) : null;
         if (denied != null) {
             return now(denied);
         }
         HttpVersion version = request.protocolVersion();
         try {
             if (command == Command.SNAPSHOT) {
-                return snapshots.run(name, request.headers(), Sender.of(channel), parameters, port);
+                return snapshots.run(name, request.headers(), sender, parameters, port);
             } else if (command.isMaintenance()) {
-                return maintain(command, name, request, parameters, Sender.of(channel))
+                return maintain(command, name, request, parameters, sender)
                         .whenCompleteAsync((answer, failure) -> {}, port);
             } else if (command == Command.LARGEST_SUBTREES) {
-                return largestSubtrees(name, request, Sender.of(channel), port);
+                return largestSubtrees(name, request, sender, port);
             } else if (command.isReport()) {
                 return CompletableFuture.supplyAsync(() -> report(command, name, version), reports)
                         .whenCompleteAsync((answer, failure) -> {}, port);

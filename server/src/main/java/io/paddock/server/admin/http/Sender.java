@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
+import io.paddock.common.AuthId;
 import io.paddock.server.config.AccessConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,13 +18,26 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  *
  * @param serverAddress the address of this server that the sender connected to
  * @param certificates the sender's chain, with its own certificate first; empty if it presented none
+ * @param provided the identities that a custom provider gave this request; empty if it rejected the request, and null if none was asked
  */
-public record Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {
+public record Sender(
+        InetSocketAddress address,
+        InetAddress serverAddress,
+        List<X509Certificate> certificates,
+        List<AuthId> provided) {
 
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     /** Stands for a client that the proxy did not identify. Such a client must not get the proxy's permissions. */
     private static final InetAddress UNKNOWN = NetUtil.createInetAddressFromIpAddressString("0.0.0.0");
+
+    public Sender(InetSocketAddress address, InetAddress serverAddress, List<X509Certificate> certificates) {
+        this(address, serverAddress, certificates, null);
+    }
+
+    public Sender withProvided(List<AuthId> identities) {
+        return new Sender(address, serverAddress, certificates, identities);
+    }
 
     public static Sender of(Channel channel) {
         return new Sender(
@@ -60,7 +74,7 @@ public record Sender(InetSocketAddress address, InetAddress serverAddress, List<
     }
 
     private Sender from(InetAddress client) {
-        return new Sender(new InetSocketAddress(client, address.getPort()), serverAddress, certificates);
+        return new Sender(new InetSocketAddress(client, address.getPort()), serverAddress, certificates, provided);
     }
 
     private static List<X509Certificate> certificates(Channel channel) {

@@ -16,6 +16,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Takes the snapshot of a {@code restore} to the disk as it comes, however large it is. All other requests pass. The connection
@@ -25,6 +27,8 @@ final class Uploads extends ChannelInboundHandlerAdapter {
 
     private enum State {
         PASSING,
+        /** A custom provider checks the credentials. The socket is not read. */
+        AUTHENTICATING,
         RECEIVING,
         /** The answer is on its way, or waited for: nothing that comes is looked at. */
         ENDING
@@ -32,6 +36,9 @@ final class Uploads extends ChannelInboundHandlerAdapter {
 
     private final Routes routes;
     private final RestoreCommand restore;
+    /** What had already been read when the wait for the provider began. */
+    private final ArrayDeque<Object> held = new ArrayDeque<>(0);
+
     private State state = State.PASSING;
     private String name;
     private Path path;
@@ -48,9 +55,50 @@ final class Uploads extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(message);
             return;
         }
+        if (state == State.AUTHENTICATING) {
+            held.add(message);
+        } else if (state == State.PASSING) {
+            authenticate(context, (HttpRequest) message);
+        } else {
+            receive(context, message, null);
+        }
+    }
+
+    private void authenticate(ChannelHandlerContext context, HttpRequest request) {
+        name = routes.nameOf(request);
+        TextAnswer foreign = routes.foreignPageRefusal(request, Routes.pathOf(request));
+        if (foreign != null) {
+            ReferenceCountUtil.release(request);
+            end(context, foreign);
+            return;
+        }
+        CompletableFuture<Sender> sender = routes.askProvider(request, context.channel());
+        if (sender.isDone()) {
+            receive(context, request, sender.join());
+            return;
+        }
+        state = State.AUTHENTICATING;
+        held.add(request);
+        context.channel().config().setAutoRead(false);
+        var unused = sender.thenAcceptAsync(known -> resume(context, known), context.executor());
+    }
+
+    private void resume(ChannelHandlerContext context, Sender sender) {
+        context.channel().config().setAutoRead(true);
         try {
-            if (message instanceof HttpRequest request) {
-                begin(context, request);
+            while (!held.isEmpty()) { // Empty if the connection has ended meanwhile.
+                receive(context, held.remove(), sender);
+            }
+        } catch (RuntimeException failed) {
+            context.fireExceptionCaught(failed);
+        }
+    }
+
+    /** Releases the message. The sender is used only for the head of the request. */
+    private void receive(ChannelHandlerContext context, Object message, Sender sender) {
+        try {
+            if (message instanceof HttpRequest request && state != State.ENDING) {
+                begin(context, request, sender);
             }
             if (message instanceof HttpContent content && state == State.RECEIVING) {
                 take(context, content);
@@ -64,12 +112,10 @@ final class Uploads extends ChannelInboundHandlerAdapter {
 
     @SuppressWarnings(
             "FutureReturnValueIgnored") // Whoever cannot be told to go on sends nothing, and runs into the deadline.
-    private void begin(ChannelHandlerContext context, HttpRequest request) throws IOException {
-        name = routes.nameOf(request);
-        TextAnswer refusal = routes.foreignPageRefusal(request, Routes.pathOf(request));
-        if (refusal == null) {
-            refusal = restore.refusal(name, request.headers(), Sender.of(context.channel()));
-        }
+    private void begin(ChannelHandlerContext context, HttpRequest request, Sender sender) throws IOException {
+        TextAnswer refusal = sender == null
+                ? Authorization.providerUnavailable(name)
+                : restore.refusal(name, request.headers(), sender);
         if (refusal != null) {
             end(context, refusal);
             return;
@@ -115,6 +161,8 @@ final class Uploads extends ChannelInboundHandlerAdapter {
     }
 
     private void discard() {
+        held.forEach(ReferenceCountUtil::release);
+        held.clear();
         try {
             if (file != null) {
                 file.close();
@@ -129,9 +177,17 @@ final class Uploads extends ChannelInboundHandlerAdapter {
         path = null;
     }
 
+    /** The aggregator behind this handler would ask for more input. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (state != State.AUTHENTICATING) {
+            context.fireChannelReadComplete();
+        }
+    }
+
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event == RequestDeadline.TOO_SLOW && state == State.RECEIVING) {
+        if (event == RequestDeadline.TOO_SLOW && (state == State.RECEIVING || state == State.AUTHENTICATING)) {
             restore.failed(name, "");
             end(
                     context,

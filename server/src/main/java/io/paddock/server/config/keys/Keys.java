@@ -240,6 +240,8 @@ public final class Keys {
     public static final Key ENFORCE_SCHEMES = property(Form.TEXT, "enforce.auth.schemes", "");
     public static final Key ANY_SASL_USER = property(Form.TEXT, "letAnySaslUserDoX", null);
     public static final Key ENSEMBLE_NAMES = property(Form.TEXT, "ensembleAuthName", "");
+    /** Not one of ZooKeeper's. */
+    public static final Key AUTH_PROVIDER_TIMEOUT = property(Form.INT, "authProviderTimeoutMs", "3000");
 
     // Section 3.5: admin and audit.
     public static final Key ADMIN_ENABLED = property(Form.TEXT, "admin.enableServer", "true");

@@ -108,6 +108,7 @@ public final class ClientService {
         this.clock = new ThreadClock(machine.clock());
         this.logins = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
+        metrics.gauge(Metric.AUTH_PROVIDER_ERRORS, access.providers()::errors);
     }
 
     /**
@@ -121,6 +122,7 @@ public final class ClientService {
                 () -> new LoopMeter(metrics.newCounters(), config.admin().slowRequestMs()),
                 words,
                 logins,
+                access.providers(),
                 ClientPort.touchIntervalMs(
                         config.sessions().tickMs(), config.sessions().timeoutMsMin()),
                 wires,

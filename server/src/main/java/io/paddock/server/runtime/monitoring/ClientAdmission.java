@@ -5,6 +5,8 @@ import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.admin.http.DataAccess.Judgement;
 import io.paddock.server.admin.http.Sender;
 import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.auth.CustomProviders;
+import io.paddock.server.auth.Decision;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;
@@ -13,6 +15,8 @@ import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Decides how the client ports would treat the sender of an HTTP request, before any ACL is checked. Any thread. */
 final class ClientAdmission {
@@ -37,9 +41,30 @@ final class ClientAdmission {
         this.tls = server.tls().secureClientPort();
     }
 
+    /** The result is null if the provider cannot decide now. A sender that lacks a required certificate never reaches a provider. */
+    CompletableFuture<Sender> askProvider(CustomProviders providers, String scheme, byte[] credential, Sender sender) {
+        if (!providers.has(scheme)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        boolean certified = hasClientCertificate(sender, addressOf(sender));
+        if (!certified && needsCertificate(sender)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        List<X509Certificate> chain = certified ? sender.certificates() : List.of();
+        return providers
+                .authenticate(scheme, credential, sender.address().getAddress(), chain, List.of())
+                .thenApply(decision -> decision.outcome() == Decision.Outcome.CLOSED
+                        ? null
+                        : sender.withProvided(decision.identities()));
+    }
+
+    private static String addressOf(Sender sender) {
+        return sender.address().getAddress().getHostAddress().split("%", -1)[0];
+    }
+
     /** @param scheme null if the sender gave no credentials */
     Result admit(String scheme, byte[] credential, Sender sender) {
-        String address = sender.address().getAddress().getHostAddress().split("%", -1)[0];
+        String address = addressOf(sender);
         // As in ZooKeeper, ip ACLs apply to a request only if it names that scheme.
         List<AuthId> who = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
         if (hasClientCertificate(sender, address)) {
@@ -47,7 +72,12 @@ final class ClientAdmission {
         } else if (needsCertificate(sender)) {
             return new Result(Judgement.CERTIFICATE_REQUIRED, List.of());
         }
-        if (scheme != null) {
+        if (scheme != null && sender.provided() != null) {
+            if (sender.provided().isEmpty()) {
+                return new Result(Judgement.NOT_AUTHENTICATED, List.of());
+            }
+            who = Stream.concat(who.stream(), sender.provided().stream()).toList();
+        } else if (scheme != null) {
             Authenticator.Verdict verdict = authenticator.authenticate(scheme, credential, who);
             if (!verdict.accepted() || verdict.identities().isEmpty()) {
                 return new Result(Judgement.NOT_AUTHENTICATED, List.of());

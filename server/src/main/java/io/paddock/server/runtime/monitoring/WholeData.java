@@ -29,6 +29,11 @@ final class WholeData implements DataAccess {
     }
 
     @Override
+    public CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender) {
+        return admission.askProvider(access.providers(), scheme, credential, sender);
+    }
+
+    @Override
     public Judgement admit(String scheme, byte[] credential, Sender sender) {
         return admission.admit(scheme, credential, sender).judgement();
     }

@@ -5,6 +5,7 @@ import io.paddock.server.auth.AccessRules;
 import io.paddock.server.auth.AuthOptions;
 import io.paddock.server.auth.AuthPackets;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.auth.Decision;
 import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.config.AccessConfig;
@@ -28,35 +29,32 @@ public record Access(
         AclRules rules,
         Authenticator authenticator,
         ClientLogins logins,
+        CustomProviders providers,
         LongSupplier failures,
         List<String> missingSchemes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
-    /** Logs each mistake in the authentication setup. A mistake never admits a client. */
+    /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
     public static Access of(AccessConfig config, SaslConfig sasl, TlsConfig tls) {
         AuthOptions options = AuthOptions.of(config, tls.clients() != null, tls.clientName() == null);
-        for (String provider : AuthOptions.unknownProviders(config)) {
-            LOG.warn(
-                    "Problems loading {}: custom authentication providers are not supported, so its scheme is not available",
-                    provider);
-        }
-        AuthPackets packets = new AuthPackets(options);
+        CustomProviders providers = CustomProviders.start(config);
+        AuthPackets packets = new AuthPackets(options, providers.schemes());
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();
         ClientLogins logins = missingSchemes.contains("sasl") ? ClientLogins.NONE : ClientLogins.open(sasl, options);
-        if (!AuthOptions.unknownProviders(config).isEmpty()) {
+        if (providers.anyMissing()) {
             // ZooKeeper would start if one of those providers has the scheme.
             for (String scheme : missingSchemes) {
                 LOG.error(
-                        "Authentication scheme {} is not available, so clients that use it are rejected. Use a built-in"
-                                + " scheme in enforce.auth.schemes",
+                        "Authentication scheme {} is not available, so clients that use it are rejected. Install its provider,"
+                                + " or change enforce.auth.schemes",
                         scheme);
             }
             missingSchemes = List.of();
         }
         LongAdder failures = new LongAdder();
         return new Access(
-                new AccessRules(options),
+                new AccessRules(options, providers.schemes()),
                 new Packets(
                         packets,
                         failures,
@@ -64,7 +62,8 @@ public record Access(
                         new OccasionalWarning(LOG),
                         new OccasionalWarning(LOG)),
                 logins,
-                () -> failures.sum() + logins.failures(),
+                providers,
+                () -> failures.sum() + logins.failures() + providers.failures(),
                 missingSchemes);
     }
 

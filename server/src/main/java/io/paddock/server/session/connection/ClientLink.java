@@ -36,6 +36,14 @@ public interface ClientLink extends Transport {
     /** Performs a SASL step. Returns null if the step takes longer; the transport then gives the result to the shard later. */
     LoginStep login(byte[] token, List<AuthId> identities);
 
+    /**
+     * Passes an auth packet to a custom provider. The transport gives the result to the shard later, never during this call. Returns false if no
+     * provider has this scheme.
+     */
+    default boolean tryAskProvider(String scheme, byte[] credentials, List<AuthId> identities) {
+        return false;
+    }
+
     /** Closes the connection after all flushed output has been sent. */
     void close();
 

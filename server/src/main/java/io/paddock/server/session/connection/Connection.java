@@ -19,7 +19,7 @@ public final class Connection {
         /** The replica is opening or resuming the session. */
         OPENING,
         OPEN,
-        /** A SASL step runs on another thread. Later requests wait, because they use the new identities. */
+        /** A SASL step or a custom provider runs on another thread. Later requests wait, because they use the new identities. */
         AUTHENTICATING,
         /** The last request has arrived. The connection closes after its response. */
         CLOSING,

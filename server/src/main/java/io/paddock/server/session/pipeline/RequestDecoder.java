@@ -29,8 +29,8 @@ public final class RequestDecoder {
     private final LimitListener listener;
     private final Consumer<Request> sink;
 
-    /** The SASL steps that run on another thread. */
-    private final Map<Connection, Request> saslSteps = new HashMap<>();
+    /** The SASL steps and auth packets that another thread decides. */
+    private final Map<Connection, Request> undecided = new HashMap<>();
 
     /** @param sink takes the requests in the order of their arrival */
     public RequestDecoder(
@@ -116,15 +116,36 @@ public final class RequestDecoder {
         } catch (MalformedRecord e) {
             return "the auth packet is malformed: " + e.getMessage();
         }
+        if (connection.link().tryAskProvider(auth.scheme(), auth.auth(), connection.identities())) {
+            awaitDecision(new Request(connection, xid, OpCode.AUTH, null, 0, false, clock.nanos()));
+            return null;
+        }
         Authenticator.Verdict verdict = authenticator.authenticate(auth.scheme(), auth.auth(), connection.identities());
         if (verdict.silent()) {
             return "authentication by scheme " + auth.scheme() + " failed";
         }
+        finishAuth(connection, xid, verdict);
+        return null;
+    }
+
+    private void awaitDecision(Request request) {
+        Connection connection = request.connection();
+        undecided.put(connection, request);
+        connection.moveTo(Connection.Phase.AUTHENTICATING);
+        connection.credit().setSuspended(true);
+    }
+
+    /** A custom provider has accepted or rejected the auth packet of an authenticating connection. */
+    public void onProviderResult(Connection connection, Authenticator.Verdict verdict) {
+        connection.moveTo(Connection.Phase.OPEN);
+        finishAuth(connection, undecided.remove(connection).xid(), verdict);
+    }
+
+    private void finishAuth(Connection connection, int xid, Authenticator.Verdict verdict) {
         connection.authenticateAs(verdict.identities());
         Request request = new Request(connection, xid, OpCode.AUTH, null, 0, false, clock.nanos());
         request.decide(verdict.accepted() ? ErrorCode.OK : ErrorCode.AUTH_FAILED, 0, !verdict.accepted());
         sink.accept(request);
-        return null;
     }
 
     private String decodeSasl(Request step, WireInput in) {
@@ -140,9 +161,7 @@ public final class RequestDecoder {
         Connection connection = step.connection();
         LoginStep result = connection.link().login(token, connection.identities());
         if (result == null) {
-            saslSteps.put(connection, step);
-            connection.moveTo(Connection.Phase.AUTHENTICATING);
-            connection.credit().setSuspended(true);
+            awaitDecision(step);
         } else {
             finishSasl(step, result);
         }
@@ -152,7 +171,7 @@ public final class RequestDecoder {
     /** The SASL step of an authenticating connection has finished on another thread. */
     public void onSaslResult(Connection connection, LoginStep result) {
         connection.moveTo(Connection.Phase.OPEN);
-        finishSasl(saslSteps.remove(connection), result);
+        finishSasl(undecided.remove(connection), result);
     }
 
     private void finishSasl(Request step, LoginStep result) {
@@ -171,6 +190,6 @@ public final class RequestDecoder {
     }
 
     public void onDisconnected(Connection connection) {
-        saslSteps.remove(connection);
+        undecided.remove(connection);
     }
 }

@@ -88,6 +88,11 @@ final class ScriptedServer implements ServerView, DataAccess {
     }
 
     @Override
+    public CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender) {
+        return CompletableFuture.completedFuture(sender);
+    }
+
+    @Override
     public Judgement judge(String scheme, byte[] credential, Sender sender) {
         String address = sender.address().getAddress().getHostAddress();
         this.credential = credential;

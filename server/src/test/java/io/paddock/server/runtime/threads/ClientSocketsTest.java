@@ -18,6 +18,7 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.ClientLogins;
+import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.clientport.ClientPort;
 import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.WordPort;
@@ -135,6 +136,7 @@ class ClientSocketsTest {
                 Rig::meter,
                 new NoWords(),
                 ClientLogins.NONE,
+                CustomProviders.NONE,
                 500,
                 wire -> {},
                 broken -> rig.fatal.compareAndSet(null, broken));

@@ -34,10 +34,11 @@ final class ConsoleServer implements AutoCloseable {
 
     /** @param lines more of them for {@code zoo.cfg} */
     ConsoleServer(String... lines) {
-        TestSetup setup = new TestSetup()
-                .realTime()
-                .set("admin.enableServer", "true")
-                .set("admin.serverPort", Integer.toString(port));
+        this(new TestSetup(), lines);
+    }
+
+    ConsoleServer(TestSetup setup, String... lines) {
+        setup.realTime().set("admin.enableServer", "true").set("admin.serverPort", Integer.toString(port));
         String.join("\n", lines).lines().map(line -> line.split("=", 2)).forEach(pair -> setup.set(pair[0], pair[1]));
         server = TestServer.start(setup);
         Eventually.eventually(Duration.ofSeconds(20), () -> new Socket(InetAddress.getLoopbackAddress(), port).close());

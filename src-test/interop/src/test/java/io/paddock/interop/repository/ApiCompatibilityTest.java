@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A program that was compiled against a release links against this build. Each jar in {@code src-test/api} holds the public classes
- * of one release; {@code src-test/api/record} adds one.
+ * of one release; {@code src-test/api/record} adds one. {@code auth-provider.jar} holds the first version of the provider interface.
  */
 class ApiCompatibilityTest {
 

@@ -1,0 +1,194 @@
+package io.paddock.server.auth;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.auth.provider.AuthProvider;
+import io.paddock.server.auth.provider.AuthRequest;
+import io.paddock.server.metrics.Repetition;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls one custom provider on threads of its own, and bounds the time, threads and memory that the provider can take. Thread-safe.
+ *
+ * <p>{@code AuthFailed} ends a ZooKeeper client for good. So a failure that may pass, such as a timeout, only closes the connection. The client
+ * then keeps its session, reconnects and authenticates again.
+ */
+final class ProviderRunner {
+
+    /** A call that ignores its interrupt keeps its thread. No other thread replaces it. */
+    static final int THREADS = 16;
+
+    static final int CREDENTIALS_BYTES_MAX = 64 << 10;
+
+    /** For all undecided calls. Each counts its credentials and {@link #CALL_BYTES}, so about 8,000 clients can reconnect at once. */
+    static final int PENDING_BYTES_MAX = 8 << 20;
+
+    static final int CALL_BYTES = 1 << 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderRunner.class);
+
+    /** Counts one kind of failure, and logs it at most once in 10 s. */
+    private final class Failures {
+        private final LongAdder count = new LongAdder();
+        private final Repetition repetition = new Repetition(10, " (and %s more of this kind since the last line)");
+
+        void add(InetAddress client, String reason, Throwable cause) {
+            count.increment();
+            String ending = repetition.ending(System.nanoTime());
+            if (ending != null) {
+                LOG.warn(
+                        "Client " + client.getHostAddress() + " failed to authenticate with scheme " + scheme + ": "
+                                + reason + ending,
+                        cause);
+            }
+        }
+    }
+
+    private final AuthProvider provider;
+    private final String scheme;
+    private final int timeoutMs;
+    private final ThreadPoolExecutor threads;
+    private final Semaphore pendingBytes = new Semaphore(PENDING_BYTES_MAX);
+    private final Failures rejections = new Failures();
+    private final Failures faults = new Failures();
+    private final Failures delays = new Failures();
+
+    ProviderRunner(AuthProvider provider, String scheme, int timeoutMs, ClassLoader loader) {
+        this.provider = provider;
+        this.scheme = scheme;
+        this.timeoutMs = timeoutMs;
+        AtomicInteger number = new AtomicInteger();
+        threads = new ThreadPoolExecutor(
+                THREADS,
+                THREADS,
+                60,
+                SECONDS,
+                new LinkedBlockingQueue<>(), // Bounded by pendingBytes.
+                task -> {
+                    Thread thread = new Thread(task, "paddock-auth-" + scheme + "-" + number.incrementAndGet());
+                    thread.setDaemon(true);
+                    thread.setContextClassLoader(loader);
+                    return thread;
+                },
+                new ThreadPoolExecutor.DiscardPolicy()); // After the stop, the timeout ends a call.
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    CompletableFuture<Decision> authenticate(
+            byte[] credentials, InetAddress client, List<X509Certificate> certificates, List<AuthId> who) {
+        int bytes = CALL_BYTES + credentials.length;
+        if (credentials.length > CREDENTIALS_BYTES_MAX) {
+            rejections.add(client, "the credentials exceed " + CREDENTIALS_BYTES_MAX + " bytes", null);
+            return CompletableFuture.completedFuture(Decision.refused(who));
+        } else if (!pendingBytes.tryAcquire(bytes)) {
+            delays.add(client, "too many clients are waiting for the provider", null);
+            return CompletableFuture.completedFuture(Decision.closed(who));
+        }
+        AuthRequest request = new AuthRequest(credentials, client, certificates);
+        CompletableFuture<Result> result = new CompletableFuture<>();
+        FutureTask<Boolean> call = new FutureTask<>(() -> result.complete(ask(request, who)));
+        // The call and the timeout race, and only the winner is counted. These stages are attached first, so the caller
+        // does not run them.
+        CompletableFuture<Decision> decision = result.handle((answer, timeout) -> {
+                    pendingBytes.release(bytes);
+                    if (timeout != null) {
+                        call.cancel(true);
+                        threads.remove(call);
+                        String reason =
+                                "the provider did not answer within " + timeoutMs + " ms (authProviderTimeoutMs)";
+                        delays.add(client, reason, null);
+                        return Decision.closed(who);
+                    } else if (answer.kind != null) {
+                        answer.kind.add(client, answer.reason, answer.cause);
+                    }
+                    return answer.decision;
+                })
+                .exceptionally(
+                        unprintable -> Decision.refused(who)); // Logging calls the methods of the provider's exception.
+        var unused = result.orTimeout(timeoutMs, MILLISECONDS);
+        threads.execute(call);
+        return decision;
+    }
+
+    /** All but the decision are null after a success. */
+    private record Result(Decision decision, Failures kind, String reason, Throwable cause) {}
+
+    /** Runs on a provider thread. The returned list is the provider's code too, so no other thread reads it. */
+    private Result ask(AuthRequest request, List<AuthId> who) {
+        try {
+            List<String> ids = provider.authenticate(request);
+            if (ids.isEmpty()) {
+                return new Result(Decision.refused(who), rejections, "the provider rejected the credentials", null);
+            }
+            List<AuthId> all = who;
+            for (String id : ids) {
+                if (!CustomScheme.isId(id)) {
+                    String reason = "the provider returned an ID that is empty, too long or has a control character";
+                    return new Result(Decision.refused(who), faults, reason, null);
+                }
+                all = Identities.with(all, new AuthId(scheme, id));
+                if (IdentityList.bytes(all) > AuthPackets.IDENTITIES_BYTES_MAX) {
+                    String reason = "its identities would exceed " + AuthPackets.IDENTITIES_BYTES_MAX + " bytes";
+                    return new Result(Decision.refused(who), rejections, reason, null);
+                }
+            }
+            return new Result(Decision.accepted(all), null, null, null);
+        } catch (IOException | InterruptedException e) {
+            return new Result(Decision.closed(who), faults, "the provider cannot decide now", e);
+        } catch (Exception | Error e) { // Other JVM languages throw checked exceptions without declaring them.
+            return new Result(Decision.refused(who), faults, "the provider failed", e);
+        }
+    }
+
+    long failures() {
+        return rejections.count.sum() + errors();
+    }
+
+    long errors() {
+        return faults.count.sum() + delays.count.sum();
+    }
+
+    void stop() {
+        threads.shutdownNow();
+        stop(provider, timeoutMs);
+    }
+
+    /** Uses a new thread, so that a provider that hangs cannot keep the server from stopping. */
+    static void stop(AuthProvider provider, int timeoutMs) {
+        String name = provider.getClass().getName();
+        Thread stopping = new Thread(
+                () -> {
+                    try {
+                        provider.stop();
+                    } catch (IOException | RuntimeException e) {
+                        LOG.warn("The authentication provider {} failed to stop", name, e);
+                    }
+                },
+                "paddock-auth-stop");
+        stopping.setDaemon(true);
+        stopping.start();
+        try {
+            stopping.join(timeoutMs);
+            if (stopping.isAlive()) {
+                LOG.warn("The authentication provider {} did not stop within {} ms", name, timeoutMs);
+                stopping.interrupt();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
