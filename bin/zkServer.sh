@@ -24,14 +24,26 @@ stop_wait=${ZOO_STOP_WAIT:-60}
 # An agent that begins before the server does finds ZooKeeper's MBeans, too. Without one the server sets it itself.
 jmx_beans=-Djavax.management.builder.initial=io.paddock.server.admin.jmx.OnDemandBuilder
 
+# say LEVEL TEXT...: writes a line to standard error. In the foreground that is part of the server's log, and has its format.
+say() {
+  local level=$1 text
+  shift
+  if [ "$action" = start-foreground ] && [[ $ZOO_LOG_FORMAT == [Jj][Ss][Oo][Nn] ]]; then
+    text=$(printf %s "$*" | LC_ALL=C tr '\001-\037' '[ *]' | LC_ALL=C sed 's/[\\"]/\\&/g')
+    printf '{"timestamp":%s000,"level":"%s","loggerName":"zkServer.sh","formattedMessage":"%s"}\n' "$(date +%s)" "$level" "$text"
+  else
+    printf '%s\n' "$*"
+  fi >&2
+}
+
 # Sets jmx, the options of the Java virtual machine, and says so.
 find_jmx() {
   if [ -n "$JMXDISABLE" ] && [ "$JMXDISABLE" != false ]; then
-    echo "JMX disabled by user request" >&2
+    say INFO "JMX disabled by user request"
     jmx=()
     return
   fi
-  echo "ZooKeeper JMX enabled by default" >&2
+  say INFO "ZooKeeper JMX enabled by default"
   if [ -z "$JMXPORT" ]; then
     # Tools on this machine attach without any option; the agent would make each start slower, and open to other machines
     # unless JMXLOCALONLY is true.
@@ -45,16 +57,16 @@ find_jmx() {
     fi
     return
   fi
-  echo "ZooKeeper remote JMX Port set to $JMXPORT" >&2
-  echo "ZooKeeper remote JMX authenticate set to ${JMXAUTH:-false}" >&2
-  echo "ZooKeeper remote JMX ssl set to ${JMXSSL:-false}" >&2
-  echo "ZooKeeper remote JMX log4j set to ${JMXLOG4J:-true}" >&2
+  say INFO "ZooKeeper remote JMX Port set to $JMXPORT"
+  say INFO "ZooKeeper remote JMX authenticate set to ${JMXAUTH:-false}"
+  say INFO "ZooKeeper remote JMX ssl set to ${JMXSSL:-false}"
+  say INFO "ZooKeeper remote JMX log4j set to ${JMXLOG4J:-true}"
   jmx=("$jmx_beans" -Dcom.sun.management.jmxremote "-Dcom.sun.management.jmxremote.port=$JMXPORT"
     "-Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false}"
     "-Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
     "-Dzookeeper.jmx.log4j.disable=${JMXLOG4J:-true}")
   if [ -n "$JMXHOSTNAME" ]; then
-    echo "ZooKeeper remote JMX Hostname set to $JMXHOSTNAME" >&2
+    say INFO "ZooKeeper remote JMX Hostname set to $JMXHOSTNAME"
     jmx+=("-Djava.rmi.server.hostname=$JMXHOSTNAME")
   fi
 }
@@ -69,16 +81,16 @@ find_config() {
     *) config=$ZOOCFGDIR/$1 ;;
   esac
   if [ ! -e "$config" ] && $ZOOCFG_IS_DEFAULT; then
-    echo "Using config: built-in defaults, because there is no $config" >&2
+    say INFO "Using config: built-in defaults, because there is no $config"
     config=
     data_dir=$ZOO_EMBEDDED_DATADIR
     data_log_dir=$data_dir
     pid_dir=$data_dir
   else
-    echo "Using config: $config" >&2
+    say INFO "Using config: $config"
     [ "$action" != version ] || return
     if [ ! -f "$config" ] || [ ! -r "$config" ]; then
-      echo "Error: the configuration file $config does not exist or cannot be read." >&2
+      say ERROR "Error: the configuration file $config does not exist or cannot be read."
       exit 1
     fi
     if needs_config_values; then
@@ -183,7 +195,7 @@ find_command() {
   local exit_flag=
   [ $$ != 1 ] || exit_flag=-XX:+ExitOnOutOfMemoryError
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
-    "-Dzookeeper.log.file=$log_file"
+    "-Dzookeeper.log.file=$log_file" ${ZOO_LOG_FORMAT:+"-Dpaddock.log.format=$ZOO_LOG_FORMAT"}
     -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"}
     ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}"
     -cp "$CLASSPATH")
@@ -201,8 +213,8 @@ find_command() {
 
 say_where_data_is() {
   [ -z "$config" ] || return
-  echo "Data is in $data_dir, clients connect to port 2181." \
-    "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it." >&2
+  say INFO "Data is in $data_dir, clients connect to port 2181." \
+    "To configure: copy zoo_sample.cfg to zoo.cfg in $ZOOCFGDIR and edit it."
 }
 
 # is_disk_full FOLDER: less than 1 MB is free there.
@@ -335,7 +347,7 @@ say_why() {
   else
     explain_java_failure "$(tail -n 20 "$out_file")"
   fi
-  if [ "$ZOO_LOG_DIR/$log_file" -nt "$report" ] && ! grep -q ' - ERROR ' "$out_file"; then
+  if [ "$ZOO_LOG_DIR/$log_file" -nt "$report" ] && ! grep -q -e ' - ERROR ' -e '"level":"ERROR"' "$out_file"; then
     places="$places and $ZOO_LOG_DIR/$log_file" # logback.xml sends the log there instead.
   fi
   echo "The server exited with exit code $1. Its full output is in $places" >&2

@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   The log goes to stdout; bin/zkServer.sh start keeps it in a file.
+  ZOO_LOG_FORMAT=json replaces every pattern below with JSON.
   Each property below can be given to the server with -D and the same name.
 -->
 <configuration>

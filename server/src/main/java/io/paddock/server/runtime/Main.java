@@ -11,6 +11,8 @@ import io.paddock.server.config.ExitCode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
+import io.paddock.server.runtime.logging.JsonLog;
+import io.paddock.server.runtime.logging.LogFormat;
 import io.paddock.server.runtime.logging.LogQueues;
 import io.paddock.server.runtime.monitoring.ContainerMemory;
 import io.paddock.server.runtime.scripts.StartErrors;
@@ -36,8 +38,15 @@ public final class Main {
     /** Null unless Logback is the logging library. */
     private static final LogQueues LOG_QUEUES;
 
+    private static final LogFormat LOG_FORMAT = LogFormat.prepare();
+
+    /** Null unless the log is JSON. */
+    private static final JsonLog JSON_LOG;
+
     static {
         NameMemory.shorten(); // Before the log, which may look up the name of this machine.
+        JSON_LOG =
+                LOG_FORMAT == LogFormat.JSON && isLogback() ? JsonLog.install(LoggerFactory.getILoggerFactory()) : null;
         LOG_QUEUES = isLogback()
                 ? LogQueues.install(LoggerFactory.getILoggerFactory(), JvmMemory.HEAP_ONLY.logQueueBytes())
                 : null;
@@ -120,6 +129,13 @@ public final class Main {
     }
 
     private static ExitCode run(ConfigResult result) {
+        if (LOG_FORMAT == LogFormat.INVALID) {
+            complain("ZOO_LOG_FORMAT is \"" + LogFormat.setting() + "\"; expected text or json");
+            return ExitCode.INVALID_INVOCATION;
+        } else if (LOG_FORMAT == LogFormat.JSON && JSON_LOG == null) {
+            complain("ZOO_LOG_FORMAT=json needs Logback. Unset it, and configure JSON in your logging library");
+            return ExitCode.INVALID_INVOCATION;
+        }
         if (result instanceof ConfigResult.Accepted accepted
                 && accepted.config().ensemble() != null
                 && isLogback()) {
@@ -144,7 +160,11 @@ public final class Main {
     }
 
     private static void complain(String line) {
-        System.err.println(line);
+        if (JSON_LOG == null) {
+            System.err.println(line);
+        } else {
+            JSON_LOG.printError(line);
+        }
         if (startErrors != null) {
             startErrors.add(line);
         }
