@@ -43,7 +43,17 @@ public enum OpCode {
     ERROR(-1, Kind.INTERNAL, "NA"),
     /** Made by servers when a session opens: from a client it is refused (defect 5). */
     CREATE_SESSION(-10, Kind.INTERNAL, "SESS"),
-    CLOSE_SESSION(-11, Kind.WRITE, "CLOS");
+    CLOSE_SESSION(-11, Kind.WRITE, "CLOS"),
+
+    // ClickHouse Keeper's extensions. None of these numbers reaches the log.
+    FILTERED_LIST(500, Kind.READ, "GETC", Batch.MULTI_READ, null),
+    CHECK_NOT_EXISTS(501, Kind.READ, "CHEC", Batch.MULTI, null),
+    CREATE_IF_NOT_EXISTS(502, Kind.WRITE, "CREA", Batch.MULTI, "create"),
+    REMOVE_RECURSIVE(503, Kind.WRITE, "DELE", Batch.MULTI, "deleteRecursive"),
+    CHECK_STAT(504, Kind.READ, "CHEC", Batch.MULTI, null),
+    TRY_REMOVE(505, Kind.WRITE, "DELE", Batch.MULTI, "delete"),
+    LIST_WITH_DATA(506, Kind.READ, "GETC", Batch.MULTI_READ, null),
+    LIST_RECURSIVE(507, Kind.READ, "GETC", Batch.MULTI_READ, null);
 
     /** Who serves a request of this type. */
     public enum Kind {
@@ -111,6 +121,11 @@ public enum OpCode {
     /** The name that the audit log has for it; null if it leaves no event of its own. */
     public String auditName() {
         return auditName;
+    }
+
+    /** Returns true for the operations that a server offers only with {@code keeperExtensions=true}. */
+    public boolean isKeeperExtension() {
+        return code >= FILTERED_LIST.code;
     }
 
     private static OpCode[] byCode() {

@@ -39,6 +39,12 @@ public sealed interface ClientRequest
                 WhoAmI,
                 Auth,
                 Sasl,
+                FilteredList,
+                CheckNotExists,
+                RemoveRecursive,
+                CheckStat,
+                TryRemove,
+                ListRecursive,
                 CloseSession {
 
     OpCode op();
@@ -46,6 +52,16 @@ public sealed interface ClientRequest
     /** Null if the request names none, or more than one. */
     default Path path() {
         return null;
+    }
+
+    /** Returns true for a read that asks for a one-time watch. */
+    default boolean watch() {
+        return false;
+    }
+
+    /** Returns true if ZooKeeper does not understand the request, because it is one of ClickHouse Keeper's extensions or contains one. */
+    default boolean usesKeeperExtension() {
+        return op().isKeeperExtension();
     }
 
     /** Writes the fields in wire order. */
@@ -59,7 +75,7 @@ public sealed interface ClientRequest
      */
     static ClientRequest read(OpCode op, WireInput in) {
         return switch (op) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> Create.read(op, in);
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS -> Create.read(op, in);
             case DELETE -> Delete.read(in);
             case EXISTS -> Exists.read(in);
             case GET_DATA -> GetData.read(in);
@@ -85,6 +101,12 @@ public sealed interface ClientRequest
             case AUTH -> Auth.read(in);
             case SASL -> Sasl.read(in);
             case CLOSE_SESSION -> new CloseSession();
+            case FILTERED_LIST, LIST_WITH_DATA -> FilteredList.read(op, in);
+            case CHECK_NOT_EXISTS -> CheckNotExists.read(in);
+            case REMOVE_RECURSIVE -> RemoveRecursive.read(in);
+            case CHECK_STAT -> CheckStat.read(in);
+            case TRY_REMOVE -> TryRemove.read(in);
+            case LIST_RECURSIVE -> ListRecursive.read(in);
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->
                 throw new IllegalArgumentException(op + " is not a client request");
         };

@@ -18,7 +18,7 @@ public record Create(OpCode op, Path path, byte[] data, List<Acl> acl, int flags
 
     public Create {
         switch (op) {
-            case CREATE, CREATE2, CREATE_CONTAINER -> {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS -> {
                 if (ttl != 0) {
                     throw new IllegalArgumentException(op + " does not carry a ttl");
                 }

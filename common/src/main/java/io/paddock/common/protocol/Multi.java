@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Several changes as one: each operation behind a {@link MultiHeader}, then a closing header. Operations are {@link
- * Create} (any of its kinds), {@link Delete}, {@link SetData} and {@link CheckVersion}; the list may be empty.
+ * Create} (any of its kinds), {@link Delete}, {@link SetData} and {@link CheckVersion}, and Keeper's writes and checks; the list may be empty.
  *
  * <p>Inside a multi an operation is judged more strictly than alone: a null path makes the whole request malformed, and
  * so do unknown flags, TTL flags and a null list in a create, unless it is a {@link OpCode#CREATE_TTL} (client protocol,
@@ -26,7 +26,7 @@ public record Multi(List<ClientRequest> ops) implements ClientRequest {
     }
 
     public static Multi read(WireInput in) {
-        return new Multi(OperationList.read(in, Multi::readOperation));
+        return new Multi(OperationList.read(in, (header, op) -> readOperation(op, in)));
     }
 
     private static ClientRequest readOperation(OpCode op, WireInput in) {
@@ -61,6 +61,16 @@ public record Multi(List<ClientRequest> ops) implements ClientRequest {
     @Override
     public OpCode op() {
         return OpCode.MULTI;
+    }
+
+    @Override
+    public boolean usesKeeperExtension() {
+        for (ClientRequest op : ops) {
+            if (op.usesKeeperExtension()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

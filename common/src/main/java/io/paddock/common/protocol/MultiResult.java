@@ -17,9 +17,12 @@ public record MultiResult(OpCode op, ServerReply body) {
         return new MultiResult(OpCode.ERROR, new ServerReply.ErrorReply(err));
     }
 
-    static MultiResult read(OpCode op, WireInput in) {
+    static MultiResult read(MultiHeader header, OpCode op, WireInput in) {
         if (op == OpCode.ERROR) {
             return new MultiResult(op, ServerReply.ErrorReply.read(in));
+        } else if (MultiRead.mayContain(op)) {
+            // In Keeper's dialect, a failed read keeps its type and has no body.
+            return header.err() != 0 ? failed(header.err()) : new MultiResult(op, ServerReply.read(op, in));
         }
         // Containers and znodes with a TTL are answered as those of create2.
         if (op.batch() == OpCode.Batch.NONE || op == OpCode.CREATE_CONTAINER || op == OpCode.CREATE_TTL) {
@@ -30,7 +33,7 @@ public record MultiResult(OpCode op, ServerReply body) {
 
     /** The list with its closing header. */
     static List<MultiResult> readList(WireInput in) {
-        return OperationList.read(in, MultiResult::read);
+        return OperationList.read(in, (header, op) -> read(header, op, in));
     }
 
     static void writeList(List<MultiResult> results, WireOutput out) {

@@ -14,7 +14,7 @@ final class OperationList {
     private OperationList() {}
 
     interface OperationReader<T> {
-        T read(OpCode op, WireInput in);
+        T read(MultiHeader header, OpCode op);
     }
 
     static <T> List<T> read(WireInput in, OperationReader<T> operation) {
@@ -25,7 +25,7 @@ final class OperationList {
             if (op == null) {
                 throw new MalformedRecord("there is no operation " + header.type());
             }
-            list.add(operation.read(op, in));
+            list.add(operation.read(header, op));
             header = MultiHeader.read(in);
         }
         return Collections.unmodifiableList(list);

@@ -26,14 +26,17 @@ public sealed interface ServerReply {
      */
     static ServerReply read(OpCode op, WireInput in) {
         return switch (op) {
-            case CREATE -> CreateReply.read(in);
+            case CREATE, CREATE_IF_NOT_EXISTS -> CreateReply.read(in);
             case CREATE2, CREATE_CONTAINER, CREATE_TTL -> Create2Reply.read(in);
             case EXISTS, SET_DATA, SET_ACL -> StatReply.read(in);
             case GET_DATA, RECONFIG -> DataReply.read(in);
             case GET_ACL -> AclReply.read(in);
             case GET_CHILDREN -> ChildrenReply.read(in);
-            case GET_CHILDREN2 -> Children2Reply.read(in);
+            case GET_CHILDREN2, FILTERED_LIST -> Children2Reply.read(in);
             case GET_CHILDREN_PAGE -> ChildrenPageReply.read(in);
+            case LIST_WITH_DATA -> ChildrenWithDataReply.read(in);
+            case LIST_RECURSIVE -> DescendantsReply.read(in);
+            case CHECK_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE -> new EmptyReply();
             case SYNC -> PathReply.read(in);
             case GET_EPHEMERALS -> EphemeralsReply.read(in);
             case GET_ALL_CHILDREN_NUMBER -> CountReply.read(in);
@@ -163,6 +166,39 @@ public sealed interface ServerReply {
             out.vector(children, (name, to) -> to.string(name));
             stat.write(out);
             out.int64(nextCzxid).int32(nextOffset);
+        }
+    }
+
+    /** The names, the parent's stat, and then the children's stats and data in the order of the names. A list that was not asked for is empty. */
+    record ChildrenWithDataReply(List<String> children, Stat stat, List<Stat> stats, List<byte[]> data)
+            implements ServerReply {
+
+        public static ChildrenWithDataReply read(WireInput in) {
+            return new ChildrenWithDataReply(
+                    Required.list(in, WireInput::string),
+                    Stat.read(in),
+                    Required.list(in, Stat::read),
+                    Required.list(in, WireInput::buffer));
+        }
+
+        @Override
+        public void write(WireOutput out) {
+            out.vector(children, (name, to) -> to.string(name));
+            stat.write(out);
+            out.vector(stats, Stat::write).vector(data, (bytes, to) -> to.buffer(bytes));
+        }
+    }
+
+    /** The response to {@link ListRecursive}: full paths, parents before their children. */
+    record DescendantsReply(List<Path> paths) implements ServerReply {
+
+        public static DescendantsReply read(WireInput in) {
+            return new DescendantsReply(Required.paths(in));
+        }
+
+        @Override
+        public void write(WireOutput out) {
+            out.vector(paths, (path, to) -> to.path(path));
         }
     }
 

@@ -93,8 +93,6 @@ class ClientRequestTest {
             MULTI_READ       | no closing header                  | op:GET_DATA s:/a b:0
             MULTI_READ       | a write                            | op:DELETE s:/a i:-1 end
             MULTI_READ       | a check                            | op:CHECK s:/a i:-1 end
-            MULTI_READ       | an exists                          | op:EXISTS s:/a b:0 end
-            MULTI_READ       | a getChildren2                     | op:GET_CHILDREN2 s:/a b:0 end
             MULTI_READ       | a null path                        | op:GET_DATA s:null b:0 end
             """)
     void isMalformed(OpCode op, String why, String words) {
@@ -129,6 +127,7 @@ class ClientRequestTest {
             MULTI            | an entry of nulls                  | op:CREATE s:/a s:x n:1 i:1 s:null s:null i:0 end
             MULTI_READ       | no operation                       | end
             MULTI_READ       | a watch                            | op:GET_DATA s:/a b:1 op:GET_CHILDREN s:/a b:1 end
+            MULTI_READ       | Keeper reads                       | op:EXISTS s:/a b:0 op:GET_CHILDREN2 s:/a b:0 end
             SET_WATCHES      | no paths                           | l:-1 n:0 n:0 n:0
             """)
     void isReadAndWrittenAsItWas(OpCode op, String what, String words) {

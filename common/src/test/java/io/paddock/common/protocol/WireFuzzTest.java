@@ -3,10 +3,15 @@ package io.paddock.common.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -64,6 +69,32 @@ class WireFuzzTest {
                 bytes = damaged(bytes, bodies.get(random.nextInt(bodies.size())));
             }
             readSomehow(bytes);
+        }
+    }
+
+    @Test
+    void damagedKeeperRequestsAreMalformedAtWorst() {
+        Path path = Path.of("/a/b");
+        List<ClientRequest> writes = List.of(
+                new CheckNotExists(path, 1),
+                new Create(OpCode.CREATE_IF_NOT_EXISTS, path, new byte[3], Acl.OPEN, 0, 0),
+                new RemoveRecursive(path, 100),
+                new CheckStat(path, 1, new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)),
+                new TryRemove(path, 1));
+        List<ClientRequest> reads = List.of(
+                new FilteredList(OpCode.FILTERED_LIST, path, true, FilteredList.EPHEMERAL, false, false),
+                new FilteredList(OpCode.LIST_WITH_DATA, path, true, FilteredList.ALL, true, true),
+                new ListRecursive(path, 100),
+                new Exists(path, true));
+        List<ClientRequest> samples = new ArrayList<>(List.of(new Multi(writes), new MultiRead(reads)));
+        samples.addAll(writes);
+        samples.addAll(reads);
+        for (int i = 0; i < FRAMES; i++) {
+            ClientRequest sample = samples.get(random.nextInt(samples.size()));
+            WireOutput out = new WireOutput();
+            sample.write(out);
+            byte[] bytes = damaged(out.toByteArray(), out.toByteArray());
+            read(bytes, in -> ClientRequest.read(sample.op(), in), sample.op());
         }
     }
 

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.paddock.common.OpCode;
 import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.flow.Credit;
@@ -122,9 +123,13 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         if (plaintextPort && length >>> Short.SIZE == TLS_PREFIX && link.isUnused()) {
             link.reject(
                     "the client sent a TLS handshake to a plaintext port; use secureClientPort, or set client.portUnification=true");
-        } else if (length < 0 || length > frameBytesMax) {
+        } else if (length < 0 || (length > frameBytesMax && !mayBeLongMultiRead(length))) {
+            int multiReadMax = multiReadBytesMax();
             link.reject(
-                    "invalid packet length " + length + "; expected 0 to " + frameBytesMax + " bytes (jute.maxbuffer)");
+                    "invalid packet length " + length + "; expected 0 to " + frameBytesMax + " bytes (jute.maxbuffer)"
+                            + (multiReadMax > frameBytesMax
+                                    ? ", or to " + multiReadMax + " for a multiRead (keeperMultiReadMaxBytes)"
+                                    : ""));
         } else if (buffered.readableBytes() - Integer.BYTES < length) {
             if (length > LONG_FRAME_BYTES && buffered.readableBytes() >= FIRST_PART_BYTES) {
                 prepareLongFrame(length);
@@ -133,6 +138,18 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             return true;
         }
         return false;
+    }
+
+    /** ClickHouse packs all reads of a query into one frame. Returns true as well while the type of the frame has not arrived. */
+    private boolean mayBeLongMultiRead(int length) {
+        int typeAt = buffered.readerIndex() + 2 * Integer.BYTES;
+        return length <= multiReadBytesMax()
+                && (buffered.writerIndex() < typeAt + Integer.BYTES
+                        || buffered.getInt(typeAt) == OpCode.MULTI_READ.code());
+    }
+
+    private int multiReadBytesMax() {
+        return link.connection() == null ? 0 : link.connection().requests().keeperMultiReadBytesMax();
     }
 
     private void prepareLongFrame(int length) {

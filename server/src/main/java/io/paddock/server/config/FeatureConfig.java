@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.limits.KeeperConfig;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
@@ -22,7 +23,8 @@ public record FeatureConfig(
         boolean readOnlyMode,
         long containerSweepMs,
         int containerDeletionsPerMinuteMax,
-        long containerNeverUsedMs) {
+        long containerNeverUsedMs,
+        KeeperConfig keeper) {
 
     static FeatureConfig read(Settings settings) {
         if (settings.flag(Keys.EMULATE_353_TTL)) {
@@ -35,7 +37,8 @@ public record FeatureConfig(
                 settings.flag(Keys.READ_ONLY_MODE),
                 settings.int64(Keys.CONTAINER_INTERVAL),
                 settings.int32(Keys.CONTAINER_RATE),
-                settings.int64(Keys.CONTAINER_NEVER_USED));
+                settings.int64(Keys.CONTAINER_NEVER_USED),
+                KeeperConfig.read(settings));
     }
 
     private static void reportOtherMarks(Settings settings, Setting at) {

@@ -138,6 +138,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return (int) Math.min(Math.min(256 * MIB, heapBytes / 16), Math.max(2 * MIB, heapBytes / 2 / eventLoops));
     }
 
+    /** The default limit on one multiRead request in Keeper's dialect. A decoded request takes up to 6 times its length. */
+    public int keeperMultiReadRequestBytes() {
+        return (int) Math.min(16 * MIB, heapBytes / 64);
+    }
+
     /** Responses above {@link #loopBufferBytes} that event loops are building. At the limit large reads wait. */
     public long hugeResponseBytes() {
         return heapBytes / 32;

@@ -68,12 +68,13 @@ public final class DeferredReadLookup {
         }
         // One znode may exceed what is left, but the thousand znodes of a multiRead may not.
         long left = growthBytesMax - (foundGrowth - releasedGrowth);
-        boolean mustFit = left < 0 || read.request instanceof MultiRead;
+        boolean mustFit = left < 0 || read.request instanceof MultiRead || read.request.usesKeeperExtension();
         if (mustFit && growth(read, nodes.expectedBytes(read.request)) > Math.max(0, left)) {
             return null;
         }
         scratch.clear();
         ErrorCode err = nodes.serve(read.request, read.sessionId, read.identities, scratch, null, Integer.MAX_VALUE);
+        nodes.takeSteps(); // The next request starts its own count.
         long growth = growth(read, scratch.size());
         DeferredRead.Result result = null;
         if (err != null && (left >= 0 || growth == 0)) {

@@ -8,6 +8,7 @@ import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
@@ -15,6 +16,7 @@ import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.Sync;
@@ -22,6 +24,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Slice;
 import io.paddock.server.tree.Tree;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -42,20 +45,37 @@ public final class NodeReads {
 
     private static final int LARGE_CHILD_COUNT = 512;
 
-    private static final Stat PROBE_STAT = new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    /** A longer multiRead counts one step for each part, because counting exactly would take long itself. */
+    private static final int COUNTED_PARTS_MAX = 1_000;
+
+    private static final byte[] NO_DATA = {};
 
     private final Tree tree;
     private final AclRules acls;
     private final int multiReadBytesMax;
     private final Listings listings;
     private final ChildPages pages;
+    private final KeeperReads keeper;
 
-    public NodeReads(Tree tree, AclRules acls, int frameBytesMax, int multiReadBytesMax, long listingCacheBytes) {
+    /** The parts of the last multiRead that ask for a watch, in Keeper's dialect. */
+    private List<WatchedPart> watchedParts = List.of();
+
+    /** A part of a multiRead, and its result. */
+    public record WatchedPart(ClientRequest read, ErrorCode err) {}
+
+    public NodeReads(
+            Tree tree,
+            AclRules acls,
+            int frameBytesMax,
+            int multiReadBytesMax,
+            long listingCacheBytes,
+            KeeperOptions keeperOptions) {
         this.tree = tree;
         this.acls = acls;
         this.multiReadBytesMax = multiReadBytesMax;
         this.listings = new Listings(tree, listingCacheBytes);
         this.pages = new ChildPages(tree, listings, frameBytesMax);
+        this.keeper = new KeeperReads(tree, acls, keeperOptions, multiReadBytesMax);
     }
 
     /** Includes sync, which is a read on a standalone server. */
@@ -69,7 +89,27 @@ public final class NodeReads {
                 || request instanceof MultiRead
                 || request instanceof GetAllChildrenNumber
                 || request instanceof GetEphemerals
-                || request instanceof Sync;
+                || request instanceof Sync
+                || isKeeperRead(request);
+    }
+
+    private static boolean isKeeperRead(ClientRequest request) {
+        return request != null
+                && request.op().isKeeperExtension()
+                && request.op().kind() == OpCode.Kind.READ;
+    }
+
+    /** Returns true for a multiRead that sets watches. Its caller needs {@link #takeWatchedParts}, so the replica cannot serve it. */
+    public static boolean setsSeveralWatches(ClientRequest request) {
+        return request instanceof MultiRead multi
+                && multi.keeperDialect()
+                && multi.ops().stream().anyMatch(ClientRequest::watch);
+    }
+
+    public List<WatchedPart> takeWatchedParts() {
+        List<WatchedPart> parts = watchedParts;
+        watchedParts = List.of();
+        return parts;
     }
 
     /** The number of znodes that the read visits. */
@@ -77,12 +117,19 @@ public final class NodeReads {
         if (request instanceof GetEphemerals) {
             return Math.max(1, tree.ephemeralCountOf(sessionId));
         }
-        return request instanceof MultiRead multi ? multi.ops().size() : 1;
+        if (request instanceof MultiRead multi
+                && (!multi.keeperDialect() || multi.ops().size() > COUNTED_PARTS_MAX)) {
+            return multi.ops().size();
+        }
+        long steps = request instanceof MultiRead multi
+                ? multi.ops().stream().mapToLong(op -> steps(op, sessionId)).sum()
+                : isKeeperRead(request) ? keeper.steps(request) : 1;
+        return (int) Math.min(Integer.MAX_VALUE, steps);
     }
 
-    /** Returns the number of znodes that pages have visited since the last call. A page may visit many more znodes than it returns. */
-    public long takePagingSteps() {
-        return pages.takeSteps();
+    /** Returns the number of znodes that pages and Keeper's lists have visited since the last call. They may return far fewer. */
+    public long takeSteps() {
+        return pages.takeSteps() + keeper.takeVisits();
     }
 
     /** Returns false for a page before the last one, which sets no watch. The body of the response ends at {@code end}. */
@@ -93,6 +140,8 @@ public final class NodeReads {
     public boolean mayBeLarge(ClientRequest request) {
         if (!(request instanceof GetData || request instanceof GetChildren || request instanceof GetChildren2)) {
             return request instanceof MultiRead
+                    || request instanceof FilteredList
+                    || request instanceof ListRecursive
                     || (request instanceof GetChildrenPage && expectedBytes(request) > LARGE_BYTES);
         }
         int node = tree.find(request.path());
@@ -105,8 +154,14 @@ public final class NodeReads {
     /** Estimates the size of the response if it were served now. Only the sizes of data and child names are exact. */
     public long expectedBytes(ClientRequest request) {
         if (request instanceof MultiRead multi) {
-            return PART_BYTES
-                    + multi.ops().stream().mapToLong(this::expectedBytes).sum();
+            long bytes = PART_BYTES;
+            for (ClientRequest op : multi.ops()) {
+                // Estimating a list takes time, which is wasted on a response that is too large anyway.
+                bytes += bytes > multiReadBytesMax && isKeeperRead(op) ? 0 : expectedBytes(op);
+            }
+            return bytes;
+        } else if (isKeeperRead(request)) {
+            return PART_BYTES + keeper.expectedBytes(request);
         }
         boolean lists = request instanceof GetChildren || request instanceof GetChildren2;
         boolean varies =
@@ -140,6 +195,8 @@ public final class NodeReads {
             int bytesMax) {
         if (request instanceof GetData get) {
             return getData(caller, get.path(), largeData, out, Integer.MAX_VALUE);
+        } else if (isKeeperRead(request)) {
+            return keeper.serve(request, caller, out, bytesMax);
         } else if (request instanceof Exists exists) {
             return exists(caller, exists.path(), out);
         } else if (request instanceof GetChildren get) {
@@ -175,12 +232,19 @@ public final class NodeReads {
                 tree.writeData(node, out);
             }
             tree.writeStat(node, out);
-        } else if (path.equals(GetChildrenPage.PROBE)) {
-            out.int32(0);
-            PROBE_STAT.write(out);
-            return ErrorCode.OK;
+        } else if (node == Tree.NONE) {
+            byte[] data = path.equals(GetChildrenPage.PROBE) ? NO_DATA : keeper.discoveryData(path);
+            if (data != null) {
+                return writeVirtualStat(data, out.buffer(data));
+            }
         }
         return err;
+    }
+
+    /** For a path that the server answers without a znode. */
+    private static ErrorCode writeVirtualStat(byte[] data, WireOutput out) {
+        new Stat(0, 0, 0, 0, 0, 0, 0, 0, data.length, 0, 0).write(out);
+        return ErrorCode.OK;
     }
 
     private ErrorCode exists(List<AuthId> caller, Path path, WireOutput out) {
@@ -188,6 +252,10 @@ public final class NodeReads {
             return ErrorCode.BAD_ARGUMENTS;
         }
         int node = tree.find(path);
+        byte[] discovered = node == Tree.NONE ? keeper.discoveryData(path) : null;
+        if (discovered != null) {
+            return writeVirtualStat(discovered, out);
+        }
         ErrorCode err = access(caller, node);
         if (err == ErrorCode.OK) {
             tree.writeStat(node, out);
@@ -269,6 +337,7 @@ public final class NodeReads {
 
     private ErrorCode multiRead(List<AuthId> caller, MultiRead multi, WireOutput out, int bytesMax) {
         int from = out.size();
+        List<WatchedPart> watched = new ArrayList<>();
         for (ClientRequest op : multi.ops()) {
             int start = out.size();
             if (start - from > Math.min(bytesMax, multiReadBytesMax)) {
@@ -277,16 +346,29 @@ public final class NodeReads {
             out.int32(op.op().code()).bool(false).int32(0);
             ErrorCode err = op instanceof GetData get
                     ? getData(caller, get.path(), null, out, bytesMax - (start - from))
-                    : getChildren(caller, ((GetChildren) op).path(), false, out, bytesMax - (start - from));
+                    : serve(op, 0, caller, out, null, bytesMax - (start - from));
             if (err == null) {
                 return null;
             } else if (err != ErrorCode.OK) {
                 out.truncate(start);
-                out.int32(OpCode.ERROR.code()).bool(false).int32(err.code()).int32(err.code());
+                writeFailedPart(multi, op, err, out);
+            }
+            if (multi.keeperDialect() && op.watch()) {
+                watched.add(new WatchedPart(op, err));
             }
         }
+        watchedParts = watched;
         MultiHeader.CLOSING.write(out);
         return ErrorCode.OK;
+    }
+
+    private static void writeFailedPart(MultiRead multi, ClientRequest op, ErrorCode err, WireOutput out) {
+        if (multi.keeperDialect()) {
+            MultiHeader.ofResult(op.op(), err.code()).write(out);
+        } else {
+            MultiHeader.ofResult(OpCode.ERROR, err.code()).write(out);
+            out.int32(err.code());
+        }
     }
 
     private ErrorCode access(List<AuthId> caller, int node) {

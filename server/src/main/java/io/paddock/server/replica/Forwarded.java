@@ -45,8 +45,9 @@ final class Forwarded {
     /** @param zxid of the packet: the fencing token of a write */
     QuorumPacket packet(WriteRequest request, long zxid) {
         scratch.clear();
-        ForwardedRequest.writeHeader(
-                scratch, request.sessionId(), request.cxid(), request.type().code());
+        boolean keeperMulti = request.type() == OpCode.MULTI && request.usesKeeperExtension();
+        int code = keeperMulti ? ForwardedRequest.KEEPER_MULTI : request.type().code();
+        ForwardedRequest.writeHeader(scratch, request.sessionId(), request.cxid(), code);
         if (request.body() != null) {
             request.body().write(scratch);
         }

@@ -150,7 +150,9 @@ final class LocalSessions {
         if (body instanceof Multi multi) {
             return multi.ops().stream().anyMatch(LocalSessions::makesEphemeral);
         }
-        if (!(body instanceof Create create) || (create.op() != OpCode.CREATE && create.op() != OpCode.CREATE2)) {
+        if (!(body instanceof Create create)
+                || create.op() == OpCode.CREATE_CONTAINER
+                || create.op() == OpCode.CREATE_TTL) {
             return false;
         }
         CreateMode mode = CreateMode.of(create.flags());

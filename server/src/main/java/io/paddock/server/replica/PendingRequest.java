@@ -1,7 +1,11 @@
 package io.paddock.server.replica;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.server.txn.KeeperOutcomes;
 import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
 import java.util.List;
@@ -16,6 +20,9 @@ final class PendingRequest implements WriteRequest.Origin {
 
     /** Whether the request went to the leader with a fencing token. */
     private boolean fenced;
+
+    /** The leader would not understand the request, and was sent a substitute. */
+    private boolean unsupported;
 
     /**
      * @param number orders the requests of this server
@@ -74,16 +81,37 @@ final class PendingRequest implements WriteRequest.Origin {
         } else {
             long token = attachment != null && serving.usesMarkers() ? attachment.token() : SessionMarker.NO_TOKEN;
             fenced = token != SessionMarker.NO_TOKEN;
-            serving.write(request, connection, token);
+            unsupported = !serving.acceptsKeeperWrites() && request.usesKeeperExtension();
+            serving.write(unsupported ? substitute() : request, connection, token);
         }
+    }
+
+    /** Every leader turns a multi without a body into an error transaction. So the refusal keeps its place among the connection's other writes. */
+    private WriteRequest substitute() {
+        return new WriteRequest(null, request.sessionId(), request.cxid(), OpCode.MULTI, null, request.identities());
+    }
+
+    /** Returns what the client is told about this request's transaction. */
+    Outcome outcome(Txn txn, Outcome applied) {
+        if (unsupported && applied.err() == ErrorCode.MARSHALLING_ERROR.code()) {
+            return new Outcome(OpCode.ERROR, ErrorCode.UNIMPLEMENTED.code(), null, null, null);
+        }
+        return KeeperOutcomes.perOperation(request.body(), txn, applied);
     }
 
     boolean isResultOf(LoggedTxn txn) {
         TxnHeader header = txn.header();
         return header.sessionId() == request.sessionId()
                 && header.cxid() == request.cxid()
-                && (header.type() == request.type() || header.type() == OpCode.ERROR)
+                && mayBecome(header.type())
                 // Before a later marker, such an error is for an older connection that used the same xid.
                 && !(fenced && !attachment.isRevoked() && SessionMarker.isSessionMoved(txn));
+    }
+
+    private boolean mayBecome(OpCode type) {
+        boolean translated = type == OpCode.MULTI || type == OpCode.CREATE || type == OpCode.DELETE;
+        return type == request.type()
+                || type == OpCode.ERROR
+                || (translated && request.type().isKeeperExtension());
     }
 }

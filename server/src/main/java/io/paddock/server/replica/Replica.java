@@ -629,7 +629,7 @@ public final class Replica {
         check.onApplied(txn, tree.digest());
         publish(txn);
         if (pending != null) {
-            answer(pending, txn.zxid(), outcome, readsBefore);
+            answer(pending, txn.zxid(), pending.outcome(txn.txn(), outcome), readsBefore);
         }
         if (txn.header().type() == OpCode.CLOSE_SESSION) {
             for (Change change : stream.changesSince(changesBefore)) {
@@ -669,6 +669,11 @@ public final class Replica {
                 listener.carriedOut(request, outcome);
             }
         }
+    }
+
+    /** Returns false while this server follows a leader that does not understand Keeper's writes. */
+    public boolean acceptsKeeperWrites() {
+        return serving.acceptsKeeperWrites();
     }
 
     /** Never while this peer serves. */

@@ -37,6 +37,9 @@ final class Sequencer {
     /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
     static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
 
+    /** After recursive deletes have visited this many znodes, later requests wait for a commit, so that the step ends and PINGs leave. */
+    private static final int VISITS_PER_PAUSE = 10_000;
+
     private final Leading leading;
     /** Where there may be followers. */
     private final boolean enforcesQuotas;
@@ -68,6 +71,9 @@ final class Sequencer {
     private long proposedBytes;
 
     private long lastExpiryZxid;
+
+    private long visitsAtPause;
+    private long pausedUntilZxid;
 
     /** @param timeMs no transaction before has a later time */
     Sequencer(
@@ -123,6 +129,10 @@ final class Sequencer {
 
     long lastExpiryZxid() {
         return lastExpiryZxid;
+    }
+
+    boolean isPaused() {
+        return leading.committed() < pausedUntilZxid;
     }
 
     ProposedTree proposed() {
@@ -182,6 +192,9 @@ final class Sequencer {
         LoggedTxn txn = prepare.prepare(request, leading.nextZxid(), txnTimeMs());
         if (request.type() == OpCode.CLOSE_SESSION) {
             sessions.markClosing(request.sessionId());
+        } else if (prepare.visitedZnodes() - visitsAtPause >= VISITS_PER_PAUSE) {
+            visitsAtPause = prepare.visitedZnodes();
+            pausedUntilZxid = txn.zxid();
         }
         propose(txn);
     }

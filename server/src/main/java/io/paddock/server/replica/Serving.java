@@ -35,6 +35,11 @@ interface Serving extends ClientSide {
         return false;
     }
 
+    /** Whether the leader understands the writes of ClickHouse Keeper's extensions. */
+    default boolean acceptsKeeperWrites() {
+        return true;
+    }
+
     default void write(WriteRequest request, ClientConnection connection, long token) {}
 
     /** Answered when the session may read everything that anybody was told by now. */

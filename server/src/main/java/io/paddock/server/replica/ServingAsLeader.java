@@ -3,7 +3,6 @@ package io.paddock.server.replica;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.wire.MalformedRecord;
-import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.EnsembleEffects;
 import io.paddock.server.zab.ForwardedRequest;
@@ -97,7 +96,7 @@ final class ServingAsLeader implements Serving {
     }
 
     private boolean mayPropose() {
-        return leading.accepts() && leading.hasRoom();
+        return leading.accepts() && leading.hasRoom() && !sequencer.isPaused();
     }
 
     private boolean holds(Runnable request) {
@@ -240,7 +239,7 @@ final class ServingAsLeader implements Serving {
     /** Null for what no client may ask for. */
     private Runnable forwarded(long link, QuorumPacket packet) {
         ForwardedRequest request = ForwardedRequest.read(packet.data());
-        OpCode type = OpCode.of(request.opCode());
+        OpCode type = request.opCode() == ForwardedRequest.KEEPER_MULTI ? OpCode.MULTI : OpCode.of(request.opCode());
         if (type == OpCode.SYNC && packet.zxid() == ForwardedRequest.SESSION_SYNC) {
             return () -> leading.onSessionSync(request.sessionId(), link, null, effects);
         } else if (type == OpCode.SYNC) {
@@ -264,13 +263,14 @@ final class ServingAsLeader implements Serving {
                 request.sessionId(),
                 request.cxid(),
                 type,
-                body(type, request.readBody()),
+                body(type, request),
                 packet.identities() == null ? List.of() : packet.identities());
     }
 
-    private static ClientRequest body(OpCode type, WireInput in) {
+    private static ClientRequest body(OpCode type, ForwardedRequest request) {
         try {
-            return ClientRequest.read(type, in);
+            ClientRequest body = ClientRequest.read(type, request.readBody());
+            return request.opCode() == OpCode.MULTI.code() && body.usesKeeperExtension() ? null : body;
         } catch (MalformedRecord e) {
             return null; // Becomes an error transaction, which the learner is waiting for.
         }

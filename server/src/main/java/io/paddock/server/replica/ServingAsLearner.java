@@ -28,6 +28,7 @@ final class ServingAsLearner implements Serving {
     private final Forwarded forwarded;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
+    private final boolean acceptsKeeperWrites;
     private final Map<Long, Integer> sessions;
     private final HeardSessions heard;
 
@@ -53,6 +54,7 @@ final class ServingAsLearner implements Serving {
         this.forwarded = new Forwarded(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
+        this.acceptsKeeperWrites = role.leaderAcceptsKeeperWrites();
         this.sessions = sessions;
         this.heard = role.heard();
         this.observers = role instanceof Following following ? following.observers() : null;
@@ -86,6 +88,11 @@ final class ServingAsLearner implements Serving {
     @Override
     public boolean usesMarkers() {
         return usesMarkers;
+    }
+
+    @Override
+    public boolean acceptsKeeperWrites() {
+        return acceptsKeeperWrites;
     }
 
     @Override

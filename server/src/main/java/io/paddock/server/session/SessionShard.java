@@ -95,7 +95,12 @@ public final class SessionShard {
         LimitListener listener = services.listener();
         ResponseLimits limits = options.responses();
         NodeReads nodes = new NodeReads(
-                tree, services.acls(), limits.frameBytesMax(), limits.multiReadBytesMax(), limits.listingCacheBytes());
+                tree,
+                services.acls(),
+                limits.frameBytesMax(),
+                limits.multiReadBytesMax(),
+                limits.listingCacheBytes(),
+                options.keeper());
         DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());
         clock = services.clock();
         outbox = new Outbox(options.flow().memory().loopBufferBytes());
@@ -121,7 +126,8 @@ public final class SessionShard {
                 options.spaceError());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
-        decoder = new RequestDecoder(services.authenticator(), options.mode(), clock, listener, this::onRequest);
+        decoder = new RequestDecoder(
+                services.authenticator(), options.mode(), options.keeper(), clock, listener, this::onRequest);
         handshakes = new Handshakes(tree, options, outbox, submissions, wakeFilter, services);
         heartbeats = new Heartbeats(clock, flow, ready);
         scheduler =

@@ -2,6 +2,7 @@ package io.paddock.server.session;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.FlowLimits;
+import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.notify.ClientStateOptions;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
@@ -30,7 +31,8 @@ public record ShardOptions(
         RequestThrottleOptions throttle,
         FlowLimits flow,
         ResponseLimits responses,
-        ClientStateOptions clientState) {
+        ClientStateOptions clientState,
+        KeeperOptions keeper) {
 
     int negotiate(int wantedMs) {
         return Math.min(Math.max(wantedMs, sessionTimeoutMsMin), sessionTimeoutMsMax);

@@ -53,6 +53,11 @@ public final class ChildCursor {
         return czxid > znodes.czxid(child) && czxid < minCzxid ? candidate : child;
     }
 
+    /** Returns the oldest child, or {@link Tree#NONE}. */
+    public int first(int parent) {
+        return znodes.firstChild(parent);
+    }
+
     /** Returns the next sibling, or {@link Tree#NONE}. */
     public int next(int child) {
         steps++;

@@ -49,7 +49,7 @@ public final class EphemeralOwner {
     }
 
     /** What clients see as {@code ephemeralOwner}: the session, or 0. */
-    static long visible(long owner) {
+    public static long visible(long owner) {
         return isSession(owner) ? owner : 0;
     }
 }

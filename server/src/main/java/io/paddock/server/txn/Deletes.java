@@ -4,8 +4,10 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.TryRemove;
 
 /** Which writes an ensemble still accepts when its disks allow only deletes. */
 public final class Deletes {
@@ -16,8 +18,12 @@ public final class Deletes {
     public static boolean excludes(ClientRequest request) {
         if (request instanceof Multi multi) {
             return multi.ops().stream().anyMatch(Deletes::excludes)
-                    || multi.ops().stream().noneMatch(Delete.class::isInstance);
+                    || multi.ops().stream().noneMatch(Deletes::isDelete);
         }
         return request instanceof Create || request instanceof SetData || request instanceof SetAcl;
+    }
+
+    private static boolean isDelete(ClientRequest op) {
+        return op instanceof Delete || op instanceof TryRemove || op instanceof RemoveRecursive;
     }
 }

@@ -54,6 +54,7 @@ public final class Prepare {
     private final QuotaListener listener;
     private final SessionEphemerals ephemerals;
     private final SpaceAccount space;
+    private final KeeperWrites keeper;
     private Capacity capacity;
 
     private WriteRequest request;
@@ -82,12 +83,22 @@ public final class Prepare {
         this.quotas = new Quotas(tree, quotaListener);
         this.ephemerals = new SessionEphemerals(proposed);
         this.space = new SpaceAccount(tree);
+        this.keeper = new KeeperWrites(this, proposed);
         this.capacity = new Capacity(options.space().treeBytes(), DiskLevel.NORMAL);
     }
 
     /** Later requests must fit into this capacity. */
     public void limitTo(Capacity ofEnsemble) {
         capacity = ofEnsemble;
+    }
+
+    Capacity capacity() {
+        return capacity;
+    }
+
+    /** The work that recursive deletes have caused so far, in znodes. A short request can cause much work, and leave only an error in the log. */
+    public long visitedZnodes() {
+        return keeper.visited();
     }
 
     /** Returns false, and tells the listener, if the tree is full and has its share of sessions already. */
@@ -195,7 +206,9 @@ public final class Prepare {
 
     private Txn single(ClientRequest body) {
         checkDisk(body);
-        if (body instanceof Create create) {
+        if (body.op().isKeeperExtension()) {
+            return keeper.alone(body, options.recordBytesMax() - RECORD_OVERHEAD_BYTES);
+        } else if (body instanceof Create create) {
             return create(create, create.op());
         } else if (body instanceof SetData set) {
             return setData(set);
@@ -215,15 +228,16 @@ public final class Prepare {
         List<Txn> parts = new ArrayList<>(ops.size());
         long bytes = RECORD_OVERHEAD_BYTES;
         int firstGrowing = 0;
-        for (ClientRequest op : ops) {
+        for (int i = 0; i < ops.size(); i++) {
             try {
-                Txn part = part(op);
-                bytes += 8 + bytesOf(part);
+                for (Txn part : elements(ops.get(i), parts.size(), options.recordBytesMax() - bytes)) {
+                    bytes += 8 + bytesOf(part);
+                    parts.add(part);
+                }
                 checkRecord(OpCode.MULTI, bytes);
-                parts.add(part);
-                firstGrowing = space.firstGrown() == null ? parts.size() : firstGrowing;
+                firstGrowing = space.firstGrown() == null ? i + 1 : firstGrowing;
             } catch (Refusal refusal) {
-                return failedMulti(ops.size(), parts.size(), refusal.code());
+                return failedMulti(ops.size(), i, refusal.code());
             }
         }
         try {
@@ -234,12 +248,12 @@ public final class Prepare {
         return new Txn.Multi(List.copyOf(parts));
     }
 
-    private Txn part(ClientRequest op) {
-        if (op instanceof Create create) {
-            checkDisk(op);
-            return create(create, typeInMulti(create));
+    private List<Txn> elements(ClientRequest op, int earlier, long bytesLeft) {
+        checkDisk(op);
+        if (op.op().isKeeperExtension()) {
+            return keeper.elements(op, earlier, bytesLeft);
         }
-        return single(op);
+        return List.of(op instanceof Create create ? create(create, typeInMulti(create)) : single(op));
     }
 
     /** Where flags and operation disagree, some flags win inside a multi (client protocol, section 3.9). */
@@ -262,7 +276,7 @@ public final class Prepare {
         return new Txn.Multi(List.copyOf(parts));
     }
 
-    private Txn create(Create create, OpCode type) {
+    Txn create(Create create, OpCode type) {
         CreateMode mode = CreateMode.of(create.flags());
         if (mode == null) {
             throw new Refusal(ErrorCode.BAD_ARGUMENTS);
@@ -356,21 +370,26 @@ public final class Prepare {
     private Txn delete(Delete delete) {
         checkSession();
         Path path = notNull(delete.path());
+        ProposedZnode parent = parentForDelete(path);
+        ProposedZnode node = proposed.find(path);
+        if (node == null || parent == null) {
+            throw new Refusal(ErrorCode.NO_NODE);
+        }
+        checkVersion(delete.version(), node.version);
+        return deleted(OpCode.DELETE, path, node, path.parent(), parent);
+    }
+
+    /** Checks that the client may delete this path, whether or not the znode exists. Returns null if the parent is missing. */
+    ProposedZnode parentForDelete(Path path) {
         Path parentPath = path.parent();
         if (parentPath == null || path.hasNul() || UNDELETABLE.contains(path)) {
             throw new Refusal(ErrorCode.BAD_ARGUMENTS);
         }
         ProposedZnode parent = proposed.find(parentPath);
-        if (parent == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
+        if (parent != null) {
+            checkPermission(parent.acl, Acl.DELETE);
         }
-        checkPermission(parent.acl, Acl.DELETE);
-        ProposedZnode node = proposed.find(path);
-        if (node == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
-        }
-        checkVersion(delete.version(), node.version);
-        return deleted(OpCode.DELETE, path, node, parentPath, parent);
+        return parent;
     }
 
     /** Of the server's own sweeps: the candidate may have changed since. */
@@ -388,7 +407,7 @@ public final class Prepare {
         return deleted(OpCode.DELETE_CONTAINER, path, node, parentPath, parent);
     }
 
-    private Txn deleted(OpCode type, Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
+    Txn deleted(OpCode type, Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
         if (node.children > 0) {
             throw new Refusal(ErrorCode.NOT_EMPTY);
         }
@@ -515,13 +534,13 @@ public final class Prepare {
         }
     }
 
-    private void checkSession() {
+    void checkSession() {
         if (!sessions.isOpen(request.sessionId())) {
             throw new Refusal(ErrorCode.SESSION_EXPIRED);
         }
     }
 
-    private void checkPermission(List<Acl> acl, int permission) {
+    void checkPermission(List<Acl> acl, int permission) {
         if (!acls.allows(acl, permission, request.identities())) {
             throw new Refusal(ErrorCode.NO_AUTH);
         }
@@ -541,7 +560,7 @@ public final class Prepare {
         return node;
     }
 
-    private static Path valid(Path path) {
+    static Path valid(Path path) {
         if (path == null || !path.isValid()) {
             throw new Refusal(ErrorCode.BAD_ARGUMENTS);
         }

@@ -31,6 +31,9 @@ public final class ProposedTree {
     /** What the last of these, those of the transaction being prepared, have replaced in the overlay; null for nothing. */
     private final ArrayList<ProposedZnode> undo = new ArrayList<>();
 
+    /** The existing znodes of the overlay, by parent. Null until {@link #childrenOf} needs it, and again when the overlay is empty. */
+    private Map<Path, Set<Path>> byParent;
+
     private long digest;
     private long queued;
     private long removed;
@@ -55,6 +58,42 @@ public final class ProposedTree {
         return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
+    /** The children that this existing znode will have. Takes time in proportion to them and to its children in the tree. */
+    List<Path> childrenOf(Path path, ProposedZnode parent) {
+        List<Path> children = new ArrayList<>(parent.children);
+        int node = tree.find(path);
+        if (node != Tree.NONE && tree.czxid(node) == parent.czxid) {
+            tree.forEachChild(node, child -> children.add(tree.path(child)));
+            children.removeIf(nodes::containsKey);
+        }
+        if (children.size() < parent.children) {
+            if (byParent == null) {
+                byParent = new HashMap<>();
+                changes.forEach(change -> indexByParent(change.path));
+            }
+            children.addAll(byParent.get(path));
+        }
+        return children;
+    }
+
+    /** Call after the overlay's entry for this path has changed. */
+    private void indexByParent(Path path) {
+        if (byParent == null || path.isRoot()) {
+            return;
+        } else if (existed(nodes.get(path))) {
+            byParent.computeIfAbsent(path.parent(), parent -> new LinkedHashSet<>())
+                    .add(path);
+        } else {
+            byParent.computeIfPresent(path.parent(), (parent, all) -> all.remove(path) && all.isEmpty() ? null : all);
+        }
+    }
+
+    /** Returns a lower bound on the znodes of a subtree, including its root, without visiting them. */
+    long subtreeSizeAtLeast(Path path) {
+        int node = tree.find(path);
+        return node == Tree.NONE ? 0 : 1L + tree.descendants(node) - nodes.size();
+    }
+
     /** Whether something that the tree does not show yet creates, changes or deletes the znode, or one of its children comes or goes. */
     public boolean changes(Path path) {
         return nodes.containsKey(path);
@@ -69,6 +108,7 @@ public final class ProposedTree {
         changes.add(now);
         undo.add(nodes.put(path, now));
         indexEphemeral(path, former, now);
+        indexByParent(path);
     }
 
     private void indexEphemeral(Path path, ProposedZnode former, ProposedZnode now) {
@@ -122,6 +162,7 @@ public final class ProposedTree {
             } else {
                 nodes.put(undone.path, former);
             }
+            indexByParent(undone.path);
         }
         removed += undo.size();
         undo.clear();
@@ -141,6 +182,10 @@ public final class ProposedTree {
             if (wasLast && znode.exists && EphemeralOwner.isSession(znode.owner)) {
                 forgetEphemeral(znode.owner, znode.path);
             }
+            indexByParent(znode.path);
+        }
+        if (nodes.isEmpty()) {
+            byParent = null;
         }
         assert !nodes.isEmpty() || digest == tree.digest()
                 : "nothing is proposed, and the digest differs from that of the tree";

@@ -2,6 +2,8 @@ package io.paddock.server.txn;
 
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.NodeDigest;
 import io.paddock.server.tree.Tree;
 import java.util.List;
@@ -20,8 +22,10 @@ final class ProposedZnode {
 
     boolean exists = true;
     long czxid;
+    long mzxid;
     long pzxid;
     long ctime;
+    long mtime;
     long owner;
     int version;
     int cversion;
@@ -40,6 +44,8 @@ final class ProposedZnode {
         znode.czxid = tree.czxid(node);
         znode.pzxid = tree.pzxid(node);
         znode.ctime = tree.ctime(node);
+        znode.mzxid = tree.mzxid(node);
+        znode.mtime = tree.mtime(node);
         znode.owner = tree.owner(node);
         znode.version = tree.version(node);
         znode.cversion = tree.cversion(node);
@@ -102,7 +108,9 @@ final class ProposedZnode {
         return changed;
     }
 
-    private void setData(Path path, byte[] data, long mzxid, long mtime) {
+    private void setData(Path path, byte[] data, long zxid, long timeMs) {
+        mzxid = zxid;
+        mtime = timeMs;
         dataLength = data == null ? 0 : data.length;
         int prefixCrc = NodeDigest.prefix(path.utf8(), data);
         digest = (int) NodeDigest.of(prefixCrc, czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner);
@@ -114,6 +122,8 @@ final class ProposedZnode {
         znode.czxid = czxid;
         znode.pzxid = pzxid;
         znode.ctime = ctime;
+        znode.mzxid = mzxid;
+        znode.mtime = mtime;
         znode.owner = owner;
         znode.version = version;
         znode.cversion = cversion;
@@ -124,6 +134,22 @@ final class ProposedZnode {
         znode.leftOut = leftOut;
         znode.acl = acl;
         return znode;
+    }
+
+    /** As {@link Tree#stat} will show it. */
+    Stat stat() {
+        return new Stat(
+                czxid,
+                mzxid,
+                ctime,
+                mtime,
+                version,
+                2 * cversion - children,
+                aversion,
+                EphemeralOwner.visible(owner),
+                dataLength,
+                children,
+                pzxid);
     }
 
     /** What this node adds to the digest of the tree. */

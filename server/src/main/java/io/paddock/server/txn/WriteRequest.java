@@ -17,6 +17,10 @@ import java.util.List;
 public record WriteRequest(
         Origin origin, long sessionId, int cxid, OpCode type, ClientRequest body, List<AuthId> identities) {
 
+    public boolean usesKeeperExtension() {
+        return type.isKeeperExtension() || (body != null && body.usesKeeperExtension());
+    }
+
     /** Marks the objects that may stand behind a request: the replica hands them back and knows nothing of them. */
     public interface Origin {}
 }

@@ -17,6 +17,12 @@ public record ForwardedRequest(long sessionId, int cxid, int opCode, byte[] byte
      */
     public static final long SESSION_SYNC = -2;
 
+    /**
+     * The operation code of a multi that contains Keeper's extensions. ZooKeeper's learners forward any multi unread, and could not respond to such a
+     * one. So under the usual code, the leader treats it as malformed.
+     */
+    public static final int KEEPER_MULTI = 0x5041_0000 + 14;
+
     private static final int HEADER_BYTES = 16;
 
     public ForwardedRequest(long sessionId, int cxid, int opCode, byte[] body) {

@@ -46,6 +46,10 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
         return leader().isOurs();
     }
 
+    default boolean leaderAcceptsKeeperWrites() {
+        return leader().info().keeperWrites();
+    }
+
     @Override
     default EnsembleRole onUnlinked(long lost, String why, long nowMs, EnsembleEffects effects) {
         return lost != link() ? this : new Looking(master() + " disconnected: " + why, false);

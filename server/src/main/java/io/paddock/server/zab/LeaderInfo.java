@@ -15,13 +15,20 @@ import io.paddock.common.wire.WireOutput;
  *   <li>It takes an ACK for all proposals up to that one, so one for each force is enough.
  * </ol>
  *
- * <p>A leader that writes session markers appends its {@link Leadership}: int64 firstEpoch, int64 markersAfterEpoch.
+ * <p>A leader that writes session markers appends its {@link Leadership}: int64 firstEpoch, int64 markersAfterEpoch. Then follow int32 flags.
  *
  * @param leadership null if the leader writes no session markers
+ * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
  */
-record LeaderInfo(boolean ours, Leadership leadership) {
+record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites) {
 
     private static final int OURS = 0x5041_4431;
+    private static final int KEEPER_WRITES = 1;
+
+    /** A leader that sends no flags. */
+    LeaderInfo(boolean ours, Leadership leadership) {
+        this(ours, leadership, false);
+    }
 
     /** @param data null from leaders that say nothing */
     static LeaderInfo read(byte[] data) {
@@ -31,8 +38,10 @@ record LeaderInfo(boolean ours, Leadership leadership) {
         WireInput in = new WireInput(data);
         in.int32();
         boolean ours = in.int32() == OURS;
-        return new LeaderInfo(
-                ours, ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null);
+        Leadership leadership =
+                ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null;
+        int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
+        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0);
     }
 
     byte[] toBytes() {
@@ -42,6 +51,9 @@ record LeaderInfo(boolean ours, Leadership leadership) {
         }
         if (leadership != null) {
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
+        }
+        if (keeperWrites) {
+            out.int32(KEEPER_WRITES);
         }
         return out.toByteArray();
     }

@@ -214,7 +214,7 @@ final class Learners {
     }
 
     void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        ask(learner, epoch, new LeaderInfo(true, leadership), effects);
+        ask(learner, epoch, new LeaderInfo(true, leadership, true), effects);
     }
 
     void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {

@@ -10,9 +10,12 @@ import io.paddock.common.OpCode;
 import io.paddock.common.OpCode.Batch;
 import io.paddock.common.OpCode.Kind;
 import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.Auth;
+import io.paddock.common.protocol.CheckNotExists;
+import io.paddock.common.protocol.CheckStat;
 import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.ClientRequest;
@@ -20,6 +23,7 @@ import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
@@ -27,11 +31,13 @@ import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.Reconfig;
+import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.Sasl;
 import io.paddock.common.protocol.ServerReply;
@@ -39,6 +45,7 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.TryRemove;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.common.wire.WireInput;
@@ -57,13 +64,13 @@ class EveryOperationTest {
     private static final Path THERE = Path.of("/there");
     private static final Path NEW = Path.of("/new");
 
-    private final ShardBench bench = new ShardBench();
+    private final ShardBench bench = new ShardBench(new ShardSettings().keeperExtensions());
     private final Client client = bench.connected();
 
     /** A request that succeeds if {@link #THERE} exists and has a data watch. */
     private static ClientRequest sample(OpCode op) {
         return switch (op) {
-            case CREATE, CREATE2 -> new Create(op, NEW, new byte[1], Acl.OPEN, 0, 0);
+            case CREATE, CREATE2, CREATE_IF_NOT_EXISTS -> new Create(op, NEW, new byte[1], Acl.OPEN, 0, 0);
             case CREATE_CONTAINER -> new Create(op, NEW, new byte[1], Acl.OPEN, 4, 0);
             case CREATE_TTL -> new Create(op, NEW, new byte[1], Acl.OPEN, 5, 1000);
             case DELETE -> new Delete(THERE, -1);
@@ -92,6 +99,13 @@ class EveryOperationTest {
             case AUTH -> new Auth(0, "digest", "ann:secret".getBytes(UTF_8));
             case SASL -> new Sasl(new byte[1]);
             case CLOSE_SESSION -> new CloseSession();
+            case FILTERED_LIST -> new FilteredList(op, THERE, true, FilteredList.EPHEMERAL, false, false);
+            case LIST_WITH_DATA -> new FilteredList(op, Path.ROOT, true, FilteredList.ALL, true, true);
+            case CHECK_NOT_EXISTS -> new CheckNotExists(NEW, -1);
+            case REMOVE_RECURSIVE -> new RemoveRecursive(THERE, 10);
+            case CHECK_STAT -> new CheckStat(THERE, 0, new Stat(-1, -1, -1, -1, 0, 0, 0, 0, -1, 0, -1));
+            case TRY_REMOVE -> new TryRemove(THERE, -1);
+            case LIST_RECURSIVE -> new ListRecursive(Path.ROOT, 10);
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->
                 throw new IllegalArgumentException(op + " is no request of clients");
         };
@@ -126,7 +140,7 @@ class EveryOperationTest {
             ServerReply reply = client.ok(new Multi(one)).body();
             assertDone(((ServerReply.MultiReply) reply).results());
             assertReplayMakesTheSameTree();
-        } else if (op.batch() == Batch.MULTI_READ) {
+        } else if (MultiRead.mayContain(op)) {
             ServerReply reply = client.ok(new MultiRead(one)).body();
             assertDone(((ServerReply.MultiReadReply) reply).results());
         } else {

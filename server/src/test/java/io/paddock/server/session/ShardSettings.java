@@ -10,6 +10,7 @@ import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.OutboundPressure;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
+import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
@@ -46,6 +47,8 @@ public final class ShardSettings {
     private TrafficMemory memory = unlimitedMemory();
     private LimitListener listener = LimitListener.NOBODY;
     private ClientStateOptions clientState = new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
+
+    private KeeperOptions keeper = KeeperOptions.OFF;
 
     public static TrafficMemory unlimitedMemory() {
         return new TrafficMemory(
@@ -160,6 +163,11 @@ public final class ShardSettings {
         return this;
     }
 
+    public ShardSettings keeperExtensions() {
+        keeper = new KeeperOptions(true, 16 << 20, () -> true);
+        return this;
+    }
+
     public ShardOptions options() {
         return new ShardOptions(
                 timeoutMsMin,
@@ -175,7 +183,8 @@ public final class ShardSettings {
                 new FlowLimits(outstandingMax, spareRequests, largeRequests, outbound, memory),
                 new ResponseLimits(
                         frameBytesMax, multiReadBytesMax, treeBytes -> responseBytesMax, 4 << 20, spareDeferredBytes),
-                clientState);
+                clientState,
+                keeper);
     }
 
     public SessionShard shard(

@@ -14,6 +14,7 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
+import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.CloseReason;
 import io.paddock.server.replica.HoldResult;
@@ -154,7 +155,8 @@ final class SimClientPort {
                         treeBytes -> Integer.MAX_VALUE,
                         LISTING_BYTES,
                         spareReplyBytes),
-                new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT));
+                new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT),
+                KeeperOptions.OFF);
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {

@@ -137,6 +137,8 @@ public final class Keys {
     public static final Key EXTENDED_TYPES = property(Form.FLAG, "extendedTypesEnabled", "false");
     public static final Key EMULATE_353_TTL = property(Form.FLAG, "emulate353TTLNodes", "false");
     public static final Key ENFORCE_QUOTA = property(Form.FLAG, "enforceQuota", "false");
+    public static final Key KEEPER_EXTENSIONS = property(Form.FLAG, "keeperExtensions", "false");
+    public static final Key KEEPER_MULTI_READ_BYTES = property(Form.INT, "keeperMultiReadMaxBytes", "0");
 
     // Section 3.2: clients and requests.
     // Paddock's space limits.

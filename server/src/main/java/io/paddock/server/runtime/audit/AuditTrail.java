@@ -86,7 +86,8 @@ public final class AuditTrail {
     }
 
     private void note(WriteRequest request, OpCode operation, ClientRequest body, Outcome outcome) {
-        if (operation.auditName() == null) {
+        if (operation.auditName() == null
+                || outcome.type() == OpCode.CHECK) { // One of Keeper's writes may change nothing.
             return;
         }
         boolean done = outcome.err() == 0;

@@ -5,6 +5,7 @@ import io.paddock.server.clientport.RequestRates;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
+import io.paddock.server.config.limits.KeeperConfig;
 import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.FlowLimits;
@@ -15,6 +16,7 @@ import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.Admission;
 import io.paddock.server.session.ShardOptions;
 import io.paddock.server.session.notify.ClientStateOptions;
@@ -24,6 +26,7 @@ import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.space.SpaceUsage;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -36,6 +39,7 @@ final class ClientLimits {
     private final ServerConfig config;
     private final MemoryBudget memory;
     private final Supplier<SpaceUsage> space;
+    private final KeeperOptions keeper;
     private final ConnectionThrottle connectionThrottle;
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
@@ -48,7 +52,18 @@ final class ClientLimits {
     /** Written by the thread that drains or stops the server, read by the event loops. */
     private volatile boolean drained;
 
-    ClientLimits(ServerConfig config, MemoryBudget memory, Supplier<SpaceUsage> space) {
+    ClientLimits(
+            ServerConfig config,
+            MemoryBudget memory,
+            Supplier<SpaceUsage> space,
+            BooleanSupplier leaderAcceptsKeeperWrites) {
+        KeeperConfig extensions = config.features().keeper();
+        this.keeper = new KeeperOptions(
+                extensions.enabled(),
+                extensions.multiReadBytesMax() > 0
+                        ? extensions.multiReadBytesMax()
+                        : memory.keeperMultiReadRequestBytes(),
+                leaderAcceptsKeeperWrites);
         this.space = space;
         this.config = config;
         this.memory = memory;
@@ -154,7 +169,8 @@ final class ClientLimits {
                     flow,
                     responses,
                     new ClientStateOptions(
-                            clientMemory, orNoLimit(config.limits().clients().watchesPerSession())));
+                            clientMemory, orNoLimit(config.limits().clients().watchesPerSession())),
+                    keeper);
         };
     }
 

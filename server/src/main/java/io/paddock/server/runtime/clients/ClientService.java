@@ -100,7 +100,7 @@ public final class ClientService {
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
 
-        this.limits = new ClientLimits(config, memory, replicaThread::space);
+        this.limits = new ClientLimits(config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites);
         this.options = CoreSettings.clientPort(config)
                 .withLimits(limits.clientMemory(), memory.inputBytes(), limits.requestRates());
         limits.register(metrics);

@@ -55,6 +55,8 @@ public final class ReplicaThread {
 
     private volatile SpaceUsage space = new SpaceUsage(0, Capacity.UNLIMITED, null);
 
+    private volatile boolean acceptsKeeperWrites = true;
+
     private volatile boolean started;
 
     /** May be set before the start. */
@@ -184,6 +186,11 @@ public final class ReplicaThread {
         return space;
     }
 
+    /** See {@link Replica#acceptsKeeperWrites}; as of the last step. */
+    public boolean acceptsKeeperWrites() {
+        return acceptsKeeperWrites;
+    }
+
     /**
      * Applies a measurement of this server's disk. A new level takes effect at once, because a small disk can fill between two ticks. Owner only.
      *
@@ -294,6 +301,9 @@ public final class ReplicaThread {
             if (driver.nextTickMs() != tickMs) {
                 space = replica().space();
                 afterTick.run();
+            }
+            if (acceptsKeeperWrites != replica().acceptsKeeperWrites()) {
+                acceptsKeeperWrites = replica().acceptsKeeperWrites();
             }
             afterStep.run();
             if (abandoned || driver.isStopped()) {

@@ -2,12 +2,15 @@ package io.paddock.server.session.connection;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.txn.Outcome;
+import java.util.List;
 
 /** Frames from the server: their length is known only behind them, so it is patched in. */
 public final class Replies {
@@ -38,39 +41,42 @@ public final class Replies {
     }
 
     /** The body of the reply to a write that succeeded: all that its outcome has, but create answers no stat. */
-    public static void written(WireOutput out, OpCode request, Outcome outcome) {
+    public static void written(WireOutput out, OpCode type, ClientRequest request, Outcome outcome) {
+        if (type == OpCode.CREATE_IF_NOT_EXISTS) {
+            out.path(request.path());
+            return;
+        }
         if (outcome.path() != null) {
             out.path(outcome.path());
         }
         if (outcome.data() != null) {
             out.buffer(outcome.data());
         }
-        if (outcome.stat() != null && request != OpCode.CREATE) {
+        if (outcome.stat() != null && type != OpCode.CREATE) {
             outcome.stat().write(out);
         }
         if (outcome.parts() != null) {
-            multi(out, outcome);
+            List<ClientRequest> ops =
+                    request instanceof Multi multi && multi.usesKeeperExtension() ? multi.ops() : null;
+            for (int i = 0; i < outcome.parts().size(); i++) {
+                part(out, ops == null ? null : ops.get(i), outcome.parts().get(i));
+            }
+            MultiHeader.CLOSING.write(out);
         }
     }
 
-    private static void multi(WireOutput out, Outcome multi) {
-        for (Outcome part : multi.parts()) {
-            part(out, part);
-        }
-        MultiHeader.CLOSING.write(out);
-    }
-
-    private static void part(WireOutput out, Outcome part) {
-        OpCode type = part.type();
-        if (type == OpCode.ERROR) {
+    /** @param op needed only for Keeper's operations, whose transactions have other types */
+    private static void part(WireOutput out, ClientRequest op, Outcome part) {
+        if (part.type() == OpCode.ERROR) {
             // The code stands twice, and err 0 is what parts before the failing one have.
             multiHeader(out, OpCode.ERROR, part.err());
             out.int32(part.err());
             return;
         }
+        OpCode type = op != null && op.usesKeeperExtension() ? op.op() : part.type();
         boolean asCreate2 = type == OpCode.CREATE_CONTAINER || type == OpCode.CREATE_TTL;
         multiHeader(out, asCreate2 ? OpCode.CREATE2 : type, 0);
-        written(out, type, part);
+        written(out, type, op, part);
     }
 
     private static void multiHeader(WireOutput out, OpCode type, int err) {

@@ -7,6 +7,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
@@ -14,6 +15,7 @@ import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.SetAcl;
@@ -35,6 +37,8 @@ public final class RequestPath {
             return get.path();
         } else if (request instanceof GetChildrenPage get) {
             return get.path();
+        } else if (request instanceof FilteredList || request instanceof ListRecursive) {
+            return request.path();
         } else if (request instanceof GetAcl get) {
             return get.path();
         } else if (request instanceof GetEphemerals get) {
@@ -68,6 +72,8 @@ public final class RequestPath {
             return add.path();
         } else if (request instanceof CheckVersion check) {
             return check.path();
+        } else if (request != null && request.op().isKeeperExtension()) {
+            return request.path();
         } else if (request instanceof Multi multi && !multi.ops().isEmpty()) {
             return subject(multi.ops().get(0));
         }

@@ -48,6 +48,9 @@ public final class RequestQueue {
     /** A request was dropped, so no later write may take effect. */
     private boolean broken;
 
+    /** Above 0 once the client has asked for Keeper's features. */
+    private int keeperMultiReadBytesMax;
+
     RequestQueue(Credit credit) {
         this.credit = credit;
     }
@@ -76,6 +79,19 @@ public final class RequestQueue {
         waiting.add(request);
         waitingWrites += request.isWrite() ? 1 : 0;
         credit.addWaiting(1);
+    }
+
+    public void useKeeperDialect(int multiReadBytesMax) {
+        keeperMultiReadBytesMax = multiReadBytesMax;
+    }
+
+    public boolean usesKeeperDialect() {
+        return keeperMultiReadBytesMax > 0;
+    }
+
+    /** A multiRead request may have this length even if that exceeds {@code jute.maxbuffer}. */
+    public int keeperMultiReadBytesMax() {
+        return keeperMultiReadBytesMax;
     }
 
     // Inspecting.
@@ -258,6 +274,11 @@ public final class RequestQueue {
 
     private static int creatingBytes(Request write) {
         OpCode type = write.type();
-        return type == OpCode.CREATE || type == OpCode.CREATE2 || type == OpCode.MULTI ? write.frameBytes() : 0;
+        return type == OpCode.CREATE
+                        || type == OpCode.CREATE2
+                        || type == OpCode.CREATE_IF_NOT_EXISTS
+                        || type == OpCode.MULTI
+                ? write.frameBytes()
+                : 0;
     }
 }

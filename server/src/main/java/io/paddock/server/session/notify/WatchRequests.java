@@ -8,9 +8,6 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.CheckWatches;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
-import io.paddock.common.protocol.GetChildren;
-import io.paddock.common.protocol.GetChildren2;
-import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.SetWatches;
@@ -67,30 +64,34 @@ public final class WatchRequests {
 
     /** Sets the watch that a read of a znode asks for, if its result allows one. Returns the result, or the error of a refused watch. Needs no tree. */
     public ErrorCode watchAfter(Request read, ErrorCode err) {
-        ClientRequest body = read.body();
-        if (body instanceof Exists exists) {
-            if (exists.watch() && (err == ErrorCode.OK || err == ErrorCode.NO_NODE)) {
-                return tryAdd(read, WatchKind.DATA, err);
-            }
-        } else if (err == ErrorCode.OK) {
-            if (body instanceof GetData get && get.watch()) {
-                return tryAdd(read, WatchKind.DATA, err);
-            } else if ((body instanceof GetChildren get && get.watch())
-                    || (body instanceof GetChildren2 withStat && withStat.watch())
-                    || (body instanceof GetChildrenPage page && page.watch())) {
-                return tryAdd(read, WatchKind.CHILD, err);
+        return watchAfter(read.connection(), read.body(), err);
+    }
+
+    /** Sets the watches of a multiRead. A refused watch fails the whole request; the watches before it stay until they fire. */
+    public ErrorCode watchAfter(Request multiRead, List<NodeReads.WatchedPart> parts) {
+        for (NodeReads.WatchedPart part : parts) {
+            if (watchAfter(multiRead.connection(), part.read(), part.err()) != part.err()) {
+                return refusal;
             }
         }
-        return err;
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode watchAfter(Connection connection, ClientRequest read, ErrorCode err) {
+        boolean exists = read instanceof Exists;
+        if (!read.watch() || !(err == ErrorCode.OK || (exists && err == ErrorCode.NO_NODE))) {
+            return err;
+        }
+        return tryAdd(
+                connection, read.path(), exists || read instanceof GetData ? WatchKind.DATA : WatchKind.CHILD, err);
     }
 
     /** Clients register a watch only if its request succeeds, so both sides agree after a refusal. */
-    private ErrorCode tryAdd(Request request, WatchKind kind, ErrorCode result) {
-        Path path = request.body().path();
-        if (!limit.allowsWatch(request.connection(), path)) {
+    private ErrorCode tryAdd(Connection connection, Path path, WatchKind kind, ErrorCode result) {
+        if (!limit.allowsWatch(connection, path)) {
             return refusal;
         }
-        watches.add(path, request.connection(), kind);
+        watches.add(path, connection, kind);
         return result;
     }
 
@@ -105,7 +106,11 @@ public final class WatchRequests {
         if (body instanceof AddWatch add) {
             boolean recursive = add.mode() == AddWatchMode.PERSISTENT_RECURSIVE;
             out.int32(0);
-            return tryAdd(request, recursive ? WatchKind.RECURSIVE : WatchKind.PERSISTENT, ErrorCode.OK);
+            return tryAdd(
+                    request.connection(),
+                    add.path(),
+                    recursive ? WatchKind.RECURSIVE : WatchKind.PERSISTENT,
+                    ErrorCode.OK);
         } else if (body instanceof CheckWatches check) {
             return watches.holds(check.path(), request.connection(), check.type())
                     ? ErrorCode.OK

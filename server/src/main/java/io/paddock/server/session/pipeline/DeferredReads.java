@@ -77,7 +77,7 @@ public final class DeferredReads {
         Connection connection = read.connection();
         int steps = needsNoTree(read) ? 1 : nodes.steps(read.body(), connection.sessionId());
         work.addRequest(0);
-        if (steps > STEPS_MAX) {
+        if (steps > STEPS_MAX || NodeReads.setsSeveralWatches(read.body())) {
             return false;
         }
         work.addSteps(steps - 1L);

@@ -4,10 +4,15 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.KeeperFeature;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.Sasl;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import io.paddock.server.read.KeeperOptions;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.LoginStep;
@@ -25,6 +30,7 @@ public final class RequestDecoder {
 
     private final Authenticator authenticator;
     private final ServingMode mode;
+    private final KeeperOptions keeper;
     private final ShardClock clock;
     private final LimitListener listener;
     private final Consumer<Request> sink;
@@ -36,11 +42,13 @@ public final class RequestDecoder {
     public RequestDecoder(
             Authenticator authenticator,
             ServingMode mode,
+            KeeperOptions keeper,
             ShardClock clock,
             LimitListener listener,
             Consumer<Request> sink) {
         this.authenticator = authenticator;
         this.mode = mode;
+        this.keeper = keeper;
         this.clock = clock;
         this.listener = listener;
         this.sink = sink;
@@ -53,7 +61,7 @@ public final class RequestDecoder {
             return "a frame of " + bytes + " bytes is shorter than a request header";
         }
         int xid = in.int32();
-        OpCode type = OpCode.of(in.int32());
+        OpCode type = type(in.int32());
         if (type == OpCode.AUTH) {
             return decodeAuth(connection, xid, in);
         }
@@ -70,10 +78,29 @@ public final class RequestDecoder {
         if (type == OpCode.SASL) {
             return decodeSasl(new Request(connection, xid, type, null, bytes, large, nowNanos), in);
         }
-        Request request = new Request(connection, xid, type, body(type, in), bytes, large, nowNanos);
+        Request request =
+                new Request(connection, xid, type, inDialect(connection, body(type, in)), bytes, large, nowNanos);
         classify(request);
         sink.accept(request);
         return null;
+    }
+
+    /** Returns null for an operation that this server does not offer. */
+    private OpCode type(int code) {
+        OpCode type = OpCode.of(code);
+        return type != null && type.isKeeperExtension() && !keeper.enabled() ? null : type;
+    }
+
+    /** A client that asks for Keeper's features expects Keeper's multiRead from then on. Without the extensions, a batch that uses them is malformed. */
+    private ClientRequest inDialect(Connection connection, ClientRequest body) {
+        if (!keeper.enabled()) {
+            return (body instanceof Multi || body instanceof MultiRead) && body.usesKeeperExtension() ? null : body;
+        } else if (body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path())) {
+            connection.requests().useKeeperDialect(keeper.multiReadRequestBytesMax());
+        } else if (body instanceof MultiRead multi && connection.requests().usesKeeperDialect()) {
+            return new MultiRead(multi.ops(), true);
+        }
+        return body;
     }
 
     private static ClientRequest body(OpCode type, WireInput in) {

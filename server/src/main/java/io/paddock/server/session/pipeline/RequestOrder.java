@@ -2,6 +2,9 @@ package io.paddock.server.session.pipeline;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.Hold;
@@ -48,6 +51,9 @@ public final class RequestOrder {
             EagerAclCheck eagerAcls,
             BooleanSupplier deletesOnly,
             ErrorCode spaceError) {}
+
+    /** A request that may delete more znodes waits for its connection's earlier writes. So one client cannot queue minutes of work at the leader. */
+    private static final int PIPELINED_DELETES_MAX = 1_000;
 
     private final ReadyQueue ready;
     private final StreamCursor cursor;
@@ -215,8 +221,19 @@ public final class RequestOrder {
 
     /** Closing a local session is no transaction. Nothing would be looked up before it, and its response would overtake the writes in flight. */
     private boolean maySubmit(Request write, RequestQueue queue) {
+        if (queue.firstInFlight() != null && deletesAtMost(write.body()) > PIPELINED_DELETES_MAX) {
+            return false;
+        }
         return write.type() != OpCode.CLOSE_SESSION
                 || (localSessions ? queue.firstInFlight() == null : queue.deferredBytes() == 0);
+    }
+
+    /** The sum of the limits of the request's recursive deletes. */
+    private static long deletesAtMost(ClientRequest write) {
+        if (write instanceof Multi multi && multi.usesKeeperExtension()) {
+            return multi.ops().stream().mapToLong(RequestOrder::deletesAtMost).sum();
+        }
+        return write instanceof RemoveRecursive remove ? Integer.toUnsignedLong(remove.limit()) : 0;
     }
 
     private boolean tryServe(Request read) {

@@ -6,7 +6,6 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
-import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
@@ -94,12 +93,18 @@ public final class Responder {
             if (write.body() instanceof Sync sync) {
                 out.path(sync.path());
             } else {
-                Replies.written(out, write.type(), answer.outcome());
+                Replies.written(out, write.type(), write.body(), answer.outcome());
             }
             frameLimit.onWritten(write);
         }
         Replies.end(out, start);
         onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
+        if (answer.outcome().err() == ErrorCode.UNIMPLEMENTED.code()
+                && write.body() != null
+                && write.body().usesKeeperExtension()) {
+            outbox.closeAfterFlush(
+                    write.connection()); // The leader has changed, so the client must ask for the features again.
+        }
     }
 
     /** Responds to a read or a decided request. Requires the tree lock. */
@@ -215,10 +220,10 @@ public final class Responder {
                 work.addSteps(nodes.steps(body, sessionId)); // The response may show none of the visited znodes.
             }
             ErrorCode err = nodes.serve(body, sessionId, request.identities(), out, output, bytesMax);
-            if (body instanceof GetChildrenPage) {
-                work.addSteps(nodes.takePagingSteps());
-            }
-            if (NodeReads.mayWatch(body, err, out.array(), out.size())) {
+            work.addSteps(nodes.takeSteps());
+            if (body instanceof MultiRead && err == ErrorCode.OK) {
+                return watches.watchAfter(request, nodes.takeWatchedParts());
+            } else if (NodeReads.mayWatch(body, err, out.array(), out.size())) {
                 return watches.watchAfter(request, err);
             }
             return err;

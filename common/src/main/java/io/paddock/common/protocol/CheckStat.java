@@ -1,0 +1,45 @@
+package io.paddock.common.protocol;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+
+/** Fails unless the znode has this version and stat: path string, version int32, stat. A field of -1 matches any value. */
+public record CheckStat(Path path, int version, Stat expected) implements ClientRequest {
+
+    public static CheckStat read(WireInput in) {
+        return new CheckStat(Required.path(in), in.int32(), Stat.read(in));
+    }
+
+    @Override
+    public OpCode op() {
+        return OpCode.CHECK_STAT;
+    }
+
+    @Override
+    public void write(WireOutput out) {
+        out.path(path).int32(version);
+        expected.write(out);
+    }
+
+    public boolean matches(Stat actual) {
+        return matches(version, actual.version())
+                && matches(expected.czxid(), actual.czxid())
+                && matches(expected.mzxid(), actual.mzxid())
+                && matches(expected.ctime(), actual.ctime())
+                && matches(expected.mtime(), actual.mtime())
+                && matches(expected.version(), actual.version())
+                && matches(expected.cversion(), actual.cversion())
+                && matches(expected.aversion(), actual.aversion())
+                && matches(expected.ephemeralOwner(), actual.ephemeralOwner())
+                && matches(expected.dataLength(), actual.dataLength())
+                && matches(expected.numChildren(), actual.numChildren())
+                && matches(expected.pzxid(), actual.pzxid());
+    }
+
+    private static boolean matches(long wanted, long actual) {
+        return wanted == -1 || wanted == actual;
+    }
+}

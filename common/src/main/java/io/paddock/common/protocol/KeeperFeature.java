@@ -1,0 +1,61 @@
+package io.paddock.common.protocol;
+
+import io.paddock.common.Path;
+
+/** What a server can announce in {@link #FLAGS_PATH}. The ordinal is the number of the bit, counted from the highest bit of the first byte. */
+public enum KeeperFeature {
+    FILTERED_LIST(false),
+    MULTI_READ(false),
+    CHECK_NOT_EXISTS(true),
+    CREATE_IF_NOT_EXISTS(true),
+    REMOVE_RECURSIVE(true),
+    MULTI_WATCHES(false),
+    CHECK_STAT(true),
+    PERSISTENT_WATCHES(false),
+    CREATE_WITH_STATS(false),
+    TRY_REMOVE(true),
+    LIST_WITH_DATA(false),
+    LIST_RECURSIVE(false);
+
+    /** A getData of this path, or of {@link #API_VERSION_PATH}, switches the connection to Keeper's dialect of {@link MultiRead}. */
+    public static final Path FLAGS_PATH = Path.of("/keeper/feature_flags");
+
+    /** Older clients read a decimal number here. */
+    public static final Path API_VERSION_PATH = Path.of("/keeper/api_version");
+
+    private final boolean needsLeader;
+
+    KeeperFeature(boolean needsLeader) {
+        this.needsLeader = needsLeader;
+    }
+
+    public static boolean isDiscoveryPath(Path path) {
+        return FLAGS_PATH.equals(path) || API_VERSION_PATH.equals(path);
+    }
+
+    /** Encodes all features, or only those that a server offers without its leader's help. */
+    public static byte[] flags(boolean withLeader) {
+        byte[] flags = new byte[2];
+        for (KeeperFeature feature : values()) {
+            if (withLeader || !feature.needsLeader) {
+                flags[feature.index()] = (byte) (flags[feature.index()] | feature.mask());
+            }
+        }
+        return flags;
+    }
+
+    /** The flags may be null or too short. */
+    public boolean isIn(byte[] flags) {
+        return flags != null && index() < flags.length && (flags[index()] & mask()) != 0;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // The order is the protocol's.
+    private int index() {
+        return ordinal() / Byte.SIZE;
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private int mask() {
+        return 0x80 >> (ordinal() % Byte.SIZE);
+    }
+}

@@ -1,0 +1,38 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RemoveRecursive;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reverses the translation of {@link KeeperWrites} on the client's server, so that each operation of a request has exactly one outcome. */
+public final class KeeperOutcomes {
+
+    private KeeperOutcomes() {}
+
+    /** An operation that changed nothing keeps the outcome of its check. The request may be null. */
+    public static Outcome perOperation(ClientRequest request, Txn txn, Outcome outcome) {
+        if (!(txn instanceof Txn.Multi elements) || request == null || !request.usesKeeperExtension()) {
+            return outcome;
+        }
+        List<Outcome> all = outcome.parts();
+        if (!(request instanceof Multi multi)) {
+            return all.get(all.size() - 1);
+        } else if (all.size() == multi.ops().size()) {
+            return outcome;
+        }
+        List<Outcome> parts = new ArrayList<>();
+        int at = 0;
+        for (ClientRequest op : multi.ops()) {
+            while (op instanceof RemoveRecursive
+                    && elements.parts().get(at) instanceof Txn.Delete delete
+                    && !delete.path().equals(op.path())) {
+                at++;
+            }
+            parts.add(all.get(at++));
+        }
+        return new Outcome(OpCode.MULTI, 0, null, null, parts);
+    }
+}

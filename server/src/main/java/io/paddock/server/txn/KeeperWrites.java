@@ -1,0 +1,153 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.Acl;
+import io.paddock.common.CreateMode;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.CheckNotExists;
+import io.paddock.common.protocol.CheckStat;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.RemoveRecursive;
+import io.paddock.common.protocol.TryRemove;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Translates ClickHouse Keeper's writes and checks into ZooKeeper's transactions (decision 0034). An operation that changes nothing becomes a check.
+ * A recursive delete becomes one delete per znode, with the requested path last. {@link KeeperOutcomes} reverses the translation for the response.
+ *
+ * <p>A part of {@link Prepare}, whose checks it uses. Owned by the replica thread.
+ */
+final class KeeperWrites {
+
+    /** One transaction may always delete this many znodes. ClickHouse asks for this limit when it drops a queue. */
+    private static final int DELETES_ALWAYS_ALLOWED = 10_000;
+
+    /** Beyond that, the tree limit must have this many bytes for each delete, which takes about 700 bytes of heap until it is applied. */
+    private static final int TREE_BYTES_PER_DELETE = 2048;
+
+    /** In a multi transaction, beside the path: type, length of the element, length of the path. */
+    private static final int DELETE_BYTES = 12;
+
+    private final Prepare prepare;
+    private final ProposedTree proposed;
+    private long visited;
+
+    KeeperWrites(Prepare prepare, ProposedTree proposed) {
+        this.prepare = prepare;
+        this.proposed = proposed;
+    }
+
+    /** The number of znodes that recursive deletes have ever visited, including those that failed. */
+    long visited() {
+        return visited;
+    }
+
+    /** Returns the whole transaction for an operation outside a multi. */
+    Txn alone(ClientRequest op, long bytesLeft) {
+        List<Txn> elements = elements(op, 0, bytesLeft);
+        Txn first = elements.get(0);
+        return first instanceof Txn.Check || op instanceof RemoveRecursive ? new Txn.Multi(elements) : first;
+    }
+
+    /**
+     * Returns the elements of a multi transaction for one operation.
+     *
+     * @param earlier the number of elements that the transaction has already
+     * @param bytesLeft in the transaction's log record
+     */
+    List<Txn> elements(ClientRequest op, int earlier, long bytesLeft) {
+        prepare.checkSession();
+        Path path = Prepare.valid(op.path());
+        ProposedZnode node = proposed.find(path);
+        List<Txn> unchanged = List.of(new Txn.Check(path, 0));
+        if (op instanceof CheckNotExists check) {
+            checkNotExists(check, node);
+        } else if (op instanceof CheckStat check) {
+            checkStat(check, node);
+        } else if (op instanceof Create create) {
+            checkMode(create);
+            return node == null ? List.of(prepare.create(create, OpCode.CREATE)) : unchanged;
+        } else {
+            ProposedZnode parent = prepare.parentForDelete(path);
+            if (node != null && op instanceof RemoveRecursive remove) {
+                return removeRecursive(remove, earlier, bytesLeft);
+            } else if (node != null && node.children == 0 && hasVersion(node, ((TryRemove) op).version())) {
+                return List.of(prepare.deleted(OpCode.DELETE, path, node, path.parent(), parent));
+            }
+        }
+        return unchanged;
+    }
+
+    private void checkNotExists(CheckNotExists check, ProposedZnode node) {
+        if (node != null) {
+            prepare.checkPermission(node.acl, Acl.READ);
+            require(!hasVersion(node, check.version()), ErrorCode.NODE_EXISTS);
+        }
+    }
+
+    private void checkStat(CheckStat check, ProposedZnode node) {
+        require(node != null, ErrorCode.NO_NODE);
+        prepare.checkPermission(node.acl, Acl.READ);
+        require(check.matches(node.stat()), ErrorCode.BAD_VERSION);
+    }
+
+    private static void checkMode(Create create) {
+        CreateMode mode = create.mode();
+        require(mode == CreateMode.PERSISTENT || mode == CreateMode.EPHEMERAL, ErrorCode.BAD_ARGUMENTS);
+    }
+
+    private List<Txn> removeRecursive(RemoveRecursive remove, int earlier, long bytesLeft) {
+        long allowed = Math.max(DELETES_ALWAYS_ALLOWED, prepare.capacity().treeBytes() / TREE_BYTES_PER_DELETE);
+        long limit = Math.min(Math.max(1, Integer.toUnsignedLong(remove.limit())), allowed - earlier);
+        List<Path> subtree = subtree(remove.path(), limit, bytesLeft);
+        List<Txn> deletes = new ArrayList<>(subtree.size());
+        for (int i = subtree.size() - 1; i >= 0; i--) {
+            Path path = subtree.get(i);
+            Path parent = path.parent();
+            ProposedZnode node = proposed.find(path);
+            prepare.checkPermission(node.acl, Acl.DELETE);
+            deletes.add(prepare.deleted(OpCode.DELETE, path, node, parent, proposed.find(parent)));
+        }
+        return deletes;
+    }
+
+    /** Lists a subtree level by level. Refuses as soon as it is known to exceed a limit, so the work does not depend on the size of a huge subtree. */
+    private List<Path> subtree(Path root, long limit, long bytesLeft) {
+        long size = Math.max(1, proposed.subtreeSizeAtLeast(root));
+        require(size <= limit && size * bytesOfDelete(root) <= bytesLeft, ErrorCode.NOT_EMPTY);
+        List<Path> paths = new ArrayList<>(List.of(root));
+        long bytes = bytesOfDelete(root);
+        for (int i = 0; i < paths.size(); i++) {
+            Path path = paths.get(i);
+            ProposedZnode node = proposed.find(path);
+            if (node.children > 0) {
+                require((long) paths.size() + node.children <= limit, ErrorCode.NOT_EMPTY);
+                require(bytes + node.children * bytesOfDelete(path) <= bytesLeft, ErrorCode.NOT_EMPTY);
+                visited += node.children;
+                for (Path child : proposed.childrenOf(path, node)) {
+                    paths.add(child);
+                    bytes += bytesOfDelete(child);
+                }
+                require(bytes <= bytesLeft, ErrorCode.NOT_EMPTY);
+            }
+        }
+        return paths;
+    }
+
+    private static long bytesOfDelete(Path path) {
+        return (long) DELETE_BYTES + path.length();
+    }
+
+    private static boolean hasVersion(ProposedZnode node, int version) {
+        return version == -1 || version == node.version;
+    }
+
+    private static void require(boolean condition, ErrorCode otherwise) {
+        if (!condition) {
+            throw new Refusal(otherwise);
+        }
+    }
+}
