@@ -24,6 +24,7 @@ import io.paddock.client.recipes.NodeCache;
 import io.paddock.client.recipes.PersistentNode;
 import io.paddock.client.recipes.Queue;
 import io.paddock.client.recipes.ReadWriteLock;
+import io.paddock.client.recipes.Semaphore;
 import io.paddock.client.recipes.SequentialName;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
@@ -68,6 +69,14 @@ class DefaultAclTest {
                 recipe(
                         "write lock",
                         client -> new ReadWriteLock(client, PATH).write().acquireAsync()),
+                recipe(
+                        "semaphore",
+                        client -> new Semaphore(client, PATH, 2).leases(2).acquireAsync()),
+                recipe(
+                        "reentrant multi-lock",
+                        client -> Lock.allOf(List.of(new Lock(client, PATH), new Lock(client, PATH + "2")))
+                                .reentrant()
+                                .acquireAsync()),
                 recipe("leader election", DefaultAclTest::elect),
                 recipe(
                         "group membership",

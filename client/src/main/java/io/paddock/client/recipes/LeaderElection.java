@@ -4,9 +4,6 @@ import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
-import io.paddock.common.ErrorCode;
-import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +21,6 @@ import org.slf4j.LoggerFactory;
 public final class LeaderElection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
-
-    private static final Place.Kind KIND = new Place.Kind("latch-", List.of("latch-"));
 
     private final Client client;
     private final String path;
@@ -84,7 +79,7 @@ public final class LeaderElection implements AutoCloseable {
 
     /** True while we lead and are connected in the session that was elected. Does not depend on callbacks. */
     public synchronized boolean isLeader() {
-        return leading && place.isOfPresentSession();
+        return leading && place.isHeld();
     }
 
     /** The name of the leader as the servers see it now; empty if nobody stands. */
@@ -94,24 +89,12 @@ public final class LeaderElection implements AutoCloseable {
 
     /** The same for somebody who does not stand. */
     public static CompletableFuture<Optional<String>> leaderOf(Client client, String path) {
-        return Retry.read(client, () -> Znodes.children(client, path)).thenCompose(children -> {
-            Optional<String> first = children.names().stream()
-                    .filter(name -> name.contains(KIND.label()))
-                    .min(Comparator.comparing(name -> name.substring(name.length() - 10)));
-            if (first.isEmpty()) {
-                return CompletableFuture.completedFuture(Optional.<String>empty());
-            }
-            return Retry.read(client, () -> client.getData(Znodes.join(path, first.get())))
-                    .handle((data, failure) -> {
-                        if (failure == null) {
-                            return CompletableFuture.completedFuture(Optional.of(data.text()));
-                        }
-                        return Retry.is(failure, ErrorCode.NO_NODE)
-                                ? leaderOf(client, path)
-                                : CompletableFuture.<Optional<String>>failedFuture(Retry.cause(failure));
-                    })
-                    .thenCompose(next -> next);
-        });
+        return Candidates.leader(client, path, Place.Kind.LATCH);
+    }
+
+    /** The names of all candidates: the leader first, then the others in the order in which they would follow. */
+    public static CompletableFuture<List<String>> candidatesOf(Client client, String path) {
+        return Candidates.all(client, path, Place.Kind.LATCH);
     }
 
     /** Stands no more; the next in line can lead when it is done. The listener hears nothing of it. */
@@ -130,15 +113,7 @@ public final class LeaderElection implements AutoCloseable {
     /** {@link #closeAsync}, and waits for it, except in a callback and when interrupted. */
     @Override
     public void close() {
-        CompletableFuture<Void> done = closeAsync();
-        if (client.isCallbackThread()) {
-            return;
-        }
-        try {
-            client.blocking().await(done);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        RecipeFuture.awaitClose(client, closeAsync());
     }
 
     private void enter() {
@@ -147,10 +122,10 @@ public final class LeaderElection implements AutoCloseable {
             if (closed) {
                 return;
             }
-            next = Place.enter(client, path, KIND, candidate.getBytes(StandardCharsets.UTF_8));
+            next = Place.ofCandidate(client, path, Place.Kind.LATCH, candidate);
             place = next;
         }
-        next.turn().whenComplete((self, failure) -> {
+        next.granted().whenComplete((done, failure) -> {
             if (failure == null) {
                 onTurn(next);
             } else {
@@ -162,7 +137,7 @@ public final class LeaderElection implements AutoCloseable {
     private void onTurn(Place mine) {
         synchronized (this) {
             if (closed || place != mine) {
-                mine.leaveUnseen();
+                mine.leaveInBackground();
                 return;
             }
             leading = true;
@@ -177,6 +152,7 @@ public final class LeaderElection implements AutoCloseable {
             return;
         }
         Listeners.tell(listener::onDeposed);
+        mine.leaveInBackground(); // The znode still exists if the candidate has only lost the permission to watch it.
         if (!client.isEnded()) {
             enter();
         }

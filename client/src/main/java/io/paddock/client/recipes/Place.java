@@ -1,228 +1,183 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
-import io.paddock.client.Created;
-import io.paddock.client.DidNotHappenException;
-import io.paddock.client.NewNode;
 import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A place in a line: an ephemeral sequential znode whose turn it is when nobody is in its way before it. It watches one
- * znode only, the nearest that is in its way, so that a departure wakes one process.
+ * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only
+ * the nearest conflicting znode, so the requests for a hand-over do not depend on the number of waiters.
  *
- * <p>Usable by any thread; its futures complete on the callback executor.
+ * <p>A waiter lists the queue again after each wake-up and never reuses an earlier list. A Curator writer that downgrades its lock adds
+ * a read znode with the number of its write znode, so a new znode can appear ahead of a waiter.
+ *
+ * <p>Thread-safe.
  */
-final class Place {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Place.class);
+final class Place extends ZnodeClaim {
 
     private static final int SEQUENCE_DIGITS = 10;
-    private static final int MARK_LENGTH = "_c_".length() + 36 + "-".length();
+    private static final int PREFIX_LENGTH = "_c_".length() + 36 + "-".length();
 
-    private final Client client;
-    private final String line;
     private final Kind kind;
-    private final CompletableFuture<Created> entered;
-    private final CompletableFuture<Place> turn;
-    private final CompletableFuture<Void> lost;
+    private final boolean waits;
 
-    /** What wakes the wait for another znode; null before. Written by callbacks, read by whoever ends the wait. */
+    /** The children just after the first attempt to create the znode. Empty if they were not listed; never fails; null once used. */
+    private CompletableFuture<List<String>> earlyList;
+
+    /** The watcher on the znode ahead; null before the first wait. Written by callbacks, read by the thread that leaves. */
     private volatile Wakeup wakeup;
 
-    /**
-     * What stands behind the mark in a name, and who is in the way of whom.
-     *
-     * @param label for example {@code lock-}
-     * @param obstacles the labels that are in the way when they are before it
-     */
-    record Kind(String label, List<String> obstacles) {}
+    /** The labels in the znodes' names are Curator's. */
+    enum Kind {
+        LOCK("lock-", "lock-"),
+        LATCH("latch-", "latch-"),
+        READ("__READ__", "__WRIT__"),
+        WRITE("__WRIT__", "__READ__", "__WRIT__");
 
-    /** A znode of the line. */
-    private record Entry(String name, String label, long sequence) {
+        private final String label;
 
-        static Optional<Entry> parse(String name) {
-            int digits = name.length() - SEQUENCE_DIGITS;
-            int label = name.startsWith("_c_") ? MARK_LENGTH : 0;
-            if (digits < label) {
-                return Optional.empty();
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<String> conflicts;
+
+        Kind(String label, String... conflicts) {
+            this.label = label;
+            this.conflicts = List.of(conflicts);
+        }
+
+        /** Returns the number of a znode that this kind has to wait for, or -1 for any other child. */
+        private long conflictNumber(String name) {
+            int start = name.startsWith("_c_") ? PREFIX_LENGTH : 0;
+            for (String conflict : conflicts) {
+                if (name.length() == start + conflict.length() + SEQUENCE_DIGITS && name.startsWith(conflict, start)) {
+                    return number(name);
+                }
             }
-            try {
-                return Optional.of(
-                        new Entry(name, name.substring(label, digits), Long.parseLong(name.substring(digits))));
-            } catch (NumberFormatException e) {
-                return Optional.empty();
-            }
+            return -1;
         }
     }
 
-    private Place(Client client, String line, Kind kind, byte[] data) {
-        this.client = client;
-        this.line = line;
+    private Place(Client client, String parent, Kind kind, byte[] data, boolean waits, boolean listsEarly) {
+        super(client, parent, kind.label, data);
         this.kind = kind;
-        this.turn = new RecipeFuture<>(client);
-        this.lost = new RecipeFuture<>(client);
-        this.entered = Znodes.createMarked(
-                client,
-                NewNode.ephemeral(Znodes.join(line, kind.label())).sequential().data(data));
+        this.waits = waits;
+        this.earlyList = listsEarly
+                ? client.getChildren(parent)
+                        .handle((children, failure) -> failure == null ? children.names() : List.of())
+                : CompletableFuture.completedFuture(List.of());
     }
 
-    /** Goes to the end of the line. */
-    static Place enter(Client client, String line, Kind kind, byte[] data) {
-        Place place = new Place(client, line, kind, data);
-        place.turn.whenComplete((self, failure) -> {
-            if (failure != null) {
-                place.forgetWakeup();
-                place.leaveUnseen();
-            }
-        });
-        place.entered.whenComplete((created, failure) -> {
-            if (failure == null) {
-                place.look();
-            } else {
-                place.end(Retry.cause(failure));
-            }
-        });
+    /** Joins the queue of a lock. The first listing is sent right behind the create, so a free lock takes one round trip. */
+    static Place ofLock(Client client, String parent, Kind kind, boolean waits) {
+        Place place = new Place(client, parent, kind, new byte[0], waits, true);
+        place.start();
         return place;
     }
 
-    /** Completes when it is this one's turn; fails if the place is lost before. Cancelling it leaves the line. */
-    CompletableFuture<Place> turn() {
-        return turn;
-    }
-
-    /** Completes when the znode is gone: it was left, the session ended, or somebody deleted it. */
-    CompletableFuture<Void> lost() {
-        return lost;
-    }
-
-    /** Grows with every place that is ever taken in any line. Only after the turn has come. */
-    long token() {
-        return own().stat().czxid();
-    }
-
     /**
-     * True if the client is connected in the session that this place belongs to: then nobody else can have its turn yet,
-     * whatever callbacks are still to come. Only after the place was entered.
+     * Joins the queue of an election. The first listing follows the watch on the znode. Otherwise a candidate that may not read its own
+     * znode would be elected and deposed in a loop.
      */
-    boolean isOfPresentSession() {
-        return client.state().isConnected()
-                && Znodes.sessionId(client) == own().stat().ephemeralOwner();
+    static Place ofCandidate(Client client, String parent, Kind kind, String name) {
+        Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), true, false);
+        place.start();
+        return place;
     }
 
-    /** Leaves the line, now or as soon as it has been entered. */
-    CompletableFuture<Void> leave() {
-        return entered.handle((created, failure) -> created)
-                .thenCompose(created -> created == null
-                        ? CompletableFuture.<Void>completedFuture(null)
-                        : Znodes.deleteOwn(client, created));
+    static Source source(Client client, String parent, Kind kind) {
+        return request -> ofLock(client, parent, kind, request.waits());
     }
 
-    /** The same where nobody asks what came of it. */
-    void leaveUnseen() {
-        leave().whenComplete((gone, failure) -> {
-            if (failure != null) {
-                LOG.warn(
-                        "Cannot delete this client's znode under {}; it remains until the session ends: {}.",
-                        line,
-                        Retry.cause(failure).getMessage());
-            }
-        });
+    /** The names of the znodes in a queue of an exclusive kind, the holder's first. */
+    static CompletableFuture<List<String>> queue(Client client, String parent, Kind kind) {
+        return Retry.read(client, () -> Znodes.children(client, parent))
+                .thenApply(children -> children.names().stream()
+                        .filter(name -> kind.conflictNumber(name) >= 0)
+                        .sorted(Comparator.comparingLong(Place::number))
+                        .toList());
     }
 
-    private Created own() {
-        return entered.join();
-    }
-
-    private <T> CompletableFuture<T> inSession(Supplier<CompletableFuture<T>> operation) {
-        return Retry.inSession(client, own().stat().ephemeralOwner(), operation);
-    }
-
-    private void look() {
-        if (turn.isDone()) {
-            return;
-        }
-        inSession(() -> Znodes.children(client, line)).whenComplete((children, failure) -> {
-            if (failure != null) {
-                end(failure);
+    @Override
+    void onCreated() {
+        CompletableFuture<List<String>> early = earlyList;
+        earlyList = null; // A long queue must not keep one list for each waiter.
+        then(read(() -> early), names -> {
+            if (names.contains(znode().name())) {
+                onListed(names);
             } else {
-                judge(children.names());
+                list();
             }
         });
     }
 
-    private void judge(List<String> names) {
-        if (!names.contains(own().name())) {
-            end(gone());
-            return;
-        }
-        long sequence = Entry.parse(own().name()).orElseThrow().sequence();
-        Optional<Entry> obstacle = names.stream()
-                .map(Entry::parse)
-                .flatMap(Optional::stream)
-                .filter(entry -> entry.sequence() < sequence && kind.obstacles().contains(entry.label()))
-                .max(Comparator.comparingLong(Entry::sequence));
-        if (obstacle.isPresent()) {
-            waitFor(Znodes.join(line, obstacle.get().name()));
-        } else {
-            guard();
-        }
-    }
-
-    /** Reading the data, unlike exists, leaves no watch behind when the znode is gone. */
-    private void waitFor(String obstacle) {
-        Wakeup next = new Wakeup(client, this::look, obstacle);
-        wakeup = next;
-        inSession(() -> client.getData(obstacle, next)).whenComplete((data, failure) -> {
-            if (turn.isDone()) {
-                next.forget();
-            } else if (failure != null && Retry.is(failure, ErrorCode.NO_NODE)) {
-                look();
-            } else if (failure != null) {
-                end(failure);
-            }
-        });
-    }
-
-    private void forgetWakeup() {
+    @Override
+    CompletableFuture<Void> release() {
         Wakeup last = wakeup;
         if (last != null) {
             last.forget();
         }
+        return super.release();
     }
 
-    /** It is our turn, if we are still there and in the same session; from now on we watch ourselves. */
-    private void guard() {
-        Wakeup next = new Wakeup(client, this::guard, own().path());
-        inSession(() -> client.getData(own().path(), next)).whenComplete((data, failure) -> {
-            if (failure != null && !Retry.is(failure, ErrorCode.NO_NODE)) {
-                end(failure);
-            } else if (failure != null
-                    || Znodes.sessionId(client) != own().stat().ephemeralOwner()) {
-                end(gone());
-            } else {
-                turn.complete(this);
+    private void list() {
+        if (!granted().isDone()) {
+            then(read(() -> Znodes.children(client, parent)), children -> onListed(children.names()));
+        }
+    }
+
+    private void onListed(List<String> names) {
+        String own = znode().name();
+        if (!names.contains(own)) {
+            throw gone();
+        }
+        long ownNumber = number(own);
+        long nearestNumber = -1;
+        String nearest = null;
+        for (String name : names) {
+            long number = kind.conflictNumber(name);
+            if (number < ownNumber && number > nearestNumber) {
+                nearestNumber = number;
+                nearest = name;
             }
-        });
+        }
+        if (nearest == null) {
+            grant();
+        } else if (waits) {
+            waitFor(Znodes.join(parent, nearest));
+        } else {
+            fail(new CancellationException());
+        }
     }
 
-    private void end(Throwable why) {
-        turn.completeExceptionally(Retry.is(why, ErrorCode.SESSION_EXPIRED) ? gone() : Retry.cause(why));
-        lost.complete(null);
+    /** Uses getData because, unlike exists, it leaves no watch behind if the znode is gone. */
+    private void waitFor(String path) {
+        Wakeup next = new Wakeup(client, this::list, path);
+        wakeup = next;
+        read(() -> client.getData(path, next))
+                .thenRun(() -> {
+                    if (isLeft()) {
+                        next.forget();
+                    }
+                })
+                .exceptionally(failure -> {
+                    if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                        list();
+                    } else {
+                        fail(failure);
+                    }
+                    return null;
+                });
     }
 
-    private DidNotHappenException gone() {
-        return new DidNotHappenException(
-                ErrorCode.SESSION_EXPIRED,
-                OpCode.CREATE2,
-                line,
-                "the waiter's znode is gone: the session ended, or another client deleted it");
+    /** Returns the sequence number at the end of a name, or -1 if there is none. */
+    private static long number(String name) {
+        try {
+            return Long.parseLong(name, name.length() - SEQUENCE_DIGITS, name.length(), 10);
+        } catch (NumberFormatException e) {
+            return -1;
+        }
     }
 }

@@ -31,6 +31,18 @@ final class RecipeFuture<T> extends CompletableFuture<T> {
         }
     }
 
+    /** Waits for the end of a close(), except in a callback and when the thread is interrupted. */
+    static void awaitClose(Client client, CompletableFuture<Void> closed) {
+        if (client.isCallbackThread()) {
+            return;
+        }
+        try {
+            client.blocking().await(closed);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** In ns; what is too long to be counted is as good as for ever. */
     static long nanos(Duration limit) {
         try {

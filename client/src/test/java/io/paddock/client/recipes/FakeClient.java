@@ -120,6 +120,7 @@ final class FakeClient {
     private volatile boolean inCallback;
     private volatile boolean ended;
     private volatile boolean deaf;
+    private volatile SessionState connection = SessionState.CONNECTED;
 
     FakeClient(FakeService service) {
         this.service = service;
@@ -154,6 +155,10 @@ final class FakeClient {
     /** The client gets no more events, and its session stays open. */
     void freeze() {
         deaf = true;
+    }
+
+    void connectReadOnly() {
+        connection = SessionState.CONNECTED_READ_ONLY;
     }
 
     /** The session ends and another begins, and no callback tells of it, nor of anything else. */
@@ -245,7 +250,7 @@ final class FakeClient {
                 session == 0
                         ? Optional.empty()
                         : Optional.of(new SessionInfo(session, new byte[16], Duration.ofSeconds(10), 0, null));
-            case "state" -> session == 0 ? SessionState.EXPIRED : SessionState.CONNECTED;
+            case "state" -> session == 0 ? SessionState.EXPIRED : connection;
             case "isEnded" -> ended;
             case "isCallbackThread" -> inCallback;
             case "addListener", "removeListener" -> null;

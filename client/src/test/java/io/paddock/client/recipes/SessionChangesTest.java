@@ -48,6 +48,17 @@ class SessionChangesTest {
     }
 
     @Test
+    void aReadOnlyServerCannotConfirmALockOrALeader() throws Exception {
+        Lock.Held held = get(new Lock(one.client(), "/lock").acquireAsync());
+        Leader leader = new Leader();
+        LeaderElection election = LeaderElection.stand(one.client(), "/election", "one", leader);
+        get(leader.elected);
+        one.connectReadOnly();
+        assertThat(held.isHeld()).isFalse();
+        assertThat(election.isLeader()).isFalse();
+    }
+
+    @Test
     void aClaimOfAnEndedSessionTouchesNobodyElses() throws Exception {
         Queue queue = new Queue(one.client(), "/queue");
         get(queue.put(bytes("job")));

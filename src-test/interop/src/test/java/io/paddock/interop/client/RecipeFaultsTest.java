@@ -17,11 +17,13 @@ import io.paddock.client.recipes.Counter;
 import io.paddock.client.recipes.DoubleBarrier;
 import io.paddock.client.recipes.GroupMembership;
 import io.paddock.client.recipes.LeaderElection;
+import io.paddock.client.recipes.LeaderSelector;
 import io.paddock.client.recipes.Lock;
 import io.paddock.client.recipes.NodeCache;
 import io.paddock.client.recipes.PersistentNode;
 import io.paddock.client.recipes.Queue;
 import io.paddock.client.recipes.ReadWriteLock;
+import io.paddock.client.recipes.Semaphore;
 import io.paddock.client.recipes.SequentialName;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
@@ -228,6 +230,46 @@ class RecipeFaultsTest extends ClientSuite {
             get(get(write).releaseAsync());
             assertThat(children(path + "/rw")).isEmpty();
         });
+    }
+
+    @Test
+    void aReentrantMultiLockWithLeasesSurvivesCutsAndSessions() throws Exception {
+        Scenario scenario = (failing, path, proxy) -> {
+            List<String> parents = List.of(path + "/lock", path + "/locks", path + "/leases");
+            parents.forEach(parent -> steady.create(NewNode.persistent(parent)).join());
+            Lock lock = Lock.allOf(
+                            List.of(new Lock(failing, path + "/lock"), new Semaphore(failing, path, 1).leases(1)))
+                    .reentrant();
+            long session = failing.session().orElseThrow().id();
+            try (Lock.Held outer = lock.acquire();
+                    Lock.Held inner = lock.acquire()) {
+                assertThat(inner.tokens()).hasSize(2).isEqualTo(outer.tokens());
+            } catch (DidNotHappenException e) {
+                assertThat(failing.session().filter(now -> now.id() == session)).isEmpty();
+            }
+            Eventually.eventually(
+                    SOON,
+                    () -> assertThat(parents)
+                            .allMatch(parent -> children(parent).isEmpty()));
+        };
+        cutAtEveryStep(scenario);
+        killAtEveryStep(true, scenario);
+    }
+
+    @Test
+    void aSelectorSurvivesCutsAndSessions() throws Exception {
+        Scenario scenario = (failing, path, proxy) -> {
+            Events turns = new Events();
+            LeaderSelector selector = LeaderSelector.stand(failing, path, "me", token -> {
+                turns.note("leads");
+                Thread.currentThread().join();
+            });
+            turns.await("leads");
+            get(selector.closeAsync());
+            Eventually.eventually(SOON, () -> assertThat(children(path)).isEmpty());
+        };
+        cutAtEveryStep(scenario);
+        killAtEveryStep(true, scenario);
     }
 
     @Test

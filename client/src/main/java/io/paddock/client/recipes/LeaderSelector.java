@@ -1,0 +1,244 @@
+package io.paddock.client.recipes;
+
+import io.paddock.client.Client;
+import io.paddock.client.SessionListener;
+import io.paddock.client.SessionState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Candidates take turns to lead. The leader runs a task. When the task ends, the next candidate leads and the former leader joins the end
+ * of the queue.
+ *
+ * <p>The selector interrupts the task when the connection or the leadership is lost, and when the selector is closed. It gives up its
+ * znode only after the task has ended, so two tasks overlap only if a session expires or another client deletes the znode.
+ *
+ * <p>A selector runs until it is closed or its client ends. With {@link io.paddock.client.ClientBuilder#renewSession}, it joins the queue
+ * again after its session has expired.
+ *
+ * <p>Thread-safe. The task runs on the selector's own daemon thread, so it may block and may wait for the client.
+ */
+public final class LeaderSelector implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderSelector.class);
+
+    private final Client client;
+    private final String path;
+    private final String candidate;
+    private final Task task;
+    private final Thread thread;
+    private final SessionListener sessionListener = this::onSession;
+
+    /** Completed under the monitor, so that no place is entered and no task is started afterwards. */
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+
+    private final CompletableFuture<Void> closed;
+
+    /** The latest place in the queue. Guarded by this. */
+    private Place place;
+
+    /** True while the task runs. The thread is interrupted only then. Guarded by this. */
+    private boolean leading;
+
+    /** Failures in a row, which decide the length of the next pause. Accessed only by the selector's thread. */
+    private int failures;
+
+    /** The work of a leader. */
+    @FunctionalInterface
+    public interface Task {
+
+        /**
+         * Leads until it returns or throws. It should end soon after its thread is interrupted. An exception is logged, and the
+         * candidate pauses before it joins the queue again.
+         *
+         * @param token the fencing token, which is greater than that of each earlier leader
+         */
+        void lead(long token) throws Exception;
+    }
+
+    private LeaderSelector(Client client, String path, String candidate, Task task) {
+        this.client = client;
+        this.path = path;
+        this.candidate = candidate;
+        this.task = Objects.requireNonNull(task, "task");
+        this.closed = new RecipeFuture<>(client);
+        this.thread = new Thread(this::run, "paddock-leader-selector " + path);
+        thread.setDaemon(true);
+    }
+
+    /** Joins the queue below this path, which is created when needed. Other clients can read the candidate's name. */
+    public static LeaderSelector stand(Client client, String path, String candidate, Task task) {
+        LeaderSelector selector = new LeaderSelector(client, path, candidate, task);
+        selector.enter();
+        client.addListener(selector.sessionListener);
+        selector.thread.start();
+        return selector;
+    }
+
+    /** The name of the leader; empty if there is no candidate. */
+    public static CompletableFuture<Optional<String>> leaderOf(Client client, String path) {
+        return Candidates.leader(client, path, Place.Kind.LOCK);
+    }
+
+    /** The names of all candidates: the leader first, then the others in the order in which they will lead. */
+    public static CompletableFuture<List<String>> candidatesOf(Client client, String path) {
+        return Candidates.all(client, path, Place.Kind.LOCK);
+    }
+
+    /** True while the task runs and the client is connected in the session that was elected. Does not depend on callbacks. */
+    public synchronized boolean isLeader() {
+        return leading && place.isHeld();
+    }
+
+    /**
+     * Interrupts the task and leaves the queue. The future completes when the task has ended and the znode is gone. A task that closes its
+     * own selector is not interrupted, and leads until it ends.
+     */
+    public CompletableFuture<Void> closeAsync() {
+        synchronized (this) {
+            closing.complete(null);
+            if (!Thread.currentThread().equals(thread)) {
+                interruptTask();
+            }
+        }
+        return closed.copy();
+    }
+
+    /** Calls {@link #closeAsync} and waits for it, except in the task, in a callback and when interrupted. */
+    @Override
+    public void close() {
+        CompletableFuture<Void> done = closeAsync();
+        if (!Thread.currentThread().equals(thread)) {
+            RecipeFuture.awaitClose(client, done);
+        }
+    }
+
+    private void run() {
+        try {
+            do {
+                takeTurn();
+            } while (leave() && enter());
+        } finally {
+            client.removeListener(sessionListener);
+            place().leave().thenAccept(closed::complete).exceptionally(failure -> {
+                closed.completeExceptionally(Retry.cause(failure));
+                return null;
+            });
+        }
+    }
+
+    /** Returns false if the selector is closed. */
+    private synchronized boolean enter() {
+        if (closing.isDone()) {
+            return false;
+        }
+        place = Place.ofCandidate(client, path, Place.Kind.LOCK, candidate);
+        return true;
+    }
+
+    private void takeTurn() {
+        Place mine = place();
+        try {
+            awaitUnlessClosing(mine.granted());
+        } catch (CompletionException e) {
+            onFailure("join", e);
+            return;
+        }
+        mine.then(mine.lost(), reason -> onLost(mine));
+        if (!beginTask()) {
+            return;
+        }
+        try {
+            task.lead(mine.token());
+            failures = 0;
+        } catch (InterruptedException e) {
+            failures = 0;
+        } catch (Exception e) {
+            failures++;
+            LOG.warn("The task of the leader {} of {} threw an exception.", candidate, path, e);
+        } finally {
+            endTask();
+        }
+    }
+
+    /**
+     * Deletes the znode, and pauses if the turn has failed. The deletion is repeated until it succeeds, because the candidate would
+     * otherwise wait behind its own znode. Returns false if the selector is closed or its client has ended.
+     */
+    private boolean leave() {
+        boolean deleted = false;
+        while (!deleted && isActive()) {
+            try {
+                awaitUnlessClosing(place().leave());
+                deleted = true;
+            } catch (CompletionException e) {
+                onFailure("leave", e);
+            }
+            if (failures > 0) {
+                CompletableFuture<Void> pause = new CompletableFuture<>();
+                Retry.later(failures - 1, () -> pause.complete(null));
+                awaitUnlessClosing(pause);
+            }
+        }
+        return isActive();
+    }
+
+    private boolean isActive() {
+        return !closing.isDone() && !client.isEnded();
+    }
+
+    private void onFailure(String action, CompletionException failure) {
+        boolean refused = Retry.isLasting(failure) && !client.isEnded();
+        failures = refused ? failures + 1 : 1;
+        if (refused) {
+            LOG.warn(
+                    "The candidate {} cannot {} the election {} and will retry: {}.",
+                    candidate,
+                    action,
+                    path,
+                    Retry.cause(failure).getMessage());
+        }
+    }
+
+    private void awaitUnlessClosing(CompletableFuture<Void> future) {
+        CompletableFuture.anyOf(future, closing).join();
+    }
+
+    private synchronized Place place() {
+        return place;
+    }
+
+    /** A loss of the connection or of the znode either prevents the task here, or comes later and interrupts it. */
+    private synchronized boolean beginTask() {
+        leading = !closing.isDone() && place.isHeld();
+        return leading;
+    }
+
+    private synchronized void endTask() {
+        leading = false;
+        Thread.interrupted(); // An interrupt must not reach the next turn.
+    }
+
+    private synchronized void interruptTask() {
+        if (leading) {
+            thread.interrupt();
+        }
+    }
+
+    private synchronized void onLost(Place lost) {
+        if (lost.equals(place)) {
+            interruptTask();
+        }
+    }
+
+    private void onSession(SessionState state) {
+        if (state != SessionState.CONNECTED) {
+            interruptTask();
+        }
+    }
+}

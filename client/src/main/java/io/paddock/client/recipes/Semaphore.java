@@ -1,0 +1,51 @@
+package io.paddock.client.recipes;
+
+import io.paddock.client.Client;
+
+/**
+ * A semaphore between processes: at most a fixed number of leases are held at a time. Waiters get their leases in the order of their
+ * requests. A client holds a lease at most as long as its session lives.
+ *
+ * <pre>{@code
+ * Semaphore exports = new Semaphore(client, "/semaphores/exports", 3);
+ * try (Lock.Held lease = exports.leases(1).acquire()) {
+ *     export();
+ * }
+ * }</pre>
+ *
+ * <p>Immutable.
+ */
+public final class Semaphore {
+
+    private final Client client;
+    private final String path;
+    private final int leasesMax;
+
+    /**
+     * The semaphore's znodes are below this path, which is created when needed.
+     *
+     * @param leasesMax the limit, which the server does not store: all clients must use the same
+     */
+    public Semaphore(Client client, String path, int leasesMax) {
+        if (leasesMax < 1) {
+            throw new IllegalArgumentException("The semaphore " + path + " needs at least 1 lease, not " + leasesMax);
+        }
+        this.client = client;
+        this.path = path;
+        this.leasesMax = leasesMax;
+    }
+
+    /**
+     * A lock that takes this many leases, all or none, with each acquisition. Its token is greater than that of each earlier
+     * acquisition, whose holder may still hold its leases.
+     *
+     * @throws IllegalArgumentException if the count is below 1 or above the limit
+     */
+    public Lock leases(int count) {
+        if (count < 1 || count > leasesMax) {
+            throw new IllegalArgumentException(
+                    "Cannot take " + count + " leases of the semaphore " + path + "; use 1 to " + leasesMax);
+        }
+        return new Lock(client, request -> LeaseClaim.start(client, path, count, leasesMax, request.waits()));
+    }
+}
