@@ -155,10 +155,6 @@ use_jars() {
   fi
   build_clone
   find_class_path
-  find_class_archive classes
-  make_class_archive io.paddock.server.runtime.rehearsal.Rehearsal
-  find_class_archive shell
-  make_class_archive io.paddock.client.cli.Rehearsal
 }
 
 # make_private_folder FOLDER...: creates those that are missing, for the owner only, because they will hold znode data.
@@ -366,11 +362,26 @@ make_class_archive() {
   rm -rf "$work"
 } >/dev/null 2>&1 </dev/null
 
-# Shows the modules as they are built, a dot for each file that Maven fetches, and whatever is wrong.
+# Builds only what the scripts run: see the profile first-start in pom.xml.
+run_first_build() (
+  cd "$ZOOKEEPER_PREFIX" || exit
+  # The build is too short for the optimizing compiler and a concurrent collector to pay off. Java refuses two collectors.
+  tuning=-XX:TieredStopAtLevel=1
+  case "$MAVEN_OPTS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS $(cat ~/.mavenrc /etc/mavenrc 2>/dev/null)" in
+    *-XX:+Use*GC*) ;;
+    *) tuning+=" -XX:+UseSerialGC" ;;
+  esac
+  # The collector "bf" lets Maven 3.9 download POMs in parallel.
+  MAVEN_OPTS="$tuning $MAVEN_OPTS" exec ./mvnw -B -Dpaddock.firstStart -P-lint -Dmaven.test.skip \
+    -Daether.dependencyCollector.impl=bf -pl server -am package
+)
+
+# Shows each step of the build, a dot for each file that Maven downloads, and any warnings and errors.
 build_clone() {
-  local line dots=
+  local line dots='' started=$SECONDS
   echo "This clone has not been built yet: building the server, once." >&2
-  (cd "$ZOOKEEPER_PREFIX" && exec ./mvnw -B -Dmaven.test.skip -Dspotless.check.skip -pl server -am package 2>&1) | while IFS= read -r line; do
+  echo "This usually takes less than a minute on two cores, including the downloads." >&2
+  run_first_build 2>&1 | while IFS= read -r line; do
     case $line in
       Downloaded* | *"] Downloaded "*)
         dots=.
@@ -378,6 +389,11 @@ build_clone() {
         continue
         ;;
       "[INFO] Building Paddock"*) line="  ${line#"[INFO] "}" ;;
+      "[INFO] Compiling "*" source files"*)
+        line=${line#"[INFO] "}
+        line="    ${line%% with *}"
+        ;;
+      "[INFO] Copying files to "*) line="    Copying the jars to server/target/paddock" ;;
       "[WARNING]"* | "[ERROR]"* | mvnw:*) ;;
       *) continue ;;
     esac
@@ -389,6 +405,7 @@ build_clone() {
     echo "Error: the build failed; run ./mvnw -DskipTests -pl server -am package in $ZOOKEEPER_PREFIX to see all of it." >&2
     exit 1
   fi
+  echo "Built in $((SECONDS - started)) s." >&2
 }
 
 # is_alive PID: a process of that number exists and is not just waiting for its parent to notice its end.

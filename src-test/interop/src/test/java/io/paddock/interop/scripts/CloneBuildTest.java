@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A clone builds itself, once. Its {@code mvnw} is a stand-in that talks as Maven does and delivers the jars. */
 class CloneBuildTest {
 
-    private static final String FIRST_LINE = "This clone has not been built yet: building the server, once.\n";
+    private static final String FIRST_LINE = "This clone has not been built yet: building the server, once.\n"
+            + "This usually takes less than a minute on two cores, including the downloads.\n";
 
     @TempDir
     private Path folder;
@@ -40,6 +41,7 @@ class CloneBuildTest {
                 echo "[INFO] Scanning for projects..."
                 echo "Downloaded from somewhere: http://somewhere/a.jar (1 kB at 1 kB/s)"
                 echo "[INFO] Building Paddock server 0.1.0                       [4/4]"
+                echo "[INFO] Compiling 821 source files with javac [debug release 17] to target/classes"
                 echo "$@" >arguments
                 mkdir -p server/target/paddock
                 cp -r built server/target/paddock/lib
@@ -50,8 +52,11 @@ class CloneBuildTest {
         assertThat(first.err())
                 .contains(FIRST_LINE)
                 .contains(".\n  Building Paddock server 0.1.0")
+                .containsPattern("\n    Compiling 821 source files\nBuilt in \\d+ s.\n")
                 .doesNotContain("Scanning");
-        assertThat(paddock.home().resolve("arguments")).content().contains("-pl server -am package");
+        assertThat(paddock.home().resolve("arguments"))
+                .content()
+                .contains("-Dpaddock.firstStart", "-pl server -am package");
 
         Outcome second = paddock.zkServer("version");
         assertThat(second.out()).isEqualTo(first.out());
@@ -69,6 +74,17 @@ class CloneBuildTest {
         assertThat(start.out()).isEmpty();
         assertThat(start.err()).contains(FIRST_LINE + "[ERROR] no compiler\nError: the build failed;");
         assertThat(paddock.home().resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void theDemoEnsembleShowsTheBuildToo() throws IOException {
+        maven("""
+                echo "[ERROR] no compiler"
+                exit 1
+                """);
+        Outcome start = paddock.run(Map.of(), paddock.script("zkEnsemble.sh"), "start");
+        assertThat(start.exitCode()).isEqualTo(1);
+        assertThat(start.err()).startsWith(FIRST_LINE + "[ERROR] no compiler\n").containsOnlyOnce(FIRST_LINE);
     }
 
     @Test
