@@ -130,7 +130,7 @@ jvm_log_folder_may_be_missing() (
 
 fail_without_java() {
   case $action in
-    start | restart) echo "Starting zookeeper ... FAILED TO START" ;;
+    start | restart) print_start_result "FAILED TO START" ;;
     stop) echo "Stopping zookeeper ... FAILED" ;;
     status) echo "Error contacting service. It is probably not running." ;;
   esac
@@ -230,13 +230,16 @@ make_start_file() {
   mktemp "$ZOO_LOG_DIR/start.XXXXXX" 2>/dev/null || mktemp
 }
 
+print_start_result() {
+  echo "Starting zookeeper ... $1"
+}
+
 start() {
   local pid
-  printf 'Starting zookeeper ... '
   if [ -f "$pid_file" ]; then
     pid=$(cat "$pid_file")
     if is_server_of "$pid" "$data_dir" "$config"; then
-      echo "already running as process $pid."
+      print_start_result "already running as process $pid."
       exit 1
     fi
   fi
@@ -244,13 +247,13 @@ start() {
   # The output of the start before this one may be what somebody is looking for.
   [ ! -s "$out_file" ] || mv -f "$out_file" "$out_file.1"
   if ! { true >"$out_file"; } 2>/dev/null || ! report=$(make_start_file) || ! errors=$(make_start_file); then
-    echo "SERVER DID NOT START"
+    print_start_result "SERVER DID NOT START"
     echo "$ZOO_LOG_DIR cannot be written: change its permissions, or set ZOO_LOG_DIR." >&2
     exit 1
   fi
   trap 'rm -f "$report" "$errors"' EXIT
   if ! { true >"$pid_file"; } 2>/dev/null; then
-    echo "FAILED TO WRITE PID"
+    print_start_result "FAILED TO WRITE PID"
     echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE." >&2
     exit 1
   fi
@@ -299,9 +302,9 @@ make_folders() {
   local problem
   make_data_folders 2>/dev/null # The server reports a dataLogDir that cannot be created.
   if ! problem=$(mkdir -p ${data_dir:+"$data_dir"} "$(dirname "$pid_file")" 2>&1); then
-    echo "FAILED TO WRITE PID"
+    print_start_result "FAILED TO WRITE PID"
   elif ! problem=$(mkdir -p "$ZOO_LOG_DIR" 2>&1); then
-    echo "SERVER DID NOT START"
+    print_start_result "SERVER DID NOT START"
   else
     return
   fi
@@ -317,19 +320,24 @@ offer_folders() {
 
 # await_start PID REPORT: until the server has written its report, or has ended.
 await_start() {
-  local code end=$((SECONDS + start_wait))
+  local code console end=$((SECONDS + start_wait))
+  [ ! -t 1 ] || printf 'Starting zookeeper ... '
   while [ ! -s "$2" ] && [ "$SECONDS" -lt "$end" ] && is_alive "$1"; do
     sleep 0.05
   done
+  [ ! -t 1 ] || printf '\r'
   if [ -s "$2" ]; then
-    echo STARTED
+    # Before the result, which scripts expect in the last line even where both streams are merged.
+    { read -r _ && read -r console; } <"$2"
+    [ -z "$console" ] || echo "The console is at $console" >&2
+    print_start_result STARTED
   elif is_alive "$1"; then
-    echo STARTED
+    print_start_result STARTED
     echo "Process $1 is running but not serving after $start_wait s. It may be loading a large database; see $out_file" >&2
   else
     wait "$1"
     code=$?
-    echo "FAILED TO START"
+    print_start_result "FAILED TO START"
     rm -f "$pid_file"
     say_why "$code"
     exit 1

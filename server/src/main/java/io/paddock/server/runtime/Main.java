@@ -16,15 +16,13 @@ import io.paddock.server.runtime.logging.LogFormat;
 import io.paddock.server.runtime.logging.LogQueues;
 import io.paddock.server.runtime.monitoring.ContainerMemory;
 import io.paddock.server.runtime.scripts.StartErrors;
+import io.paddock.server.runtime.scripts.StartReport;
 import io.paddock.server.runtime.settings.NettySettings;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -229,18 +227,8 @@ public final class Main {
 
     private static void report(PaddockServer server) {
         String file = System.getProperty(START_REPORT);
-        if (file == null) {
-            return;
-        }
-        InetSocketAddress address = server.clientAddress();
-        try {
-            // Not created: who does not wait any more has removed it.
-            Files.writeString(
-                    Path.of(file),
-                    address == null ? "no client port\n" : address.getPort() + "\n",
-                    StandardOpenOption.WRITE);
-        } catch (IOException e) {
-            LOG.debug("Nobody waits for the start: {}", e.toString());
+        if (file != null) {
+            StartReport.write(Path.of(file), server.clientAddress(), server.consoleUrl());
         }
     }
 

@@ -33,6 +33,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.recovery.RecoveredState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -155,6 +156,11 @@ public final class PaddockServer {
     /** Where clients connect; null if no port is configured, and before the start. */
     public InetSocketAddress clientAddress() {
         return clients == null ? null : clients.address();
+    }
+
+    /** After the start: see {@link Monitoring#consoleUrl}. */
+    CompletableFuture<String> consoleUrl() {
+        return monitoring.consoleUrl();
     }
 
     /** What this server is to its clients now. */

@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.monitoring;
 
+import io.netty.util.NetUtil;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Maintenance;
@@ -20,6 +21,7 @@ import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** All by which operators ask a server, as far as it is configured. Called by who assembles the server. */
@@ -35,6 +37,7 @@ public final class Monitoring {
     private final AdminPort adminPort;
 
     private PauseMonitor pauses;
+    private CompletableFuture<InetSocketAddress> adminAddress;
 
     public Monitoring(
             ServerParts server,
@@ -108,10 +111,9 @@ public final class Monitoring {
     }
 
     /** Clients may come: opens the AdminServer, watches for pauses and shows the MBeans. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The log says if the AdminServer cannot listen; the server goes on.
     public void start() {
         if (adminPort != null) {
-            adminPort.open();
+            adminAddress = adminPort.open();
         }
         if (config.pauses().enabled()) {
             pauses = new PauseMonitor(config.pauses(), metrics.newCounters());
@@ -119,6 +121,21 @@ public final class Monitoring {
         }
         InetSocketAddress address = clients.address();
         management.show(address == null ? -1 : address.getPort());
+    }
+
+    /** The URL for a browser on this machine; empty if the console is disabled. Fails if the AdminServer cannot listen. */
+    public CompletableFuture<String> consoleUrl() {
+        if (adminAddress == null || !config.admin().consoleEnabled()) {
+            return CompletableFuture.completedFuture("");
+        }
+        return adminAddress.thenApply(bound -> {
+            String host = bound.getAddress().isAnyLocalAddress()
+                    ? "localhost"
+                    : config.admin().httpHost();
+            return (config.admin().tls() == null ? "http://" : "https://")
+                    + NetUtil.toSocketAddressString(host, bound.getPort())
+                    + WebPages.START;
+        });
     }
 
     /** Closes its own ports. Words are answered until {@link #stop}. */

@@ -73,7 +73,7 @@ public final class Rehearsal {
         System.setProperty(Main.START_REPORT, report.toString());
         System.setProperty(StartErrors.PROPERTY, report + ".errors");
         QuorumPeerMain.main(new String[] {config.toString()});
-        return Integer.parseInt(Files.readString(report).strip());
+        return Integer.parseInt(Files.readAllLines(report).get(0));
     }
 
     static void converse(int port) throws IOException {

@@ -40,7 +40,7 @@ class ClassArchiveTest {
         assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")));
         // Java 17 archives no class of a jar whose path has a blank.
         paddock = Installed.below(folder, "paddock");
-        server = paddock.configured("one");
+        server = paddock.configured("one", "admin.console.enabled=false");
         lib = paddock.home().resolve("lib");
         // Left by whoever has started a server of this build, as the benchmarks do.
         try (DirectoryStream<Path> archives = Files.newDirectoryStream(lib, "*.jsa")) {

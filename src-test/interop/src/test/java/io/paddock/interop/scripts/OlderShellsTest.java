@@ -32,7 +32,7 @@ class OlderShellsTest {
     @BeforeEach
     void install() throws IOException {
         paddock = Installed.below(folder);
-        server = paddock.configured("one");
+        server = paddock.configured("one", "admin.console.enabled=false");
         // Bash looks how it is called.
         sh = Files.copy(Path.of("/bin/bash"), paddock.base().resolve("sh"), StandardCopyOption.COPY_ATTRIBUTES);
     }

@@ -52,11 +52,15 @@ class ReadmeTest {
         assumeTrue(portIsFree(), "port " + PORT + " is in use on this machine");
 
         Outcome start = type(commands.get(0));
-        assertThat(start).isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n", """
+        assertThat(start.exitCode()).isZero();
+        assertThat(start.out()).isEqualTo("Starting zookeeper ... STARTED\n");
+        // The line is missing if another program has port 8080.
+        assertThat(start.err().replace("The console is at http://127.0.0.1:8080/console/\n", ""))
+                .isEqualTo("""
                 ZooKeeper JMX enabled by default
                 Using config: built-in defaults, because there is no %1$s/conf/zoo.cfg
                 Data is in %1$s/data, clients connect to port 2181. To configure: copy zoo_sample.cfg to zoo.cfg in %1$s/conf and edit it.
-                """.formatted(paddock.home())));
+                """.formatted(paddock.home()));
         assertThat(FourLetterWord.ask(PORT, "srvr")).contains("Mode: standalone");
         assertThat(paddock.home().resolve("data/version-2")).isNotEmptyDirectory();
         assertThat(paddock.outFile(paddock.home().resolve("logs"))).content().contains("Serving on port 2181");

@@ -19,7 +19,8 @@ abstract class WithOneServer {
     @BeforeEach
     void install() throws IOException {
         paddock = Installed.below(folder);
-        server = paddock.configured("one");
+        // Otherwise the output of a start would depend on whether port 8080 is free.
+        server = paddock.configured("one", "admin.console.enabled=false");
     }
 
     @AfterEach

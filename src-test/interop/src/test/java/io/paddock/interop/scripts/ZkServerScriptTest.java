@@ -6,15 +6,46 @@ import io.paddock.interop.scripts.Installed.Configured;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FourLetterWord;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** {@code zkServer.sh} where all goes well: start, status, restart, stop. */
 class ZkServerScriptTest extends WithOneServer {
+
+    @Test
+    void startPrintsTheAddressOfTheConsoleAndStillEndsWithItsResult() throws Exception {
+        Configured withConsole = paddock.configured("console", "admin.serverPort=0");
+        String merged = paddock.run(
+                        Map.of(),
+                        Path.of("bash"),
+                        "-c",
+                        "\"$0\" start \"$1\" 2>&1",
+                        paddock.script("zkServer.sh").toString(),
+                        withConsole.file().toString())
+                .out();
+        Matcher output = Pattern.compile(Pattern.quote(withConsole.preamble())
+                        + "The console is at (http://127.0.0.1:\\d+/console/)\nStarting zookeeper ... STARTED\n")
+                .matcher(merged);
+        assertThat(output.matches()).as(merged).isTrue();
+        URL console = URI.create(output.group(1)).toURL();
+        try (InputStream page = console.openStream()) {
+            assertThat(page).asString(StandardCharsets.UTF_8).contains("<html");
+        }
+
+        Configured portTaken = paddock.configured("taken", "admin.serverPort=" + console.getPort());
+        assertThat(paddock.zkServer("start", portTaken.file().toString()))
+                .isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n", portTaken.preamble()));
+    }
 
     @Test
     void aServerIsStartedAskedAndStopped() throws IOException {
