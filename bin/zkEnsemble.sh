@@ -6,14 +6,15 @@
 
 usage() {
   cat >&2 <<'TEXT'
-Usage: zkEnsemble.sh [--directory DIR] [--port PORT] {start|status|stop} [SERVER...]
+Usage: zkEnsemble.sh [--directory DIR] [--port PORT] [--table] {start|status|stop} [SERVER...]
   start    creates missing files in DIR (default: ./paddock-ensemble), starts servers 1, 2 and 3, and
            waits until they serve
-  status   shows each server's role, or why it is not serving; exits with 1 if any server is not serving
+  status   shows each server's role, or why it is not serving; exits with 1 if any server is not serving.
+           Prints a table on a terminal or with --table, and otherwise one "Server N: ..." line per server
   stop     stops the servers and keeps their data; remove DIR to delete the data
 SERVER is 1, 2 or 3 and limits the command to that server, for example to try a failover.
 Clients connect to PORT (2181), PORT+1 and PORT+2. The quorum ports are PORT+10 to PORT+12, and the election ports
-are PORT+20 to PORT+22.
+are PORT+20 to PORT+22. The consoles are on PORT+30 to PORT+32, and the metrics on PORT+50 to PORT+52.
 TEXT
 }
 
@@ -33,6 +34,8 @@ bin=$(CDPATH= cd "$(dirname "$self")" && pwd -P)
 
 directory=$PWD/paddock-ensemble
 port=2181
+table=false
+[ ! -t 1 ] || table=true # Scripts keep getting the lines that they parse.
 while :; do
   case $1 in
     --directory)
@@ -46,6 +49,10 @@ while :; do
       esac
       port=$2
       shift 2
+      ;;
+    --table)
+      table=true
+      shift
       ;;
     *) break ;;
   esac
@@ -80,7 +87,9 @@ write_configuration() {
     echo "dataDir=$home/data"
     echo "clientPort=$((port + $1 - 1))"
     echo "clientPortAddress=127.0.0.1"
-    echo "admin.enableServer=false"
+    echo "admin.serverPort=$((port + 29 + $1))"
+    echo "metricsPort=$((port + 49 + $1))"
+    echo "metricsPortAddress=127.0.0.1"
     for other in 1 2 3; do
       echo "server.$other=127.0.0.1:$((port + 9 + other)):$((port + 19 + other))"
     done
@@ -90,6 +99,13 @@ write_configuration() {
 # client_port SERVER: as its configuration says, which may be older than this call.
 client_port() {
   sed -n 's/^clientPort=//p' "$directory/server$1/zoo.cfg"
+}
+
+# url SERVER KEY PATH: prints "-" if the configuration lacks the key, as those of earlier releases do.
+url() {
+  local http_port
+  http_port=$(sed -n "s/^$2=//p" "$directory/server$1/zoo.cfg")
+  [ -n "$http_port" ] && echo "http://127.0.0.1:$http_port$3" || echo -
 }
 
 # on SERVER ACTION: lets zkServer.sh do that.
@@ -117,6 +133,25 @@ tell() {
     printf '%s%s' "$mode" "$others"
     $serves
   }
+}
+
+print_columns() {
+  printf '%-6s  %-11s  %-5s  %-15s  %-31s  %-30s  %s\n' "$@"
+}
+
+# print_row SERVER LINE: the table row for a line from tell.
+print_row() {
+  local role="not serving" epoch=- state=${2#"Error contacting service. It is probably not running. "}
+  if [[ $2 =~ ^Mode:\ ([a-z-]+) ]]; then
+    role=${BASH_REMATCH[1]} state=-
+    [[ ! $2 =~ Epoch:\ ([0-9]+) ]] || epoch=${BASH_REMATCH[1]}
+    [[ ! $2 =~ Behind:\ ([^,]+) ]] || state="${BASH_REMATCH[1]} behind"
+    [[ ! $2 =~ Quorum:\ ([^,]+) ]] || state=${BASH_REMATCH[1]}
+  elif ! runs "$1"; then
+    role=stopped state=-
+  fi
+  print_columns "$1" "$role" "$epoch" "127.0.0.1:$(client_port "$1")" "$(url "$1" admin.serverPort /console/)" \
+    "$(url "$1" metricsPort /metrics)" "$state"
 }
 
 # runs SERVER: whether it has a process.
@@ -153,6 +188,11 @@ await_service() {
   fi
 }
 
+# A fresh clone is built here, because the function "on" would hide the progress and the errors.
+if [ -f "$bin/../pom.xml" ]; then
+  (ZOOBINDIR=$bin ZOOCFGDIR=$directory && . "$bin/zkEnv.sh" && use_jars) || exit 1
+fi
+
 failed=0
 for server in "${servers[@]}"; do
   case $action in
@@ -169,7 +209,12 @@ for server in "${servers[@]}"; do
     status)
       [ -d "$directory/server$server" ] || die "there is no ensemble in $directory."
       told=$(tell "$server") || failed=1
-      printf 'Server %s: %s\n' "$server" "$told"
+      if $table; then
+        [ "$server" != "${servers[0]}" ] || print_columns SERVER ROLE EPOCH CLIENTS CONSOLE METRICS STATE
+        print_row "$server" "$told"
+      else
+        printf 'Server %s: %s\n' "$server" "$told"
+      fi
       ;;
   esac
 done
@@ -178,6 +223,10 @@ if [ "$action" = start ] && [ "$failed" = 0 ]; then
     write_configuration "$server"
   done
   await_service
+  for server in "${servers[@]}"; do
+    console=$(url "$server" admin.serverPort /console/)
+    [ "$console" = - ] || echo "Console of server $server: $console  Metrics: $(url "$server" metricsPort /metrics)" >&2
+  done
   echo "Clients connect to 127.0.0.1:$(client_port 1),127.0.0.1:$(client_port 2),127.0.0.1:$(client_port 3)." \
     "Their files are in $directory."
 fi

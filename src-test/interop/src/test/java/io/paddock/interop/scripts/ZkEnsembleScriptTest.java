@@ -4,9 +4,12 @@ import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -21,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three servers from one command. */
 class ZkEnsembleScriptTest {
 
-    /** From the port of the first client to the last election port. */
-    private static final int PORTS = 23;
+    /** From the port of the first client to the last metrics port. */
+    private static final int PORTS = 53;
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -80,6 +83,18 @@ class ZkEnsembleScriptTest {
         assertThat(withoutOne.out())
                 .containsPattern(
                         "Server 2: Error contacting service. It is probably not running. .*Connection refused.*\n");
+        Outcome table = ensemble("--table", "status");
+        assertThat(table.exitCode()).isEqualTo(1);
+        assertThat(table.out())
+                .hasLineCount(4)
+                .containsPattern("^SERVER +ROLE +EPOCH +CLIENTS +CONSOLE +METRICS +STATE\n")
+                .containsPattern("\n[13] +leader +\\d+ +127.0.0.1:.* 2 of 3 voters in sync")
+                .containsPattern("\n[13] +follower .* transactions behind\n")
+                .containsPattern("\n2 +stopped ");
+        String[] first = table.out().lines().toList().get(1).split(" +");
+        assertThat(all.err()).contains(first[4], first[5]);
+        assertThat(download(first[4])).contains("<html");
+        assertThat(download(first[5])).contains("znode_count");
         assertThat(ensemble("status", "1", "3").exitCode()).isZero();
 
         assertThat(ensemble("stop").exitCode()).isZero();
@@ -93,6 +108,12 @@ class ZkEnsembleScriptTest {
         Outcome outcome = ensemble(arguments.split(" "));
         assertThat(outcome.exitCode()).isPositive();
         assertThat(outcome.err()).containsPattern("Usage|Error: ");
+    }
+
+    private static String download(String url) throws IOException {
+        try (InputStream body = URI.create(url).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private String modes() throws IOException {
