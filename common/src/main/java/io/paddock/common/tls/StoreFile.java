@@ -25,6 +25,8 @@ import java.util.Set;
 /**
  * A key store or trust store as it was configured. Reads its files anew each time it is asked.
  *
+ * <p>The location may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS Secret.
+ *
  * @param prefix of its keys: {@code ssl.keyStore.}
  * @param typeName as the operator wrote it; empty if the file's name says it
  * @param passwordFile null if the password itself is given
@@ -39,7 +41,17 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
 
     /** The files that decide what is read here. */
     List<Path> files() {
-        return passwordFile == null ? List.of(location) : List.of(location, passwordFile);
+        List<Path> files = new ArrayList<>(contentFiles());
+        if (passwordFile != null) {
+            files.add(passwordFile);
+        }
+        return files;
+    }
+
+    private List<Path> contentFiles() {
+        return Files.isDirectory(location)
+                ? List.of(location.resolve("tls.key"), location.resolve("tls.crt"))
+                : List.of(location);
     }
 
     /** The private keys that have a certificate. */
@@ -160,7 +172,7 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
             }
             return named;
         }
-        StoreType guessed = StoreType.of(location);
+        StoreType guessed = Files.isDirectory(location) ? StoreType.PEM : StoreType.of(location);
         if (guessed == null) {
             throw new TlsProblem(
                     prefix + "location",
@@ -192,14 +204,27 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
     }
 
     private byte[] content() throws TlsProblem {
-        try {
-            return Files.readAllBytes(location);
-        } catch (IOException e) {
-            throw new TlsProblem(
-                    prefix + "location",
-                    location + " cannot be read: " + reason(e),
-                    "a file that the user of this process may read");
+        if (!Files.isDirectory(location)) {
+            try {
+                return Files.readAllBytes(location);
+            } catch (IOException e) {
+                throw cannotRead(location, e, "a file that the user of this process may read");
+            }
         }
+        // Each file may have its own encoding and byte order mark.
+        StringBuilder text = new StringBuilder();
+        for (Path file : contentFiles()) {
+            try {
+                text.append(TextFile.read(file, StandardCharsets.ISO_8859_1)).append('\n');
+            } catch (IOException e) {
+                throw cannotRead(file, e, "a store file, or a directory with readable files tls.key and tls.crt");
+            }
+        }
+        return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private TlsProblem cannotRead(Path file, IOException e, String expected) {
+        return new TlsProblem(prefix + "location", file + " cannot be read: " + reason(e), expected);
     }
 
     private static String reason(IOException e) {

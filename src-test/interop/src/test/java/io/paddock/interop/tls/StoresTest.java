@@ -11,6 +11,7 @@ import io.paddock.common.tls.TlsSettings;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -71,6 +72,22 @@ class StoresTest {
         } finally {
             Security.removeProvider(provider.getName());
         }
+    }
+
+    @Test
+    void aDirectoryWithTheFilesOfAKubernetesSecretIsAKeyStore() throws Exception {
+        X509Bundle identity = authority.issue(new CertificateBuilder().subject("CN=me"));
+        Path secret = Files.createDirectory(folder.resolve("secret"));
+        useKeyStore(secret);
+        Path key = Files.writeString(
+                secret.resolve("tls.key"), identity.getPrivateKeyPEM().strip());
+        Path certificate = secret.resolve("tls.crt");
+        assertThat(problems()).singleElement().asString().contains(certificate + " cannot be read: there is no such");
+
+        Files.writeString(certificate, identity.getCertificatePEM(), StandardCharsets.UTF_16);
+        assertThat(problems()).isEmpty();
+        assertThat(TlsContext.load(settings()).ownCertificates()).containsExactly(identity.getCertificate());
+        assertThat(settings().files()).as("checked for renewal").contains(key, certificate);
     }
 
     @Test
