@@ -1,74 +1,104 @@
-# An ensemble of three members that lose no more than one at a time:
-#   kubectl apply -f deploy/kubernetes/paddock.yaml
-# Clients connect to paddock-client:2181. Build the image first (deploy/container/Containerfile) and name it below.
+---
+# Source: paddock/templates/poddisruptionbudget.yaml
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: "paddock"
+  labels:
+    app.kubernetes.io/name: paddock
+    app.kubernetes.io/instance: "paddock"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: "paddock"}
+
+---
+# Source: paddock/templates/services.yaml
 apiVersion: v1
 kind: Service
 metadata:
-  name: paddock
-  labels: {app: paddock}
+  name: "paddock"
+  labels:
+    app: "paddock"
+    app.kubernetes.io/component: servers
+    app.kubernetes.io/name: paddock
+    app.kubernetes.io/instance: "paddock"
 spec:
-  # The members among themselves: also before they are ready, or none would ever be.
+  # The servers must find each other before they are ready.
   clusterIP: None
   publishNotReadyAddresses: true
-  selector: {app: paddock}
+  selector: {app: "paddock"}
   ports:
     - {name: client, port: 2181}
     - {name: quorum, port: 2888}
     - {name: election, port: 3888}
+    - {name: metrics, port: 7000}
 ---
+# Source: paddock/templates/services.yaml
 apiVersion: v1
 kind: Service
 metadata:
   name: paddock-client
-  labels: {app: paddock}
+  labels:
+    app: "paddock"
+    app.kubernetes.io/name: paddock
+    app.kubernetes.io/instance: "paddock"
 spec:
-  selector: {app: paddock}
+  selector: {app: "paddock"}
   ports:
     - {name: client, port: 2181}
+
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: paddock
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: paddock}
----
+# Source: paddock/templates/statefulset.yaml
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: paddock
-  labels: {app: paddock}
+  name: "paddock"
+  labels:
+    app: "paddock"
+    app.kubernetes.io/name: paddock
+    app.kubernetes.io/instance: "paddock"
 spec:
-  serviceName: paddock
+  serviceName: "paddock"
   replicas: 3
+  # No server is ready before a quorum runs. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
   selector:
-    matchLabels: {app: paddock}
+    matchLabels: {app: "paddock"}
   template:
     metadata:
-      labels: {app: paddock}
+      labels:
+        app: paddock
+        app.kubernetes.io/instance: paddock
+        app.kubernetes.io/name: paddock
     spec:
-      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
       securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
         runAsNonRoot: true
         runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        # Otherwise each start changes every file, and zkBackup.sh takes that for replaced data.
-        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      terminationGracePeriodSeconds: 60
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
               podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
                 labelSelector:
-                  matchLabels: {app: paddock}
+                  matchLabels:
+                    app: paddock
+                topologyKey: kubernetes.io/hostname
       containers:
         - name: paddock
-          image: paddock
+          image: "paddock"
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
           env:
             - {name: ZOO_MY_ID, value: ordinal}
             - name: ZOO_SERVERS
@@ -76,37 +106,45 @@ spec:
                 server.1=paddock-0.paddock:2888:3888;2181
                 server.2=paddock-1.paddock:2888:3888;2181
                 server.3=paddock-2.paddock:2888:3888;2181
-            # The client port above. The probes then need not read zoo.cfg.
-            - {name: ZOO_PROBE_PORT, value: "2181"}
             - {name: ZOO_DATA_LOG_DIR, value: /data}
-            - {name: ZOO_CFG_EXTRA, value: quorumListenOnAllIPs=true}
             - {name: ZOO_AUTOPURGE_PURGEINTERVAL, value: "24"}
-            # Two thirds of the memory below.
+            - {name: ZOO_INIT_LIMIT, value: "5"}
+            - {name: ZOO_SYNC_LIMIT, value: "2"}
+            - {name: ZOO_TICK_TIME, value: "2000"}
+            - {name: ZOO_CFG_EXTRA, value: "metricsPort=7000 quorumListenOnAllIPs=true"}
             - {name: ZK_SERVER_HEAP, value: "680"}
+            # Empty servers start a new ensemble only when all are present. Two pods with new volumes then wait for the one that has data.
+            - {name: SERVER_JVMFLAGS, value: "-Dpaddock.newEnsembleWaitMs=-1"}
           ports:
             - {name: client, containerPort: 2181}
             - {name: quorum, containerPort: 2888}
             - {name: election, containerPort: 3888}
+            - {name: metrics, containerPort: 7000}
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            limits:
+              memory: 1Gi
+            requests:
+              cpu: 500m
+              memory: 1Gi
+          # /livez also passes while the data loads and without a quorum, because a restart helps with neither.
           startupProbe:
-            exec: {command: [/opt/paddock/deploy/container/probe.sh, alive]}
+            httpGet: {path: /livez, port: metrics}
             periodSeconds: 2
-            failureThreshold: 150 # Five minutes for a large database.
+            timeoutSeconds: 2
+            failureThreshold: 60
           livenessProbe:
-            exec: {command: [/opt/paddock/deploy/container/probe.sh, alive]}
+            httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            exec: {command: [/opt/paddock/deploy/container/probe.sh, serving]}
+            httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5
             timeoutSeconds: 5
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: {drop: [ALL]}
+          lifecycle:
+            # The client Service drops the pod meanwhile. On SIGTERM the server hands over its leadership and its clients.
+            preStop:
+              exec: {command: [sleep, "5"]}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: conf, mountPath: /conf}
@@ -122,4 +160,4 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 10Gi}
+          requests: {storage: "10Gi"}

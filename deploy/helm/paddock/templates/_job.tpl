@@ -1,0 +1,56 @@
+{{/*
+The pod of a job that runs zkBackup.sh on the volume of one server. Takes root, pod (the ordinal), args, resources, heapMb,
+and readOnly: true if the server is running, so that the job only reads the volume and must share the server's node.
+*/}}
+{{- define "paddock.jobPod" -}}
+{{- $name := include "paddock.name" .root }}
+{{- $values := .root.Values }}
+{{- $flags := list (printf "-Xmx%dm" (int .heapMb)) }}
+{{- range $values.jvmFlags }}
+{{- if hasPrefix "-Djute." . }}{{ $flags = append $flags . }}{{ end }}
+{{- end -}}
+metadata:
+  labels:
+    # Not the servers' label, or the Services and the PodDisruptionBudget would count this pod.
+    app: {{ $name }}-backup
+    {{- include "paddock.labels" .root | nindent 4 }}
+spec:
+  {{- include "paddock.pod" .root | nindent 2 }}
+  restartPolicy: Never
+  {{- if .readOnly }}
+  # Pods can share a ReadWriteOnce volume only on one node.
+  affinity:
+    podAffinity:
+      requiredDuringSchedulingIgnoredDuringExecution:
+        - topologyKey: kubernetes.io/hostname
+          labelSelector:
+            matchLabels: {statefulset.kubernetes.io/pod-name: {{ $name }}-{{ .pod }}}
+  {{- end }}
+  containers:
+    - name: backup
+      {{- include "paddock.container" .root | nindent 6 }}
+      command:
+        - zkBackup.sh
+        {{- range .args }}
+        - {{ include "paddock.literal" . }}
+        {{- end }}
+      env:
+        - {name: JVMFLAGS, value: {{ join " " $flags | include "paddock.literal" }}}
+        {{- if $values.tls.secretName }}
+        - {name: CLIENT_JVMFLAGS, value: {{ include "paddock.clientFlags" .root | quote }}}
+        {{- end }}
+      resources: {{- toYaml .resources | nindent 8 }}
+      volumeMounts:
+        - {name: data, mountPath: /data, readOnly: {{ .readOnly }}}
+        - {name: backup, mountPath: /backup}
+        - {name: conf, mountPath: /conf, readOnly: true}
+        {{- include "paddock.volumeMounts" .root | nindent 8 }}
+  volumes:
+    - name: data
+      persistentVolumeClaim: {claimName: data-{{ $name }}-{{ .pod }}}
+    - name: backup
+      persistentVolumeClaim: {claimName: {{ quote $values.backup.claimName }}}
+    - name: conf
+      configMap: {name: {{ $name }}-backup}
+    {{- include "paddock.volumes" .root | nindent 4 }}
+{{- end }}

@@ -1,0 +1,35 @@
+{{- $name := include "paddock.name" . -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ quote $name }}
+  labels:
+    app: {{ quote $name }}
+    app.kubernetes.io/component: servers
+    {{- include "paddock.labels" . | nindent 4 }}
+spec:
+  # The servers must find each other before they are ready.
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app: {{ quote $name }}}
+  ports:
+    {{- range $port, $number := include "paddock.clientPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}}
+    {{- end }}
+    - {name: quorum, port: 2888}
+    - {name: election, port: 3888}
+    - {name: metrics, port: 7000}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-client
+  labels:
+    app: {{ quote $name }}
+    {{- include "paddock.labels" . | nindent 4 }}
+spec:
+  selector: {app: {{ quote $name }}}
+  ports:
+    {{- range $port, $number := include "paddock.clientPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}}
+    {{- end }}
