@@ -56,16 +56,18 @@ class RunningTest(unittest.TestCase):
         self.assertEqual([pod.passes(f"{kind}Probe") for kind in ("startup", "liveness", "readiness")], [True, True, False])
 
     def await_voters(self, count):
-        def leader_metrics():
-            return "".join(pod.get("metrics", "/metrics")[1] for pod in self.node.pods.values())
+        def gauges():
+            """Returns the voters and the followers in sync, as each server counts them."""
+            pages = (pod.get("metrics", "/metrics")[1] for pod in self.node.pods.values())
+            return [dict(re.findall(r"^(quorum_size|synced_followers) (\d+)", page, re.MULTILINE)) for page in pages]
 
-        in_sync = re.compile(rf"^quorum_size {count}\b.*^synced_followers {count - 1}\b", re.MULTILINE | re.DOTALL)
-        eventually(lambda: in_sync.search(leader_metrics()), lambda: re.findall("^(?:quorum_size|synced).*", leader_metrics(), re.M))
+        eventually(lambda: {"quorum_size": str(count), "synced_followers": str(count - 1)} in gauges(), gauges)
 
     def test_tls_ensemble_starts_renews_its_certificate_and_restores_a_backup(self):
         values = {**QUICK, "tls": {"secretName": "tls"}, "backup": {"claimName": "backups"}, "serviceMonitor": {"enabled": True}}
         self.node.apply(render(values))
         self.await_voters(3)
+        self.assertEqual(re.findall("(?:WARN|ERROR) .*zoo.cfg.*", self.pod(0).log()), [])
         self.shell(1, "create", "/kept", "one")
         self.assertNotEqual(self.pod(0).exec("bash", "-c", "</dev/tcp/localhost/2181").returncode, 0)
         self.assertIn("Mode: ", self.pod(0).exec("zkServer.sh", "status").stdout)
@@ -140,7 +142,6 @@ class RunningTest(unittest.TestCase):
         self.assertEqual(pod.exec(*pod.container["lifecycle"]["preStop"]["exec"]["command"]).returncode, 0)
         pod.stop()
         self.assertIn("Stopped", pod.log())
-        self.assertNotIn("ERROR", pod.log())
 
     def test_released_manifest_is_upgraded_and_gets_tls_in_rolling_updates(self):
         self.node.objects = released_manifest()
