@@ -111,6 +111,12 @@
       <artifactId>paddock-cli</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- zkDoctor.sh queries running servers. -->
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-client</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

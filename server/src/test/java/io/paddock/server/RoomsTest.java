@@ -84,6 +84,9 @@ class RoomsTest {
     /** What applications run a server with; nobody depends on it, either. */
     private static final String EMBEDDED = "embedded";
 
+    /** Checks installations and ensembles with the server's own code and the client library; nobody depends on it. */
+    private static final String DOCTOR = "doctor";
+
     /** The rooms in it. By its own name the classes that are in none of them. */
     private static final Map<String, Set<String>> RUNTIME_ROOMS = arrows("""
             machine    ->
@@ -159,7 +162,7 @@ class RoomsTest {
 
     @Test
     void everyClassOfTheServerIsInARoomThatIsDrawn() {
-        Stream<String> drawn = Stream.concat(rooms(), Stream.of(ASSEMBLY, EMBEDDED));
+        Stream<String> drawn = Stream.concat(rooms(), Stream.of(ASSEMBLY, EMBEDDED, DOCTOR));
         classes()
                 .that()
                 .resideInAPackage(SERVER + ".")

@@ -107,6 +107,11 @@ public final class JaasSection {
         return name;
     }
 
+    /** The login modules. Their options hold passwords. */
+    public List<AppConfigurationEntry> modules() {
+        return modules;
+    }
+
     /** Where to look for it, for messages. */
     public String where() {
         return where;

@@ -37,7 +37,10 @@ public record TlsConfig(
         boolean dropsEarly) {
 
     private static final String SCHEME = "x509";
-    private static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
+
+    /** Ends the text of each problem that makes a TLS port unusable. */
+    public static final String REFUSES_ALL = "; all TLS connections are refused until this is corrected";
+
     private static final Pattern MEANS_FALSE = Pattern.compile("(?i)[\"']?(false|no|off|0)[\"']?;?\\s*(#.*)?");
 
     /** With handshakes at any time. */

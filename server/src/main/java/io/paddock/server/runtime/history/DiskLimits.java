@@ -11,7 +11,7 @@ import io.paddock.server.space.DiskLevel;
  * @param reserveBytes below this, growth is refused
  * @param warnBytes below this, the server warns and purges early
  */
-record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {
+public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {
 
     /** Twice the most that a leader has proposed and not committed. */
     private static final long MARGIN_BYTES_MAX = 32 << 20;
@@ -25,7 +25,7 @@ record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long war
      * @param snapshotBytes what snapshots need on this file system
      * @param deleteBytes what the deletes of the whole tree need on it; 0 if it does not hold the log
      */
-    static DiskLimits of(long configured, long totalBytes, long snapshotBytes, long deleteBytes) {
+    public static DiskLimits of(long configured, long totalBytes, long snapshotBytes, long deleteBytes) {
         long margin = Math.min(MARGIN_BYTES_MAX, totalBytes / 12);
         margin = Math.max(MARGIN_BYTES_MIN, configured > 0 ? Math.min(margin, configured / 4) : margin);
         if (configured == SpaceConfig.OFF) {

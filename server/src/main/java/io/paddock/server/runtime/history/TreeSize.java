@@ -8,7 +8,7 @@ import io.paddock.server.tree.Tree;
  * @param snapshotBytes an uncompressed snapshot
  * @param deleteBytes the log records that delete every znode
  */
-record TreeSize(long snapshotBytes, long deleteBytes) {
+public record TreeSize(long snapshotBytes, long deleteBytes) {
 
     private static final long ZNODE_BYTES = 80;
     private static final long SESSION_BYTES = 12;
@@ -17,7 +17,7 @@ record TreeSize(long snapshotBytes, long deleteBytes) {
     /** The tree knows only the sum of paths and data. If paths are longer, the deletes make space for an early snapshot before they run out. */
     private static final long PATH_BYTES_MAX = 128;
 
-    static TreeSize of(Tree tree) {
+    public static TreeSize of(Tree tree) {
         long znodes = tree.size();
         return new TreeSize(
                 tree.dataSize()

@@ -229,6 +229,11 @@ public final class SnapshotReader {
         return pass(new SnapshotInput(stream), 0, LostAcls.REFUSED, sink);
     }
 
+    /** Accepts a snapshot that has lost ACLs. */
+    static Trailer pass(InputStream stream, long nameZxid, SnapshotSink sink) throws IOException {
+        return pass(new SnapshotInput(stream), nameZxid, LostAcls.BORNE, sink);
+    }
+
     private static Trailer pass(SnapshotInput in, long beganAtZxid, LostAcls lostAcls, SnapshotSink sink)
             throws IOException {
         int magic = in.int32();

@@ -1,0 +1,157 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.common.login.JaasSection;
+import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.auth.AuthPackets;
+import io.paddock.server.auth.ProviderCheck;
+import io.paddock.server.config.PeerSaslConfig;
+import io.paddock.server.config.SaslConfig;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import java.io.File;
+import java.util.List;
+import java.util.Properties;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginException;
+
+/** Checks authentication providers and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
+final class AuthenticationCheck {
+
+    private final ServerConfig config;
+    private final ClassLoader loader;
+    private final Report report;
+
+    private AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
+        this.config = config;
+        this.loader = loader;
+        this.report = report;
+    }
+
+    /** The properties and the loader are those that the server would have. */
+    static void run(ServerConfig config, Properties properties, ClassLoader loader, Report report) {
+        AuthenticationCheck check = new AuthenticationCheck(config, loader, report);
+        check.providers();
+        SaslConfig sasl = config.sasl();
+        if (!sasl.configured() && !sasl.schemeOn() && !sasl.required() && sasl.peers() == null) {
+            return;
+        }
+        // The JDK takes the name of the JAAS file, and the values of ${...} in it, only from system properties.
+        Properties own = System.getProperties();
+        Properties merged = new Properties();
+        merged.putAll(own);
+        merged.putAll(properties);
+        System.setProperties(merged);
+        Configuration.setConfiguration(null);
+        try {
+            check.jaas();
+        } finally {
+            System.setProperties(own);
+            Configuration.setConfiguration(null);
+        }
+    }
+
+    private void providers() {
+        boolean allBuiltIn = true;
+        for (ProviderCheck provider : ProviderCheck.of(config.access().providers(), loader)) {
+            allBuiltIn &= provider.verdict() == ProviderCheck.Verdict.BUILT_IN;
+            if (provider.problem() != null) {
+                report.add(
+                        Severity.BLOCKER,
+                        Check.CUSTOM_PROVIDER,
+                        Keys.AUTH_PROVIDER + provider.name(),
+                        "Paddock cannot use " + provider.className() + ": " + provider.problem() + ".",
+                        "Provide the class for Paddock's interface, or move clients and ACLs to a built-in scheme and remove the key.");
+            }
+        }
+        // A custom provider names its scheme only when it runs.
+        AuthOptions options = AuthOptions.of(
+                config.access(), config.tls().clients() != null, config.tls().clientName() == null);
+        for (String scheme : allBuiltIn ? new AuthPackets(options).unavailableEnforcedSchemes() : List.<String>of()) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.CONFIG,
+                    Keys.ENFORCE_SCHEMES.name(),
+                    "Clients must authenticate with the scheme " + scheme + ", but no provider has that scheme.",
+                    "Enable the scheme with authProvider.<name>=<class>, or stop enforcing it.");
+        }
+    }
+
+    private void jaas() {
+        SaslConfig sasl = config.sasl();
+        PeerSaslConfig peers = config.ensemble() == null ? null : sasl.peers();
+        try {
+            section(
+                    sasl.section(),
+                    sasl.required() ? Severity.BLOCKER : sasl.schemeOn() || peers == null ? Severity.WARNING : null);
+            if (peers != null) {
+                section(peers.othersSection(), Severity.BLOCKER);
+            }
+            if (peers != null && peers.logsIn()) {
+                section(peers.ownSection(), Severity.BLOCKER);
+            }
+        } catch (LoginException e) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.JAAS,
+                    JaasSection.file(),
+                    e.getMessage() + ".",
+                    "Correct the file's path or syntax, and make it readable for the server's user.");
+        }
+    }
+
+    /** The severity applies if the section is missing; null if it is optional. */
+    private void section(String name, Severity ifMissing) throws LoginException {
+        JaasSection section = JaasSection.find(name);
+        if (section != null) {
+            section.modules().forEach(module -> module(section, module));
+        } else if (ifMissing != null && JaasSection.file() == null) {
+            report.add(
+                    ifMissing,
+                    Check.JAAS,
+                    "section " + name,
+                    "SASL is configured, but no JAAS file is named.",
+                    "Add -D" + JaasSection.FILE_PROPERTY
+                            + "=FILE to SERVER_JVMFLAGS, in java.env or in the environment of zkDoctor.sh.");
+        } else if (ifMissing != null) {
+            report.add(
+                    ifMissing,
+                    Check.JAAS,
+                    JaasSection.file(),
+                    "The file has no section " + name + ", so that SASL authentication cannot work.",
+                    "Add the section.");
+        }
+    }
+
+    private void module(JaasSection section, AppConfigurationEntry module) {
+        String className = module.getLoginModuleName();
+        try {
+            Class.forName(className, false, loader);
+        } catch (ClassNotFoundException | LinkageError e) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.JAAS,
+                    section.where(),
+                    "Paddock cannot load the login module " + className + ".",
+                    "Put its jar into Paddock's lib directory.");
+        }
+        if (module.getOptions().get("keyTab") instanceof String keytab
+                && !new File(keytab.replaceFirst("^(?i)file:", "")).canRead()) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.JAAS,
+                    section.where(),
+                    "The keytab " + keytab + " is missing or unreadable.",
+                    InstallationDoctor.READABLE);
+        } else if (className.endsWith(".Krb5LoginModule")) {
+            report.skip(
+                    Check.JAAS,
+                    section.where(),
+                    "The Kerberos login was not tried, because it would contact the KDC.",
+                    "Run kinit -kt KEYTAB PRINCIPAL with a temporary ticket cache.");
+        }
+    }
+}

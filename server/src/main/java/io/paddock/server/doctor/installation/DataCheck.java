@@ -1,0 +1,216 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.doctor.probe.HeapNeed;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.runtime.history.TreeSize;
+import io.paddock.server.runtime.settings.StorageSettings;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.UnusableDirectory;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.EpochFiles;
+import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.Recovery;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import io.paddock.server.storage.snapshot.SnapshotFootprint;
+import io.paddock.server.storage.snapshot.SnapshotReader;
+import io.paddock.server.tree.Tree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Loads the data with the server's recovery, on a {@link ReadOnlyDisk}.
+ *
+ * <p>A running server appends to the log and purges files meanwhile, which can look like corruption. So a failure counts only if the next attempt
+ * fails in the same way.
+ */
+final class DataCheck {
+
+    private static final int ATTEMPTS = 4;
+    private static final String RUNBOOK = "See docs/runbooks/corrupt-data.md.";
+
+    private final Disk disk = new ReadOnlyDisk();
+    private final ServerConfig config;
+    private final DataDirs directories;
+    private final Report report;
+
+    DataCheck(ServerConfig config, Report report) {
+        this.config = config;
+        this.directories =
+                DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
+        this.report = report;
+    }
+
+    /** Returns null if the data cannot be loaded. */
+    DataSize run() {
+        String previous = null;
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            String problem;
+            String remedy;
+            try {
+                return hasData() ? loadOrEstimate() : null;
+            } catch (DamagedData e) {
+                problem = e.finding().strip().replaceAll("\\s*\n\\s*", " ");
+                remedy = othersHaveQuorum() && e.restorable()
+                        ? "Resynchronize this server while the others run: stop it, move version-2 aside, and start it. "
+                                + RUNBOOK
+                        : RUNBOOK;
+            } catch (UnusableDirectory e) {
+                problem = e.getMessage();
+                remedy = "Run zkDoctor.sh as the server's user. Check dataDir, dataLogDir and their permissions.";
+            } catch (IOException | UncheckedIOException e) {
+                problem = "Cannot read the data: " + e;
+                remedy = InstallationDoctor.READABLE;
+            }
+            if (problem.equals(previous)) {
+                report.add(
+                        Severity.BLOCKER,
+                        Check.DATA,
+                        directories.snapshots(),
+                        problem + (problem.endsWith(".") ? "" : "."),
+                        remedy);
+                report.skip(
+                        Check.HEAP,
+                        directories.snapshots(),
+                        "The heap and disk space that the data needs are unknown.",
+                        "Fix the data and run zkDoctor.sh again.");
+                return null;
+            }
+            previous = problem;
+        }
+        report.skip(
+                Check.DATA,
+                directories.snapshots(),
+                "The files changed during each of " + ATTEMPTS + " attempts to read them.",
+                "Try again when the server is less busy.");
+        return null;
+    }
+
+    private boolean othersHaveQuorum() {
+        return config.ensemble() != null && config.ensemble().ensemble().decidesWithout(config.serverId());
+    }
+
+    private boolean hasData() throws IOException {
+        for (Path directory : List.of(directories.snapshots(), directories.logs())) {
+            if (Files.notExists(directory) && config.storage().createDirectories()) {
+                reportNoData(directory, "The directory does not exist.");
+                return false;
+            } else if (!Files.notExists(directory)) {
+                disk.list(directory); // Reports a denied access as such, and not as a missing directory.
+            }
+        }
+        directories.prepare(false);
+        if (disk.list(directories.snapshots()).stream().noneMatch(name -> name.startsWith("snapshot."))
+                && LogFile.list(disk, directories.logs()).isEmpty()) {
+            reportNoData(directories.snapshots(), "The directory has no snapshot and no transaction log.");
+            return false;
+        }
+        return true;
+    }
+
+    private void reportNoData(Path directory, String message) {
+        boolean refuses = config.ensemble() == null && !config.storage().createDatabase();
+        report.add(
+                refuses ? Severity.BLOCKER : Severity.WARNING,
+                Check.DATA,
+                directory,
+                message,
+                "Check dataDir, dataLogDir and their mounts. For a new server, run zkDoctor.sh again after the first start.");
+    }
+
+    private DataSize loadOrEstimate() throws IOException {
+        DataSize size;
+        try {
+            size = load();
+        } catch (OutOfMemoryError e) { // The partial tree is garbage now, and this process does nothing else.
+            size = estimate();
+        }
+        checkOwner();
+        return size;
+    }
+
+    private DataSize load() throws IOException {
+        RecoveredState state = new Recovery(
+                        disk,
+                        directories.snapshots(),
+                        directories.logs(),
+                        StorageSettings.recovery(config, new Random().nextLong()))
+                .run();
+        if (config.ensemble() != null) {
+            new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
+        }
+        if (state.statistics().digestMismatches() > 0) {
+            report.add(
+                    Severity.WARNING,
+                    Check.DATA,
+                    directories.logs(),
+                    "The loaded tree does not match the digests in the snapshot or the transaction log.",
+                    "See docs/start/migrate.md#digest-mismatches.");
+        }
+        for (String name : state.statistics().skippedSnapshots()) {
+            checkSkipped(SnapshotFile.named(directories.snapshots(), name));
+        }
+        Tree tree = state.tree();
+        return new DataSize(tree.size(), tree.heapBytes(), TreeSize.of(tree));
+    }
+
+    /** An incomplete snapshot is normal: the server may be writing it. */
+    private void checkSkipped(SnapshotFile snapshot) {
+        try {
+            if (snapshot.looksComplete(disk)) {
+                SnapshotReader.check(disk, snapshot);
+            }
+        } catch (IOException e) {
+            if (Files.exists(snapshot.path())) {
+                report.add(
+                        Severity.WARNING,
+                        Check.DATA,
+                        snapshot.path(),
+                        "The snapshot is unusable, so Paddock would load an older one: " + e.getMessage() + ".",
+                        "Check the file's permissions and the disk. " + RUNBOOK);
+            }
+        }
+    }
+
+    private DataSize estimate() throws IOException {
+        for (SnapshotFile snapshot : SnapshotFile.list(disk, directories.snapshots())) {
+            if (snapshot.looksComplete(disk)) {
+                SnapshotFootprint footprint = SnapshotFootprint.of(disk, snapshot);
+                report.skip(
+                        Check.DATA,
+                        directories.logs(),
+                        "The tree does not fit into the heap of zkDoctor.sh. The transaction log was not replayed, and the sizes are those of "
+                                + snapshot.name() + ".",
+                        "If the machine has the memory to spare, set ZK_DOCTOR_HEAP="
+                                + HeapNeed.megabytes(footprint.heapBytes(), 1) + " or more.");
+                return new DataSize(
+                        footprint.znodes(), footprint.heapBytes(), new TreeSize(disk.size(snapshot.path()), 0));
+            }
+        }
+        report.skip(
+                Check.DATA,
+                directories.logs(),
+                "The tree does not fit into the heap of zkDoctor.sh.",
+                "Set ZK_DOCTOR_HEAP to the server's heap in MB.");
+        return null;
+    }
+
+    private void checkOwner() throws IOException {
+        String owner = Files.getOwner(directories.snapshots()).getName();
+        if (System.getProperty("user.name").equals("root") && !owner.equals("root")) {
+            report.skip(
+                    Check.DATA,
+                    directories.snapshots(),
+                    "root can read every file, so the permissions of the user " + owner + " were not checked.",
+                    "Run zkDoctor.sh as the server's user.");
+        }
+    }
+}

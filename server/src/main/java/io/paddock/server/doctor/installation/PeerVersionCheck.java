@@ -1,0 +1,64 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.common.tls.TlsContext;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.doctor.probe.ClientAddresses;
+import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Asks this server and the other members for their release. No file records it. */
+final class PeerVersionCheck {
+
+    private static final String REMEDY = "While the servers run, run zkDoctor.sh with their connect string.";
+
+    private PeerVersionCheck() {}
+
+    static void run(ServerConfig config, Report report) {
+        boolean tls = config.listen().clientAddress() == null;
+        InetSocketAddress own =
+                tls ? config.listen().secureAddress() : config.listen().clientAddress();
+        TlsContext context = tls ? StoreCheck.load(config.tls().clients()) : null;
+        if (own == null || own.getPort() == 0 || (tls && context == null)) {
+            report.skip(Check.VERSION, "all servers", "The configuration has no usable client port.", REMEDY);
+            return;
+        }
+        Set<Server> servers = new LinkedHashSet<>();
+        InetAddress host = own.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : own.getAddress();
+        servers.add(new Server(host.getHostAddress(), own.getPort()));
+        if (config.ensemble() != null) {
+            Ensemble ensemble = config.ensemble().ensemble();
+            for (Peer peer : ensemble.peers()) {
+                if (peer.sid() == config.serverId()) {
+                    continue;
+                }
+                Server server = ClientAddresses.of(peer, ensemble, tls, own.getPort());
+                if (server == null) {
+                    report.skip(
+                            Check.VERSION,
+                            "server." + peer.sid(),
+                            "The configuration does not name this server's client port.",
+                            REMEDY);
+                } else {
+                    servers.add(server);
+                }
+            }
+        }
+        for (Status status : new Probe(context == null ? null : context.sslContext()).statusOf(List.copyOf(servers))) {
+            if (status.isServing()) {
+                status.checkVersion(report);
+            } else {
+                report.skip(Check.VERSION, status.server(), status.problem(), REMEDY);
+            }
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.server.admin.SizeText;
+import io.paddock.server.admin.SpaceReport;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.doctor.probe.HeapNeed;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.runtime.history.DiskLimits;
+import io.paddock.server.runtime.history.TreeSize;
+import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.FileDisk;
+import java.nio.file.Path;
+
+/** Compares the size of the data with the limits that Paddock would derive from this heap and these disks. */
+final class SpaceCheck {
+
+    private SpaceCheck() {}
+
+    static void run(ServerConfig config, DataSize size, long heapBytes, Report report) {
+        checkHeap(config, size, heapBytes, report);
+        Disk disk = new FileDisk();
+        Path data = config.storage().dataDir();
+        Path log = config.storage().dataLogDir();
+        long reserve = config.limits().space().diskReserveBytes();
+        TreeSize needs = size.onDisk();
+        boolean shared = disk.isSameFileSystem(data, log);
+        checkDisk(
+                disk,
+                data,
+                DiskLimits.of(reserve, disk.totalBytes(data), needs.snapshotBytes(), shared ? needs.deleteBytes() : 0),
+                report);
+        if (!shared) {
+            checkDisk(disk, log, DiskLimits.of(reserve, disk.totalBytes(log), 0, needs.deleteBytes()), report);
+        }
+    }
+
+    private static void checkHeap(ServerConfig config, DataSize size, long heapBytes, Report report) {
+        int loops = CoreSettings.clientPort(config).ioThreads();
+        long treeBytes = size.heapBytes();
+        long neededMb = HeapNeed.megabytes(treeBytes, loops);
+        report.describe(size.znodes() + " znodes take " + SizeText.of(treeBytes) + " in Paddock and need a heap of "
+                + neededMb + " MB, plus watches and connections. The configured heap is " + (heapBytes >> 20) + " MB.");
+        report.figure("znodes", size.znodes());
+        report.figure("treeBytes", treeBytes);
+        report.figure("neededHeapBytes", neededMb << 20);
+        report.figure("configuredHeapBytes", heapBytes);
+        long configured = config.limits().space().treeBytes();
+        if (heapBytes > 0) {
+            boolean fatal = configured == SpaceConfig.FROM_HEAP || treeBytes >= heapBytes;
+            checkLimit(
+                    treeBytes,
+                    HeapNeed.treeLimit(heapBytes, loops),
+                    fatal,
+                    "ZK_SERVER_HEAP",
+                    "Set ZK_SERVER_HEAP=" + neededMb
+                            + " or more on all servers, and remove any smaller -Xmx. See docs/deploy/sizing.md.",
+                    report);
+        }
+        if (configured > 0) {
+            checkLimit(
+                    treeBytes, configured, true, Keys.MAX_TREE_BYTES.name(), "Raise or remove maxTreeBytes.", report);
+        }
+    }
+
+    private static void checkLimit(
+            long treeBytes, long limit, boolean fatal, String subject, String remedy, Report report) {
+        String usage =
+                "The tree would take " + SizeText.usage(treeBytes, limit) + " of the limit that this setting gives it.";
+        if (treeBytes >= limit && fatal) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.HEAP,
+                    subject,
+                    usage + " Paddock would refuse writes that grow the tree, or run out of memory.",
+                    remedy);
+        } else if (treeBytes >= SpaceReport.WARN_SHARE * limit) {
+            report.add(Severity.WARNING, Check.HEAP, subject, usage, remedy);
+        }
+    }
+
+    private static void checkDisk(Disk disk, Path directory, DiskLimits limits, Report report) {
+        long free = disk.freeBytes(directory);
+        String remedy =
+                "Purge old snapshots with zkCleanup.sh, or enlarge the disk. See docs/operations/disk-space.md.";
+        String message =
+                "The disk has " + SizeText.of(free) + " of " + SizeText.of(disk.totalBytes(directory)) + " free.";
+        if (free == Disk.UNKNOWN_FREE_BYTES) {
+            report.skip(
+                    Check.DISK,
+                    directory,
+                    "The file system does not report its size.",
+                    "Check its free space with its own tools.");
+        } else if (free < limits.reserveBytes()) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.DISK,
+                    directory,
+                    message + " Paddock refuses growth below " + SizeText.of(limits.reserveBytes()) + ".",
+                    remedy);
+        } else if (free < limits.warnBytes()) {
+            report.add(Severity.WARNING, Check.DISK, directory, message, remedy);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsProblem;
+import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.doctor.probe.CertificateExpiry;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.peerport.authentication.MemberCertificates;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+
+/** Checks the certificates in the server's key stores. The configuration parser has already reported stores that cannot be loaded. */
+final class StoreCheck {
+
+    private StoreCheck() {}
+
+    static void run(ServerConfig config, Report report) {
+        TlsSettings servers = config.tls().servers();
+        for (TlsSettings settings :
+                Arrays.asList(config.tls().clients(), servers, config.admin().tls())) {
+            certificates(settings)
+                    .forEach(certificate -> CertificateExpiry.check(
+                            certificate, settings.keyStore().location(), report));
+        }
+        if (servers == null || !servers.checksServerName()) {
+            return;
+        }
+        Ensemble ensemble = config.ensemble().ensemble();
+        if (ensemble.peers().stream().anyMatch(Peer::hasWildcard)) {
+            report.skip(
+                    Check.CERTIFICATE,
+                    "ssl.quorum.keyStore.location",
+                    "A server.N line has a wildcard address, so the host name that the certificate needs is unknown.",
+                    "Compare the certificate's names with this server's line in the other servers' configuration.");
+            return;
+        }
+        for (X509Certificate certificate : certificates(servers)) {
+            try {
+                new MemberCertificates(ensemble, servers.reverseNames()).check(certificate, "");
+            } catch (CertificateException e) {
+                report.add(
+                        Severity.BLOCKER,
+                        Check.CERTIFICATE,
+                        servers.keyStore().location(),
+                        "Paddock servers would reject this certificate: " + e.getMessage() + ".",
+                        "Issue a certificate for the host in this server's server.N line.");
+            }
+        }
+    }
+
+    /** Returns null if the settings are null or cannot be loaded. */
+    static TlsContext load(TlsSettings settings) {
+        try {
+            return settings == null ? null : TlsContext.load(settings);
+        } catch (TlsProblem reportedByTheParser) {
+            return null;
+        }
+    }
+
+    private static List<X509Certificate> certificates(TlsSettings settings) {
+        TlsContext context = load(settings);
+        return context == null ? List.of() : context.ownCertificates();
+    }
+}

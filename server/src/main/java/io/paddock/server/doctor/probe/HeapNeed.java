@@ -1,0 +1,26 @@
+package io.paddock.server.doctor.probe;
+
+import io.paddock.server.admin.SpaceReport;
+import io.paddock.server.flow.MemoryBudget;
+
+/** Derives the heap for a tree from the server's memory budget. */
+public final class HeapNeed {
+
+    private static final long STEP_BYTES = 64 << 20;
+
+    private HeapNeed() {}
+
+    /** Returns Paddock's default limit on the tree. */
+    public static long treeLimit(long heapBytes, int eventLoops) {
+        return new MemoryBudget(heapBytes, heapBytes, eventLoops).treeBytes();
+    }
+
+    /** Returns the value for {@code ZK_SERVER_HEAP}: three times the tree as in docs/deploy/sizing.md, and never so little that the server warns. */
+    public static long megabytes(long treeBytes, int eventLoops) {
+        long heapBytes = (3 * treeBytes / STEP_BYTES + 1) * STEP_BYTES;
+        while (treeBytes >= SpaceReport.WARN_SHARE * treeLimit(heapBytes, eventLoops)) {
+            heapBytes += STEP_BYTES;
+        }
+        return heapBytes >> 20;
+    }
+}

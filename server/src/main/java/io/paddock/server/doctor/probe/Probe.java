@@ -1,0 +1,65 @@
+package io.paddock.server.doctor.probe;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.client.FourLetterWord;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Sends four-letter commands to client ports. Thread-safe.
+ *
+ * @param tls null for plaintext
+ */
+public record Probe(SSLContext tls) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    /** Asks each server for {@code srvr}, all at once, so that servers that are down cost one timeout together. */
+    public List<Status> statusOf(List<Server> servers) {
+        List<CompletableFuture<Status>> responses = servers.stream()
+                .map(server -> CompletableFuture.supplyAsync(
+                        () -> statusOf(server), task -> new Thread(task, "paddock-doctor-probe").start()))
+                .toList();
+        return responses.stream().map(CompletableFuture::join).toList();
+    }
+
+    public Status statusOf(Server server) {
+        try {
+            return new Status(server, ask(server, "srvr"), null);
+        } catch (IOException e) {
+            return new Status(server, "", e);
+        }
+    }
+
+    /** Returns the response. The message of the exception is a sentence for the report. */
+    public String ask(Server server, String command) throws IOException {
+        String response = FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls);
+        if (response.contains("not in the whitelist")) {
+            throw new IOException("The server does not allow the command " + command + ".");
+        }
+        return response;
+    }
+
+    /** Returns the certificate chain that the server presents. Only for a probe with TLS. */
+    public List<X509Certificate> certificates(Server server) throws IOException {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(server.host(), server.port()), (int) TIMEOUT.toMillis());
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            try (SSLSocket secure =
+                    (SSLSocket) tls.getSocketFactory().createSocket(socket, server.host(), server.port(), true)) {
+                secure.startHandshake();
+                return Arrays.stream(secure.getSession().getPeerCertificates())
+                        .map(X509Certificate.class::cast)
+                        .toList();
+            }
+        }
+    }
+}

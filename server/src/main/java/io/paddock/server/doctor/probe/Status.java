@@ -1,0 +1,62 @@
+package io.paddock.server.doctor.probe;
+
+import io.paddock.client.ConnectString.Server;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A server's response to {@code srvr}, the only command that both products always allow.
+ *
+ * @param failure null if a response arrived
+ */
+public record Status(Server server, String response, IOException failure) {
+
+    private static final Pattern VERSION = Pattern.compile("(?m)^Zookeeper version: ((\\d{1,4})\\.(\\d{1,4})\\.\\d+)");
+    private static final Pattern MODE = Pattern.compile("(?m)^Mode: (\\S+)");
+    private static final Pattern ZXID = Pattern.compile("(?m)^Zxid: 0x([0-9a-f]{1,16})");
+
+    /** Returns {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}; empty if the server is not serving. */
+    public String mode() {
+        Matcher mode = MODE.matcher(response);
+        return mode.find() ? mode.group(1) : "";
+    }
+
+    public boolean isServing() {
+        return !mode().isEmpty();
+    }
+
+    /** Returns the last applied zxid, or -1 if the server is not serving. */
+    public long zxid() {
+        Matcher zxid = ZXID.matcher(response);
+        return zxid.find() ? Long.parseUnsignedLong(zxid.group(1), 16) : -1;
+    }
+
+    /** Returns a sentence that says why the server is not serving. */
+    public String problem() {
+        if (failure != null) {
+            return failure.getMessage();
+        }
+        return response.contains("not currently serving")
+                ? "The server is running but not serving. It is starting, or has no quorum."
+                : "The port did not answer srvr. It may require TLS, be at its connection limit, or belong to another program.";
+    }
+
+    /** Reports a release that Paddock cannot replace or share an ensemble with. */
+    public void checkVersion(Report report) {
+        Matcher version = VERSION.matcher(response);
+        if (version.find()
+                && Integer.parseInt(version.group(2)) * 10_000 + Integer.parseInt(version.group(3)) < 30_009) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.VERSION,
+                    server,
+                    "The server runs ZooKeeper " + version.group(1)
+                            + ". Paddock replaces and joins only ZooKeeper 3.9.",
+                    "Upgrade all servers to ZooKeeper 3.9 first, by ZooKeeper's own procedure.");
+        }
+    }
+}

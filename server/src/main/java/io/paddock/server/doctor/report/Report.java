@@ -1,0 +1,83 @@
+package io.paddock.server.doctor.report;
+
+import io.paddock.server.config.parse.Setting;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Collects the results of one run. Used by one thread. */
+public final class Report {
+
+    /** A mistake such as a missing line break can put a secret's whole line into another key's value, which a message then quotes. */
+    private static final Pattern SECRET = Pattern.compile("(?i)((?:passw|secret|superDigest)\\w{0,20}=).*");
+
+    /** A check that did not run, and how to enable it. */
+    record Skipped(Check check, String subject, String reason, String remedy) {}
+
+    private final String target;
+    private final Set<Finding> findings = new LinkedHashSet<>();
+    private final List<Skipped> skipped = new ArrayList<>();
+    private final Map<String, Long> figures = new LinkedHashMap<>();
+    private final List<String> summary = new ArrayList<>();
+
+    /** The target is the file or the connect string. */
+    public Report(String target) {
+        this.target = target;
+    }
+
+    public void add(Severity severity, Check check, Object subject, String message, String remedy) {
+        findings.add(
+                new Finding(severity, check, withoutSecrets(subject), withoutSecrets(message), withoutSecrets(remedy)));
+    }
+
+    public void skip(Check check, Object subject, String reason, String remedy) {
+        skipped.add(new Skipped(check, withoutSecrets(subject), withoutSecrets(reason), remedy));
+    }
+
+    /** Adds a sentence that describes the target and is no problem. */
+    public void describe(String sentence) {
+        summary.add(withoutSecrets(sentence));
+    }
+
+    /** Adds a number for scripts. */
+    public void figure(String name, long value) {
+        figures.put(name, value);
+    }
+
+    /** Returns 0 without warnings and blockers, 1 with warnings, and 2 with blockers. */
+    public int exitCode() {
+        return findings.stream()
+                .mapToInt(finding -> finding.severity().exitCode())
+                .max()
+                .orElse(0);
+    }
+
+    String target() {
+        return target;
+    }
+
+    List<Finding> findings() {
+        return findings.stream().sorted(Comparator.comparing(Finding::severity)).toList();
+    }
+
+    List<Skipped> skipped() {
+        return skipped;
+    }
+
+    Map<String, Long> figures() {
+        return figures;
+    }
+
+    List<String> summary() {
+        return summary;
+    }
+
+    private static String withoutSecrets(Object text) {
+        return SECRET.matcher(text.toString()).replaceAll("$1" + Setting.HIDDEN);
+    }
+}

@@ -1,0 +1,51 @@
+package io.paddock.server.doctor.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Formats a report for people. */
+public final class ReportText {
+
+    /** File names, znode names and responses could otherwise forge a line or control the terminal. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
+
+    private ReportText() {}
+
+    public static String of(Report report) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Checked " + report.target());
+        report.summary().forEach(sentence -> lines.add("  " + sentence));
+        for (Finding finding : report.findings()) {
+            String heading = finding.severity() + " [" + finding.check().id() + "] " + finding.subject();
+            lines.addAll(List.of("", heading, "  " + finding.message(), "  Remedy: " + finding.remedy()));
+        }
+        for (Report.Skipped skipped : report.skipped()) {
+            String heading = "NOT CHECKED [" + skipped.check().id() + "] " + skipped.subject();
+            lines.addAll(List.of("", heading, "  " + skipped.reason(), "  To check it: " + skipped.remedy()));
+        }
+        lines.addAll(List.of("", result(report)));
+        return lines.stream().map(ReportText::printable).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static String result(Report report) {
+        List<String> counts = new ArrayList<>();
+        for (Severity severity : Severity.values()) {
+            long count = report.findings().stream()
+                    .filter(finding -> finding.severity() == severity)
+                    .count();
+            if (count > 0) {
+                counts.add(count + " " + severity.id() + (count == 1 ? "" : "s"));
+            }
+        }
+        int skipped = report.skipped().size();
+        return (counts.isEmpty() ? "No problems found." : "Found " + String.join(", ", counts) + ".")
+                + (skipped == 0 ? "" : " " + skipped + (skipped == 1 ? " check" : " checks") + " did not run.");
+    }
+
+    private static String printable(String line) {
+        return CONTROL.matcher(line)
+                .replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)));
+    }
+}

@@ -1,0 +1,101 @@
+package io.paddock.server.doctor.running;
+
+import io.paddock.client.Client;
+import io.paddock.client.ClientBuilder;
+import io.paddock.client.ConnectString;
+import io.paddock.client.SaslLogin;
+import io.paddock.client.Tls;
+import io.paddock.common.TextFile;
+import io.paddock.common.tls.TlsContext;
+import io.paddock.common.tls.TlsProblem;
+import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.config.keys.Keys;
+import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Properties;
+
+/**
+ * How to connect: the client properties that the shell takes, and the credentials of {@code ZOO_AUTH}.
+ *
+ * @param auth the arguments of {@code addauth}; blank for none
+ */
+public record ClientSettings(Properties properties, String auth) {
+
+    private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
+
+    /** Reads a client configuration file on top of the system properties. The file may be null. */
+    public static ClientSettings read(String file, Properties system, String auth) throws IOException {
+        Properties properties = new Properties(system);
+        if (file != null) {
+            try {
+                properties.load(new StringReader(TextFile.read(Path.of(file), StandardCharsets.ISO_8859_1)));
+            } catch (IOException | IllegalArgumentException e) {
+                throw new IOException("Cannot read the client configuration " + file + ": " + e, e);
+            }
+        }
+        return new ClientSettings(properties, auth);
+    }
+
+    Probe probe() throws TlsProblem {
+        return new Probe(
+                usesTls()
+                        ? TlsContext.load(TlsSettings.read("zookeeper.ssl.", properties::getProperty, false))
+                                .sslContext()
+                        : null);
+    }
+
+    /** No server reveals its {@code jute.maxbuffer}. Clients need the same value, so this is the client's. */
+    int maxBufferBytes() throws IOException {
+        String text = properties.getProperty(Keys.JUTE_MAXBUFFER.name(), Keys.JUTE_MAXBUFFER.fallback());
+        try {
+            return Math.max(1, Integer.decode(text.strip()));
+        } catch (NumberFormatException e) {
+            throw new IOException("jute.maxbuffer is " + text + ", which is not a number of bytes.", e);
+        }
+    }
+
+    Client open(ConnectString.Server server, int responseBytesMax, Report report) throws IOException {
+        ClientBuilder builder = Client.builder(server.toString())
+                .sessionTimeout(SESSION_TIMEOUT)
+                .connectionWait(CONNECTION_WAIT)
+                .replyBytesMax(responseBytesMax)
+                .callbackExecutor(Runnable::run);
+        if (usesTls()) {
+            builder.tls(Tls.ofProperties(properties));
+        }
+        try {
+            SaslLogin.ofProperties(properties).ifPresent(builder::sasl);
+        } catch (IllegalArgumentException e) { // The shell also continues without SASL.
+            report.skip(
+                    Check.JAAS,
+                    "SASL",
+                    "The session does not use SASL: " + e.getMessage() + ".",
+                    "Correct the client's JAAS file.");
+        }
+        if (!auth.isBlank()) {
+            String[] parts = auth.strip().split("\\s+", 2);
+            if (parts.length < 2) {
+                throw new IOException("ZOO_AUTH needs a scheme and credentials, as in 'digest user:password'.");
+            }
+            builder.auth(parts[0], parts[1]);
+        }
+        return builder.open();
+    }
+
+    private boolean usesTls() {
+        return Boolean.parseBoolean(properties.getProperty("zookeeper.client.secure"));
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return "ClientSettings";
+    }
+}

@@ -1,0 +1,137 @@
+package io.paddock.server.doctor.running;
+
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Compares the servers with each other and with the member list. */
+final class MembershipCheck {
+
+    private static final List<String> SHARED_KEYS =
+            List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "maxClientCnxns");
+    private static final Pattern IN_SYNC = Pattern.compile("Quorum: (\\d{1,9}) of");
+
+    private MembershipCheck() {}
+
+    /** The members are null if they are unknown, or the server is standalone. */
+    static void run(List<RunningServer> servers, Ensemble members, Report report) {
+        for (String key : SHARED_KEYS) {
+            compare(servers, key, server -> server.conf().get(key), report);
+        }
+        compare(
+                servers,
+                "server.N",
+                server -> server.members() == null ? null : comparable(server.members(), servers),
+                report);
+        List<RunningServer> leaders = servers.stream()
+                .filter(server -> server.status().mode().matches("leader|standalone"))
+                .toList();
+        if (leaders.size() > 1) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.AVAILABILITY,
+                    "ensemble",
+                    "Each of these servers leads or is standalone, so they do not share their data: "
+                            + leaders.stream().map(RunningServer::address).toList() + ".",
+                    "Check the connect string, and the server.N lines of these servers.");
+        } else if (leaders.isEmpty()) {
+            report.skip(
+                    Check.LAG,
+                    "ensemble",
+                    "The leader is not among the servers that responded.",
+                    "Name all servers in the connect string.");
+        }
+        if (members != null) {
+            checkVoters(members, report);
+            leaders.forEach(leader -> checkFollowers(leader, members.voters().size(), report));
+        } else if (servers.stream().anyMatch(server -> !server.status().mode().equals("standalone"))) {
+            report.skip(
+                    Check.VOTERS,
+                    "ensemble",
+                    "Neither conf nor /zookeeper/config provided the member list.",
+                    "Add conf to 4lw.commands.whitelist.");
+        }
+    }
+
+    private static void compare(
+            List<RunningServer> servers, String key, Function<RunningServer, String> valueOf, Report report) {
+        Map<String, List<String>> serversByValue = new LinkedHashMap<>();
+        for (RunningServer server : servers) {
+            String value = valueOf.apply(server);
+            if (value != null) {
+                serversByValue
+                        .computeIfAbsent(value, unused -> new ArrayList<>())
+                        .add(server.address().toString());
+            }
+        }
+        if (serversByValue.size() > 1) {
+            String values = serversByValue.entrySet().stream()
+                    .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
+                    .collect(Collectors.joining("; "));
+            report.add(
+                    Severity.WARNING,
+                    Check.CONFIG_MISMATCH,
+                    key,
+                    "The value differs between servers: " + values + ".",
+                    "Use the same value on all servers, and restart the changed servers one at a time.");
+        }
+    }
+
+    /** Omits what may differ in a correct ensemble: client addresses, and a wildcard in a server's own line. */
+    private static String comparable(Ensemble members, List<RunningServer> servers) {
+        List<String> lines = new ArrayList<>();
+        for (Peer peer : members.peers()) {
+            String line = EnsembleText.line(new Peer(
+                    peer.sid(), named(members, servers).peer(peer.sid()).addresses(), peer.voter(), null));
+            lines.add(peer.sid() + "=" + line.toLowerCase(Locale.ROOT));
+        }
+        return lines + (members.groups().isEmpty() ? "" : " " + members.groups() + " weights " + members.weights());
+    }
+
+    private static Ensemble named(Ensemble members, List<RunningServer> servers) {
+        return servers.stream()
+                .map(RunningServer::members)
+                .filter(Objects::nonNull)
+                .reduce(members, Ensemble::withHostsOf);
+    }
+
+    private static void checkVoters(Ensemble members, Report report) {
+        int voters = members.voters().size();
+        if (voters % 2 == 0 && members.groups().isEmpty()) {
+            report.add(
+                    Severity.WARNING,
+                    Check.VOTERS,
+                    "ensemble",
+                    "The ensemble has " + voters + " voters, which tolerate no more failures than " + (voters - 1)
+                            + ".",
+                    "Run 3 or 5 voters, and make further servers observers. See docs/operations/membership.md.");
+        }
+    }
+
+    private static void checkFollowers(RunningServer leader, int voters, Report report) {
+        Matcher quorum = IN_SYNC.matcher(leader.quorum());
+        double inSync = quorum.find() ? Integer.parseInt(quorum.group(1)) : leader.metric("synced_followers") + 1;
+        if (inSync < voters) {
+            report.add(
+                    Severity.WARNING,
+                    Check.AVAILABILITY,
+                    "ensemble",
+                    "Only " + (int) inSync + " of " + voters + " voters are in sync with the leader " + leader.address()
+                            + ".",
+                    "Restart or replace the missing voter before you stop another server.");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.paddock.server.doctor.running;
+
+import io.paddock.client.ConnectString;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.doctor.probe.Status;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The responses of one serving server. A map is empty if the server does not allow its command.
+ *
+ * @param members null if {@code conf} is not allowed, or the server is standalone
+ * @param space the response to Paddock's {@code used}; empty for ZooKeeper
+ * @param quorum the response to Paddock's {@code peer}; empty for ZooKeeper
+ */
+record RunningServer(
+        Status status,
+        Map<String, String> conf,
+        Ensemble members,
+        Map<String, String> metrics,
+        Map<String, String> environment,
+        String space,
+        String quorum) {
+
+    private static final Pattern PAIR = Pattern.compile("(?m)^([^=\t\n]+)[=\t](.*)$");
+
+    static RunningServer query(Status status, Probe probe, Report report) {
+        String space = "";
+        String quorum = "";
+        try {
+            // ZooKeeper takes an unknown command for a length and logs a warning. So send it only one.
+            quorum = probe.ask(status.server(), "peer");
+            space = quorum.isEmpty() ? "" : probe.ask(status.server(), "used");
+        } catch (IOException unknownToZooKeeper) {
+            // The checks then use mntr and envi.
+        }
+
+        String conf = ask(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
+        String metrics =
+                ask(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
+        String environment =
+                !space.isEmpty() ? "" : ask(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
+        return new RunningServer(status, pairs(conf), members(conf), pairs(metrics), pairs(environment), space, quorum);
+    }
+
+    private static String ask(
+            Probe probe, Status status, String command, Check check, String consequence, Report report) {
+        try {
+            return probe.ask(status.server(), command);
+        } catch (IOException e) {
+            report.skip(
+                    check,
+                    status.server(),
+                    e.getMessage() + " " + consequence,
+                    "Add " + command + " to 4lw.commands.whitelist in the server's zoo.cfg, and restart it.");
+            return "";
+        }
+    }
+
+    private static Map<String, String> pairs(String response) {
+        Map<String, String> pairs = new HashMap<>();
+        PAIR.matcher(response)
+                .results()
+                .forEach(pair -> pairs.put(pair.group(1), pair.group(2).strip()));
+        return pairs;
+    }
+
+    private static Ensemble members(String conf) {
+        int heading = conf.indexOf("membership: \n");
+        return heading < 0 ? null : parseMembers(conf.substring(conf.indexOf('\n', heading) + 1));
+    }
+
+    /** Returns null if the text lists no members. */
+    static Ensemble parseMembers(String text) {
+        try {
+            return text.contains("server.") ? EnsembleText.read(text) : null;
+        } catch (MalformedRecord | IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    ConnectString.Server address() {
+        return status.server();
+    }
+
+    boolean isLeader() {
+        return status.mode().equals("leader");
+    }
+
+    boolean isPaddock() {
+        return !quorum.isEmpty();
+    }
+
+    /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */
+    boolean reportsSpace() {
+        return !space.isEmpty();
+    }
+
+    /** Returns the first of these metrics that the server has, or NaN, which fails every comparison. */
+    double metric(String... names) {
+        for (String name : names) {
+            String value = metrics.get("zk_" + name);
+            if (value != null && value.matches("-?\\d+(\\.\\d+)?(E-?\\d+)?")) {
+                return Double.parseDouble(value);
+            }
+        }
+        return Double.NaN;
+    }
+}

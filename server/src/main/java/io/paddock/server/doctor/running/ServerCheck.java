@@ -1,0 +1,162 @@
+package io.paddock.server.doctor.running;
+
+import io.paddock.server.admin.SizeText;
+import io.paddock.server.admin.SpaceReport;
+import io.paddock.server.doctor.probe.CertificateExpiry;
+import io.paddock.server.doctor.probe.HeapNeed;
+import io.paddock.server.doctor.probe.Probe;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.tree.Footprint;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Checks one running server. The thresholds are those of the alerts in docs/operations/monitoring.md. */
+record ServerCheck(RunningServer server, Report report) {
+
+    private static final double FSYNC_MS_MAX = 20;
+
+    /** The first fsyncs of a server also create files, and are slower. */
+    private static final int FSYNC_SAMPLES_MIN = 20;
+
+    private static final Pattern SPACE_ROW = Pattern.compile("(?m)^([^:\n]+): .* \\((\\d{1,9})%\\).*$");
+    private static final Pattern OUT_OF_SPACE = Pattern.compile("(?m)^Out of .*$");
+    private static final int HEAP_PERCENT_MAX = 90;
+    private static final String HEAP_REMEDY = "Raise ZK_SERVER_HEAP, or delete data. See docs/runbooks/heap-full.md.";
+    private static final String DISK_REMEDY =
+            "Purge old snapshots, or enlarge the disk. See docs/runbooks/disk-full.md.";
+
+    /** The size of the tree comes from the scan, and is 0 without one. */
+    void run(Probe probe, long scannedTreeBytes) {
+        server.status().checkVersion(report);
+        if (server.status().mode().equals("read-only")) {
+            report.add(
+                    Severity.BLOCKER,
+                    Check.AVAILABILITY,
+                    server.address(),
+                    "The server is read-only because it has no quorum.",
+                    "See docs/runbooks/no-quorum.md.");
+        }
+        checkFsync();
+        if (server.reportsSpace()) {
+            checkPaddockSpace();
+        } else {
+            checkZooKeeperHeap(scannedTreeBytes);
+        }
+        checkCertificates(probe);
+    }
+
+    /** Says what the client port does not show. */
+    static void reportUnobservable(List<RunningServer> servers, Probe probe, Report report) {
+        String remedy = "Run zkDoctor.sh with the zoo.cfg on each server.";
+        if (!servers.stream().allMatch(RunningServer::reportsSpace)) {
+            report.skip(Check.DISK, "ZooKeeper servers", "ZooKeeper does not report its free disk space.", remedy);
+        }
+        if (servers.stream()
+                .anyMatch(server -> !server.isPaddock() || server.metrics().isEmpty())) {
+            report.skip(
+                    Check.CERTIFICATE,
+                    probe.tls() == null ? "all ports" : "other ports",
+                    probe.tls() == null
+                            ? "This check connected without TLS, so it saw no certificates."
+                            : "Only the certificate of the client port was visible.",
+                    remedy);
+        }
+    }
+
+    private void checkFsync() {
+        // The Prometheus provider changes the names.
+        double count = server.metric("cnt_fsynctime", "fsynctime_count");
+        double meanMs = server.metric("sum_fsynctime", "fsynctime_sum") / count;
+        if (count >= FSYNC_SAMPLES_MIN && meanMs > FSYNC_MS_MAX) {
+            report.add(
+                    Severity.WARNING,
+                    Check.FSYNC,
+                    server.address(),
+                    "An fsync of the transaction log has taken " + Math.round(meanMs) + " ms on average, over "
+                            + (long) count + " calls.",
+                    "Put dataLogDir on an SSD of its own. See docs/runbooks/slow-writes.md.");
+        } else if (!server.metrics().isEmpty() && Double.isNaN(count)) {
+            report.skip(
+                    Check.FSYNC,
+                    server.address(),
+                    "The response to mntr has no fsync time.",
+                    "Use the default or the Prometheus metrics provider.");
+        }
+    }
+
+    private void checkPaddockSpace() {
+        SPACE_ROW.matcher(server.space()).results().forEach(row -> {
+            boolean disk = row.group(1).startsWith("Disk");
+            double percentMax = row.group(1).startsWith("Heap") ? HEAP_PERCENT_MAX : 100 * SpaceReport.WARN_SHARE;
+            if (Integer.parseInt(row.group(2)) >= percentMax) {
+                report.add(
+                        Severity.WARNING,
+                        disk ? Check.DISK : Check.HEAP,
+                        server.address(),
+                        row.group() + ".",
+                        disk ? DISK_REMEDY : HEAP_REMEDY);
+            }
+        });
+        Matcher full = OUT_OF_SPACE.matcher(server.space());
+        if (full.find()) {
+            report.add(
+                    Severity.BLOCKER,
+                    full.group().contains("disk") || !isTreeNearLimit() ? Check.DISK : Check.HEAP,
+                    server.address(),
+                    full.group(),
+                    "The command used shows whether the tree or a disk is full on each server. See docs/operations/space.md.");
+        }
+    }
+
+    private boolean isTreeNearLimit() {
+        return SPACE_ROW
+                .matcher(server.space())
+                .results()
+                .anyMatch(row ->
+                        row.group(1).equals("Tree") && Integer.parseInt(row.group(2)) >= 100 * SpaceReport.WARN_SHARE);
+    }
+
+    /** ZooKeeper reports no live heap. It needs more for a tree than Paddock does, so Paddock's limit is a lower bound. */
+    private void checkZooKeeperHeap(long scannedTreeBytes) {
+        String heap = server.environment().getOrDefault("os.memory.max", "");
+        if (!heap.matches("\\d{1,9}MB")) {
+            return;
+        }
+        long heapBytes = Long.parseLong(heap.replace("MB", "")) << 20;
+        // The scan misses unreadable znodes and those outside the chroot.
+        long fromMetrics = (long) (server.metric("approximate_data_size")
+                + server.metric("znode_count") * Footprint.ofZnode(0, 0, false));
+        long treeBytes = Math.max(scannedTreeBytes, fromMetrics);
+        if (treeBytes >= SpaceReport.WARN_SHARE * HeapNeed.treeLimit(heapBytes, 1)) {
+            report.add(
+                    Severity.WARNING,
+                    Check.HEAP,
+                    server.address(),
+                    "The tree takes about " + SizeText.of(treeBytes) + " of a heap of " + SizeText.of(heapBytes)
+                            + ". Paddock would limit it to " + SizeText.of(HeapNeed.treeLimit(heapBytes, 1)) + ".",
+                    "Set ZK_SERVER_HEAP=" + HeapNeed.megabytes(treeBytes, 1) + " or more. See docs/deploy/sizing.md.");
+        }
+    }
+
+    private void checkCertificates(Probe probe) {
+        double daysLeft = server.metric("tls_certificate_days");
+        if (!Double.isNaN(daysLeft)) {
+            CertificateExpiry.checkDaysLeft((long) daysLeft, server.address(), report);
+        } else if (probe.tls() != null) {
+            try {
+                probe.certificates(server.address())
+                        .forEach(certificate -> CertificateExpiry.check(certificate, server.address(), report));
+            } catch (IOException e) {
+                report.skip(
+                        Check.CERTIFICATE,
+                        server.address(),
+                        "The TLS handshake failed: " + e.getMessage(),
+                        "Run zkDoctor.sh again.");
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Checks a running ensemble of ZooKeeper or Paddock through its client ports. */
+package io.paddock.server.doctor.running;
