@@ -73,9 +73,10 @@ class RoomsTest {
             tls        -> metrics
             clientport -> flow, replica, session, auth, tls, buffers, config, metrics
             peerport   -> space, zab, election, ensemble, storage, auth, tls, buffers, config, metrics
-            admin      -> ensemble, replica, tls, config, metrics
+            export     ->
+            admin      -> export, ensemble, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
-            backup     -> storage, tree, txn
+            backup     -> storage, tree, txn, export
             """);
 
     /** Assembles the others; nobody depends on it. */

@@ -1,21 +1,19 @@
 package io.paddock.server.backup;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.common.Acl;
 import io.paddock.common.Path;
+import io.paddock.server.export.ExportLines;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.NodeVisitor;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -27,13 +25,13 @@ final class SubtreeExport implements NodeVisitor {
 
     private final byte[] root;
     private final Map<Long, List<Acl>> acls;
-    private final JsonGenerator json;
+    private final OutputStream out;
     private int count;
 
-    private SubtreeExport(byte[] root, Map<Long, List<Acl>> acls, JsonGenerator json) {
+    private SubtreeExport(byte[] root, Map<Long, List<Acl>> acls, OutputStream out) {
         this.root = root;
         this.acls = acls;
-        this.json = json;
+        this.out = out;
     }
 
     /** Answers with the number of znodes. */
@@ -42,15 +40,11 @@ final class SubtreeExport implements NodeVisitor {
             throw new BackupProblem("There was no znode " + path + " at that moment.");
         }
         try (TreeCapture capture = tree.capture();
-                JsonGenerator json = new JsonFactory().createGenerator(out)) {
-            json.setRootValueSeparator(null);
-            json.writeStartObject();
-            json.writeNumberField("export", 1);
-            json.writeStringField("root", path.isRoot() ? "/" : path.toString());
-            json.writeEndObject();
-            json.writeRaw('\n');
+                OutputStream buffered = new BufferedOutputStream(out)) {
+            buffered.write(
+                    ExportLines.header(path.isRoot() ? "/" : path.toString()).getBytes(StandardCharsets.UTF_8));
             byte[] root = path.isRoot() ? new byte[0] : path.utf8();
-            SubtreeExport export = new SubtreeExport(root, capture.acls(), json);
+            SubtreeExport export = new SubtreeExport(root, capture.acls(), buffered);
             capture.forEach(export);
             return export.count;
         } catch (UncheckedIOException e) {
@@ -64,23 +58,19 @@ final class SubtreeExport implements NodeVisitor {
         if (!isBelowRoot(path, pathLength)) {
             return;
         }
+        int from = root.length;
+        String line = ExportLines.znode(
+                pathLength == from ? "/" : new String(path, from, pathLength - from, StandardCharsets.UTF_8),
+                dataLength < 0 ? null : Arrays.copyOfRange(data, dataFrom, dataFrom + dataLength),
+                new ExportLines.Metadata(
+                        stat.mzxid(),
+                        stat.aversion(),
+                        stat.ctime(),
+                        stat.mtime(),
+                        EphemeralOwner.isSession(stat.ephemeralOwner())),
+                aclId == -1 ? Acl.OPEN : acls.get(aclId));
         try {
-            int from = root.length;
-            json.writeStartObject();
-            json.writeStringField(
-                    "path",
-                    pathLength == from ? "/" : new String(path, from, pathLength - from, StandardCharsets.UTF_8));
-            writeData(data, dataFrom, dataLength);
-            json.writeStringField("mzxid", "0x" + Long.toHexString(stat.mzxid()));
-            json.writeNumberField("aclVersion", stat.aversion());
-            json.writeNumberField("ctime", stat.ctime());
-            json.writeNumberField("mtime", stat.mtime());
-            if (EphemeralOwner.isSession(stat.ephemeralOwner())) {
-                json.writeBooleanField("ephemeral", true);
-            }
-            writeAcl(aclId == -1 ? Acl.OPEN : acls.get(aclId));
-            json.writeEndObject();
-            json.writeRaw('\n');
+            out.write(line.getBytes(StandardCharsets.UTF_8));
             count++;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -94,38 +84,5 @@ final class SubtreeExport implements NodeVisitor {
             }
         }
         return length == root.length || path[root.length] == '/';
-    }
-
-    /** As text if it is some. */
-    private void writeData(byte[] data, int from, int length) throws IOException {
-        if (length < 0) {
-            json.writeNullField("data");
-            return;
-        }
-        ByteBuffer bytes = ByteBuffer.wrap(data, from, length);
-        try {
-            json.writeStringField(
-                    "data", StandardCharsets.UTF_8.newDecoder().decode(bytes).toString());
-        } catch (CharacterCodingException e) {
-            bytes.position(from);
-            json.writeStringField(
-                    "data",
-                    StandardCharsets.ISO_8859_1
-                            .decode(Base64.getEncoder().encode(bytes))
-                            .toString());
-            json.writeStringField("encoding", "base64");
-        }
-    }
-
-    private void writeAcl(List<Acl> acl) throws IOException {
-        json.writeArrayFieldStart("acl");
-        for (Acl entry : acl) {
-            json.writeStartObject();
-            json.writeStringField("scheme", entry.id().scheme());
-            json.writeStringField("id", entry.id().id());
-            json.writeNumberField("perms", entry.perms());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
     }
 }
