@@ -18,6 +18,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.replica.WakeFilter;
@@ -302,12 +303,13 @@ public final class ClientPort {
      * Serves a client without a socket of its own.
      *
      * @param from where it is
+     * @param identities those that the caller has verified, besides the address
      */
-    public InnerClient connect(InetSocketAddress from, InnerClient.Listener listener) {
+    public InnerClient connect(InetSocketAddress from, List<AuthId> identities, InnerClient.Listener listener) {
         Loop loop = loopList.get(Math.floorMod(innerClients.getAndIncrement(), loopList.size()));
         InnerClient client =
                 new InnerClient(loop.services, desk, loop.executor, from, options.frameBytesMax(), listener);
-        execute(loop, client::enter);
+        execute(loop, () -> client.enter(identities));
         return client;
     }
 

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 
 /**
  * A client that this process serves without a socket between them, for somebody at another port. Limits, permissions, order and
@@ -67,7 +68,7 @@ public final class InnerClient implements Located {
         this.listener = listener;
     }
 
-    void enter() {
+    void enter(List<AuthId> verified) {
         String refusal = loop.limits().enter(peer.getAddress());
         if (refusal != null) {
             loop.onConnectionRefused();
@@ -80,7 +81,9 @@ public final class InnerClient implements Located {
             end("This server does not serve clients now");
             return;
         }
-        connection = shard.accept(this, List.of(new AuthId("ip", Located.ipOf(peer))));
+        AuthId address = new AuthId("ip", Located.ipOf(peer));
+        connection = shard.accept(
+                this, Stream.concat(Stream.of(address), verified.stream()).toList());
     }
 
     /** The client sends a frame, given without its length. Any thread. */

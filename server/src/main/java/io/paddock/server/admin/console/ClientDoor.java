@@ -1,6 +1,8 @@
 package io.paddock.server.admin.console;
 
+import io.paddock.common.AuthId;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Lets clients in that have come by another port. Implemented by the runtime; for any thread. */
@@ -25,7 +27,8 @@ public interface ClientDoor {
      * Begins a connection.
      *
      * @param from where the client is, which its permissions may depend on
+     * @param identities those that the client has besides its address
      * @return takes the frames that the client sends, without their lengths
      */
-    Consumer<byte[]> connect(InetSocketAddress from, Visitor visitor);
+    Consumer<byte[]> connect(InetSocketAddress from, List<AuthId> identities, Visitor visitor);
 }

@@ -21,12 +21,10 @@ import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -46,13 +44,21 @@ public final class Console implements WebPages {
     /** What a request has besides data: paths, above all. */
     private static final int OTHER_BYTES = 8 << 10;
 
+    /** The xid and the type that precede the record of a request. */
+    private static final int REQUEST_HEADER_BYTES = 8;
+
+    /** Searches, exports and listings for a delete that may run at once. This bounds their memory and their load on the server. */
+    private static final int WALKS_MAX = 4;
+
     private final int dataBytesMax;
+    private final int importBytesMax;
     private final AccessConfig access;
     private final Gate gate;
     private final TreeAccess tree;
     private final PageFiles files = new PageFiles();
     private final Visits visits;
     private final ServerFields server;
+    private int walks;
 
     /**
      * @param door by which pages become clients
@@ -67,6 +73,7 @@ public final class Console implements WebPages {
             BrowserGuard browsers,
             Supplier<SSLContext> tls) {
         this.dataBytesMax = config.limits().recordBytesMax() - OTHER_BYTES;
+        this.importBytesMax = config.limits().recordBytesMax() - REQUEST_HEADER_BYTES;
         this.access = config.access();
         this.gate = new Gate(browsers);
         this.tree = new TreeAccess(data, access.requiredSchemes());
@@ -102,12 +109,11 @@ public final class Console implements WebPages {
             String question = path.substring(QUESTIONS.length());
             Sender sender = Sender.of(channel).unidentifiedBehindProxy(request.headers(), access);
             if (question.equals("live")) {
-                tree.checkPossible(sender);
-                return CompletableFuture.completedFuture(visits.begin(sender.address(), port).stream());
+                Credentials credentials = tree.admit(sender, request.headers());
+                return CompletableFuture.completedFuture(visits.begin(credentials, port).stream());
             }
             return reply(request, sender, question, new Parameters(parameters), port)
-                    .handle((fields, failure) ->
-                            failure == null ? json(HttpResponseStatus.OK, fields) : refused(failure));
+                    .exceptionally(Console::refused);
         } catch (Refusal refusal) {
             return CompletableFuture.completedFuture(refused(refusal));
         } catch (IllegalStateException busy) {
@@ -129,11 +135,11 @@ public final class Console implements WebPages {
         return file;
     }
 
-    private CompletableFuture<? extends Map<String, ?>> reply(
+    private CompletableFuture<Answer> reply(
             FullHttpRequest request, Sender sender, String question, Parameters parameters, Executor port) {
         Visit visit = visits.of(request.headers().get(Gate.HEADER));
         if (question.equals("login")) {
-            tree.checkPossible(sender);
+            tree.checkLogin(sender, visit);
         } else if (!STATUS_REQUESTS.contains(question)) {
             tree.check(sender, visit);
         }
@@ -141,21 +147,50 @@ public final class Console implements WebPages {
         if (!writes && !request.method().equals(HttpMethod.GET)) {
             throw new Refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, "METHOD", "Method not allowed; use GET or POST.");
         } else if (writes) {
-            return change(entered(visit), request, question, parameters);
+            return change(entered(visit), request, question, parameters).thenApply(Console::ok);
         }
+        return switch (question) {
+            case "children" ->
+                CompletableFuture.completedFuture(
+                        new LineStream(new ChildListing(entered(visit).requests(), parameters.path()), () -> {}));
+            case "paths" -> walk(new SubtreePaths(entered(visit).requests(), parameters.path()));
+            case "export" -> walk(new Export(entered(visit).requests(), parameters.path()));
+            case "search" ->
+                walk(new Search(
+                        entered(visit).requests(),
+                        parameters.path(),
+                        parameters.text("text", ""),
+                        parameters.text("in", "both"),
+                        System::nanoTime));
+            case "download" -> entered(visit).data(parameters.path()).thenApply(Console::attachment);
+            default -> read(visit, question, parameters, port).thenApply(Console::ok);
+        };
+    }
+
+    private CompletableFuture<Answer> walk(LineStream.Source source) {
+        if (walks == WALKS_MAX) {
+            throw new Refusal(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "BUSY",
+                    WALKS_MAX + " searches, exports or deletions are running, which is the limit. Try again later.");
+        }
+        walks++;
+        return CompletableFuture.completedFuture(new LineStream(source, () -> walks--));
+    }
+
+    private CompletableFuture<? extends Map<String, ?>> read(
+            Visit visit, String question, Parameters parameters, Executor port) {
         return switch (question) {
             case "server" -> CompletableFuture.completedFuture(server.overview());
             case "activity" -> CompletableFuture.completedFuture(server.activity(parameters.map()));
             case "sessions" -> CompletableFuture.completedFuture(server.sessions(parameters.text("filter", "")));
             case "session" -> CompletableFuture.completedFuture(server.session(parameters.session()));
-            case "children" ->
+            case "limits" -> CompletableFuture.completedFuture(Map.of("bodyBytesMax", importBytesMax));
+            case "rows" ->
                 entered(visit)
-                        .children(
+                        .rows(
                                 parameters.path(),
-                                parameters.number("from", 0),
-                                parameters.number("count", 100),
-                                parameters.text("filter", ""),
-                                List.of(parameters.text("find", "").split("/", -1)));
+                                List.of(parameters.text("names", "").split("/", -1)));
             case "node" -> entered(visit).node(parameters.path());
             case "subtrees" -> {
                 Visit asking = entered(visit);
@@ -169,11 +204,9 @@ public final class Console implements WebPages {
     private CompletableFuture<? extends Map<String, ?>> change(
             Visit visit, FullHttpRequest request, String question, Parameters parameters) {
         byte[] body = ByteBufUtil.getBytes(request.content());
-        if (body.length > dataBytesMax) {
-            throw new Refusal(
-                    HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                    "TOO_LARGE",
-                    "Znode data is limited to " + dataBytesMax + " bytes (jute.maxbuffer).");
+        int bytesMax = question.equals("import") ? importBytesMax : dataBytesMax;
+        if (body.length > bytesMax) {
+            throw Refusal.tooLarge("Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
         } else if (question.equals("login")) {
             return visit.logIn(parameters.text("scheme", "digest"), body);
         } else if (!visit.isLoggedIn()) {
@@ -194,6 +227,11 @@ public final class Console implements WebPages {
                         parameters.path(),
                         NodeFields.readAcl(new String(body, StandardCharsets.UTF_8)),
                         parameters.number("version", -1));
+            case "import" ->
+                new ImportBatch(
+                                visit.requests(),
+                                parameters.text("overwrite", "").equals("true"))
+                        .run(body);
             case "delete" ->
                 visit.delete(new String(body, StandardCharsets.UTF_8)
                         .lines()
@@ -223,21 +261,26 @@ public final class Console implements WebPages {
         throw Refusal.bad("\"" + name + "\" is not a create mode that the console supports.");
     }
 
+    /** The page names the file. No header contains the name of the znode. */
+    private static Answer attachment(byte[] data) {
+        Map<String, String> headers = PageFiles.uncached("application/octet-stream");
+        headers.put("content-disposition", "attachment");
+        return new BytesAnswer(HttpResponseStatus.OK, headers, data);
+    }
+
+    private static Answer ok(Map<String, ?> fields) {
+        return json(HttpResponseStatus.OK, fields);
+    }
+
     private static Answer json(HttpResponseStatus status, Map<String, ?> fields) {
-        Map<String, String> headers = new LinkedHashMap<>(PageFiles.protection());
-        headers.put("content-type", "application/json");
-        headers.put("cache-control", "no-store");
-        return new BytesAnswer(status, headers, JsonText.compact(fields).getBytes(StandardCharsets.UTF_8));
+        return new BytesAnswer(
+                status,
+                PageFiles.uncached("application/json"),
+                JsonText.compact(fields).getBytes(StandardCharsets.UTF_8));
     }
 
     private static Answer refused(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (!(cause instanceof Refusal refusal)) {
-            throw new CompletionException(cause); // The log tells, and the page that the log does.
-        }
-        Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("error", refusal.getMessage());
-        fields.put("code", refusal.code());
-        return json(refusal.status(), fields);
+        Refusal refusal = Refusal.causeOf(failure);
+        return json(refusal.status(), refusal.fields());
     }
 }

@@ -11,7 +11,7 @@ import io.paddock.server.admin.BrowserGuard;
  *
  * <ol>
  *   <li>Each question carries the header {@link #HEADER}, which another site cannot set without asking first, and that is never
- *       allowed. There are no cookies that a browser would add by itself.
+ *       allowed. A browser adds its client certificate to the requests of any site, so the certificate alone opens nothing.
  *   <li>A browser that says where the question comes from has to name this server.
  *   <li>The name by which the server was called is an address or one of its own: else another site could give its own name
  *       our address, and would be the same site.

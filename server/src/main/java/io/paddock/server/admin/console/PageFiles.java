@@ -33,6 +33,10 @@ final class PageFiles {
             Map.entry("activity.js", SCRIPT),
             Map.entry("sessions.js", SCRIPT),
             Map.entry("space.js", SCRIPT),
+            Map.entry("folder.js", SCRIPT),
+            Map.entry("search.js", SCRIPT),
+            Map.entry("transfer.js", SCRIPT),
+            Map.entry("export-file.js", SCRIPT),
             Map.entry("plot.js", SCRIPT));
 
     /** Nothing but these files, no frame around them, and no text that becomes a program. */
@@ -60,8 +64,16 @@ final class PageFiles {
         return new BytesAnswer(HttpResponseStatus.OK, headers, content);
     }
 
+    /** Returns the headers of a response that may contain znode names or data. */
+    static Map<String, String> uncached(String contentType) {
+        Map<String, String> headers = new LinkedHashMap<>(protection());
+        headers.put("content-type", contentType);
+        headers.put("cache-control", "no-store");
+        return headers;
+    }
+
     /** What browsers are told about every answer. */
-    static Map<String, String> protection() {
+    private static Map<String, String> protection() {
         return Map.of(
                 "content-security-policy",
                 POLICY,

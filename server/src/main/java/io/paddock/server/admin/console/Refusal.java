@@ -2,6 +2,9 @@ package io.paddock.server.admin.console;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.common.ErrorCode;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
 
 /** Why a request of a page is not carried out, in words for the one who reads the page. */
 final class Refusal extends RuntimeException {
@@ -59,11 +62,36 @@ final class Refusal extends RuntimeException {
         return new Refusal(HttpResponseStatus.BAD_REQUEST, "BAD_REQUEST", sentence);
     }
 
+    static Refusal tooLarge(String sentence) {
+        return new Refusal(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "TOO_LARGE", sentence);
+    }
+
+    /** Unwraps the failure of a future. Any other cause is a bug: it is thrown again, and the port logs it. */
+    static Refusal causeOf(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof Refusal refusal) {
+            return refusal;
+        }
+        throw new CompletionException(cause);
+    }
+
+    boolean is(ErrorCode error) {
+        return code.equals(error.toString());
+    }
+
+    /** Returns true if the session has ended. */
+    boolean isEnd() {
+        return status.equals(HttpResponseStatus.GONE);
+    }
+
     HttpResponseStatus status() {
         return status;
     }
 
-    String code() {
-        return code;
+    Map<String, String> fields() {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("error", getMessage());
+        fields.put("code", code);
+        return fields;
     }
 }

@@ -1,10 +1,13 @@
 package io.paddock.server.admin.console;
 
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.paddock.common.AuthId;
 import io.paddock.server.admin.http.Authorization;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Sender;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Applies the entry requirements of the client port to the console: a page sees znodes and their paths only if the client port
@@ -14,14 +17,33 @@ import java.util.List;
  */
 record TreeAccess(DataAccess data, List<String> requiredSchemes) {
 
-    /** Throws a {@link Refusal} if no login in the console could give this sender access. */
-    void checkPossible(Sender sender) {
-        if (data.admit(null, null, sender) == DataAccess.Judgement.CERTIFICATE_REQUIRED) {
-            throw restricted(Authorization.CERTIFICATE_REQUIRED);
-        } else if (requiresLogin() && !requiredSchemes.contains("digest")) {
-            throw restricted("This server requires authentication with " + String.join(" or ", requiredSchemes)
-                    + ", and the console supports only digest. Use zkCli.sh");
+    private static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for", "x-real-ip", "via");
+
+    /** Returns what a new session starts with. Throws a {@link Refusal} if no login in the console could give it access. */
+    Credentials admit(Sender sender, HttpHeaders headers) {
+        // The certificate of a proxy does not identify the users behind it.
+        List<AuthId> identities =
+                PROXY_HEADERS.stream().anyMatch(headers::contains) ? List.of() : data.certificateIdentities(sender);
+        checkPossible(sender, identities.stream().map(AuthId::scheme));
+        return new Credentials(
+                sender.address(),
+                identities.isEmpty() ? null : sender.certificates().get(0),
+                identities);
+    }
+
+    /**
+     * Throws a {@link Refusal} if this page may not even log in.
+     *
+     * @param visit null if the page has no session
+     */
+    void checkLogin(Sender sender, Visit visit) {
+        if (visit != null && !visit.credentials().isPresentedBy(sender)) {
+            throw new Refusal(
+                    HttpResponseStatus.FORBIDDEN,
+                    "CERTIFICATE",
+                    "This session was opened with another client certificate. Reload the page.");
         }
+        checkPossible(sender, schemes(visit));
     }
 
     /**
@@ -31,14 +53,31 @@ record TreeAccess(DataAccess data, List<String> requiredSchemes) {
      * @param visit null if the page has no session
      */
     void check(Sender sender, Visit visit) {
-        checkPossible(sender);
-        if (requiresLogin() && (visit == null || !visit.isLoggedIn())) {
+        checkLogin(sender, visit);
+        if (!isSatisfiedBy(schemes(visit))) {
             throw new Refusal(HttpResponseStatus.FORBIDDEN, "NO_AUTH", "This server requires authentication. Log in.");
         }
     }
 
-    private boolean requiresLogin() {
-        return !requiredSchemes.isEmpty() && !requiredSchemes.contains("ip");
+    private void checkPossible(Sender sender, Stream<String> schemes) {
+        if (data.admit(null, null, sender) == DataAccess.Judgement.CERTIFICATE_REQUIRED) {
+            throw restricted(Authorization.CERTIFICATE_REQUIRED);
+        } else if (!requiredSchemes.contains("digest") && !isSatisfiedBy(schemes)) {
+            throw restricted("This server requires authentication with " + String.join(" or ", requiredSchemes)
+                    + (requiredSchemes.contains("x509")
+                            ? ". Open the console over HTTPS with a client certificate that the client port accepts"
+                            : ", and the console supports only digest and x509. Use zkCli.sh"));
+        }
+    }
+
+    private static Stream<String> schemes(Visit visit) {
+        return visit == null ? Stream.empty() : visit.identities().stream().map(AuthId::scheme);
+    }
+
+    private boolean isSatisfiedBy(Stream<String> schemes) {
+        return requiredSchemes.isEmpty()
+                || requiredSchemes.contains("ip")
+                || schemes.anyMatch(requiredSchemes::contains);
     }
 
     private static Refusal restricted(String reason) {

@@ -13,7 +13,6 @@ import io.paddock.common.protocol.SessionPassword;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
-import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,7 +23,7 @@ import java.util.function.Consumer;
  * One session with this server: asks, and is answered in the order of the questions. Owned by the thread of the port, which also
  * completes the answers.
  */
-final class TreeClient {
+final class TreeClient implements Requests {
 
     /** What a session tells who owns it. */
     interface Listener {
@@ -49,9 +48,9 @@ final class TreeClient {
     private String ended;
 
     /** Asks for a session. */
-    TreeClient(ClientDoor door, InetSocketAddress from, Executor port, Listener listener) {
+    TreeClient(ClientDoor door, Credentials from, Executor port, Listener listener) {
         this.listener = listener;
-        this.line = door.connect(from, new ClientDoor.Visitor() {
+        this.line = door.connect(from.address(), from.identities(), new ClientDoor.Visitor() {
             @Override
             public void onFrame(byte[] frame) {
                 tell(() -> take(new WireInput(frame)));
@@ -75,8 +74,8 @@ final class TreeClient {
         line.accept(out.toByteArray());
     }
 
-    /** Fails with a {@link Refusal}. */
-    CompletableFuture<ServerReply> ask(ClientRequest request) {
+    @Override
+    public CompletableFuture<ServerReply> ask(ClientRequest request) {
         if (ended != null) {
             return CompletableFuture.failedFuture(Refusal.ended(ended));
         }

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.console;
 
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
@@ -13,7 +14,6 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
-import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiResult;
@@ -23,9 +23,7 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.admin.ServerView.SubtreeView;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,32 +44,49 @@ final class Visit implements TreeClient.Listener {
     /** Children that are told of in one answer. */
     private static final int ROWS_MAX = 500;
 
-    /** Names of children that are kept for the next question, of all folders but the last one asked for. */
-    private static final int NAMES_KEPT = 50_000;
-
     private final String token;
     private final TreeClient tree;
     private final EventStream stream;
     private final Consumer<Visit> onEnd;
-    private final Map<Path, Folder> folders = new LinkedHashMap<>();
+    private final Credentials credentials;
     private final LongSupplier nanos;
     private long heardNanos;
-    private boolean loggedIn;
+
+    /** Those from a certificate or a login. A digest identity has only its user name. */
+    private List<AuthId> identities;
 
     /** @param onEnd called once, when there is neither session nor page */
     Visit(
             String token,
             ClientDoor door,
-            InetSocketAddress from,
+            Credentials credentials,
             Executor port,
             LongSupplier nanos,
             Consumer<Visit> onEnd) {
         this.token = token;
+        this.credentials = credentials;
+        this.identities = credentials.identities();
         this.nanos = nanos;
         this.heardNanos = nanos.getAsLong();
         this.onEnd = onEnd;
         this.stream = new EventStream(this::onPageGone);
-        this.tree = new TreeClient(door, from, port, this);
+        this.tree = new TreeClient(door, credentials, port, this);
+    }
+
+    /** These requests count as activity, so that a long export in a hidden tab keeps its session. */
+    Requests requests() {
+        return request -> {
+            heard(nanos.getAsLong());
+            return tree.ask(request);
+        };
+    }
+
+    Credentials credentials() {
+        return credentials;
+    }
+
+    List<AuthId> identities() {
+        return identities;
     }
 
     String token() {
@@ -92,13 +107,11 @@ final class Visit implements TreeClient.Listener {
     }
 
     boolean isLoggedIn() {
-        return loggedIn;
+        return !identities.isEmpty();
     }
 
-    /** To be called every few seconds. */
-    void tick(long forgetBeforeNanos) {
-        folders.values().removeIf(folder -> folder.askedNanos() - forgetBeforeNanos < 0);
-        stream.keepOpen();
+    private List<String> who() {
+        return identities.stream().map(one -> one.scheme() + ":" + one.id()).toList();
     }
 
     void end(String reason) {
@@ -118,15 +131,12 @@ final class Visit implements TreeClient.Listener {
         fields.put("token", token);
         fields.put("session", "0x" + Long.toHexString(session.sessionId()));
         fields.put("readOnly", session.readOnly());
+        fields.put("who", who());
         stream.tell("open", fields);
     }
 
     @Override
     public void onEvent(WatcherEvent event) {
-        switch (event.type()) {
-            case NODE_CHILDREN_CHANGED, NODE_DELETED, NODE_CREATED -> folders.remove(event.path());
-            case NODE_DATA_CHANGED -> {}
-        }
         stream.tell(
                 "change",
                 Map.of("type", event.type().name(), "path", event.path().toString()));
@@ -138,71 +148,22 @@ final class Visit implements TreeClient.Listener {
         stream.end();
     }
 
-    /**
-     * Some of the children of a znode, with what tells them apart. The page is told when there are others.
-     *
-     * @param find names whose places among the others are wanted, too
-     */
-    CompletableFuture<Map<String, Object>> children(Path path, int from, int count, String filter, List<String> find) {
-        return folder(path).thenCompose(folder -> {
-            folder.asked(nanos.getAsLong());
-            List<String> matching = folder.matching(filter);
-            int start = Math.max(0, Math.min(from, matching.size()));
-            int end = (int) Math.min(matching.size(), (long) start + Math.max(0, Math.min(count, ROWS_MAX)));
-            return rows(path, matching.subList(start, end)).thenApply(rows -> {
-                Map<String, Object> fields = new LinkedHashMap<>();
-                fields.put("all", folder.size());
-                fields.put("matching", matching.size());
-                fields.put("from", start);
-                fields.put("places", places(matching, find));
-                fields.put("rows", rows);
-                return fields;
-            });
-        });
-    }
-
-    private static Map<String, Integer> places(List<String> sorted, List<String> names) {
-        Map<String, Integer> places = new LinkedHashMap<>();
-        for (String name : names) {
-            int place = Collections.binarySearch(sorted, name);
-            if (place >= 0) {
-                places.put(name, place);
-            }
+    /** Returns what the tree view shows of these children. */
+    CompletableFuture<Map<String, Object>> rows(Path parent, List<String> names) {
+        if (names.size() > ROWS_MAX) {
+            throw Refusal.tooLarge("A request is limited to " + ROWS_MAX + " rows.");
         }
-        return places;
+        return Requests.all(names.stream()
+                        .map(name -> tree.ask(new Exists(parent.child(name), false))
+                                .handle((reply, gone) -> NodeFields.row(name, reply == null ? null : stat(reply))))
+                        .toList())
+                .thenApply(rows -> Map.of("rows", rows));
     }
 
-    private CompletableFuture<Folder> folder(Path path) {
-        Folder known = folders.remove(path);
-        if (known != null) {
-            folders.put(path, known); // Behind the others: those that nobody asks for go first.
-            return CompletableFuture.completedFuture(known);
-        }
-        return tree.ask(new GetChildren2(path, true)).thenApply(reply -> {
-            Folder folder = new Folder(((ServerReply.Children2Reply) reply).children());
-            folders.put(path, folder);
-            int names = folders.values().stream().mapToInt(Folder::size).sum();
-            var oldest = folders.entrySet().iterator();
-            while (names > NAMES_KEPT && folders.size() > 1) {
-                names -= oldest.next().getValue().size();
-                oldest.remove();
-            }
-            return folder;
-        });
-    }
-
-    private CompletableFuture<List<Map<String, Object>>> rows(Path parent, List<String> names) {
-        List<CompletableFuture<Map<String, Object>>> rows = new ArrayList<>();
-        for (String name : names) {
-            rows.add(tree.ask(new Exists(parent.child(name), false))
-                    .handle((reply, gone) -> NodeFields.row(name, reply == null ? null : stat(reply))));
-        }
-        return all(rows);
-    }
-
-    private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+    /** Returns all data of a znode, however long. */
+    CompletableFuture<byte[]> data(Path path) {
+        return tree.ask(new GetData(path, false))
+                .thenApply(reply -> Objects.requireNonNullElse(((ServerReply.DataReply) reply).data(), new byte[0]));
     }
 
     private static Stat stat(ServerReply reply) {
@@ -248,7 +209,7 @@ final class Visit implements TreeClient.Listener {
                 .map(subtree -> listFromRoot(Path.of(subtree.path()))
                         .handle((reply, denied) -> denied == null ? subtree.fields() : null))
                 .toList();
-        return all(checked).thenApply(rows -> {
+        return Requests.all(checked).thenApply(rows -> {
             List<Map<String, Object>> shown =
                     rows.stream().filter(Objects::nonNull).toList();
             return Map.of("subtrees", shown, "hidden", rows.size() - shown.size());
@@ -267,13 +228,12 @@ final class Visit implements TreeClient.Listener {
         return tree.ask(new Auth(0, scheme, credential))
                 .thenCompose(accepted -> tree.ask(new WhoAmI()))
                 .thenApply(reply -> {
-                    List<String> who = ((ServerReply.WhoAmIReply) reply)
+                    identities = ((ServerReply.WhoAmIReply) reply)
                             .identities().stream()
                                     .filter(identity -> !identity.scheme().equals("ip"))
-                                    .map(identity -> identity.scheme() + ":" + identity.user())
+                                    .map(identity -> new AuthId(identity.scheme(), identity.user()))
                                     .toList();
-                    loggedIn = !who.isEmpty();
-                    return Map.of("who", who);
+                    return Map.of("who", who());
                 });
     }
 

@@ -3,7 +3,6 @@ package io.paddock.server.admin.console;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
@@ -22,8 +21,6 @@ final class Visits {
 
     /** A page that nobody looks at asks nothing, and costs nothing from then on. It comes again when somebody does. */
     private static final long SILENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
-
-    private static final long FOLDER_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
     private final ClientDoor door;
     private final LongSupplier nanos;
@@ -46,7 +43,7 @@ final class Visits {
         return visit;
     }
 
-    Visit begin(InetSocketAddress from, Executor port) {
+    Visit begin(Credentials from, Executor port) {
         if (byToken.size() >= MAX) {
             throw new Refusal(
                     HttpResponseStatus.SERVICE_UNAVAILABLE,
@@ -79,7 +76,7 @@ final class Visits {
             if (nowNanos - visit.heardNanos() > SILENCE_NANOS_MAX) {
                 visit.end("The session was closed because the page was idle");
             } else {
-                visit.tick(nowNanos - FOLDER_NANOS_MAX);
+                visit.stream().keepOpen();
             }
         }
     }

@@ -6,6 +6,9 @@
  * events that the page reads. {@link Console} answers the requests, {@link Gate} refuses those that other web sites make, and
  * {@link PageFiles} has what the browser runs: plain files in the resources of this package.
  *
- * <p><b>Owner:</b> the thread of the port. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code config}, the protocol, Netty.
+ * <p>Work on many znodes is streamed by {@link LineStream}: {@link ChildListing}, and {@link Search}, {@link Export} and {@link SubtreePaths} on top
+ * of {@link SubtreeWalk}. The server holds one batch at a time. The browser holds and sorts the whole result.
+ *
+ * <p><b>Owner:</b> the thread of the port. <b>Uses:</b> {@code admin}, {@code admin.http}, {@code config}, {@code export}, the protocol, Netty.
  */
 package io.paddock.server.admin.console;

@@ -1,7 +1,9 @@
 package io.paddock.server.admin.http;
 
+import io.paddock.common.AuthId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Everything that the server holds, for those who may have it. Implemented by the runtime; for any thread. */
@@ -46,6 +48,9 @@ public interface DataAccess {
      * @param scheme null if the sender gave no credentials
      */
     Judgement admit(String scheme, byte[] credential, Sender sender);
+
+    /** Returns the identities that a client port would give the sender for its certificate; empty if there are none. */
+    List<AuthId> certificateIdentities(Sender sender);
 
     /**
      * Writes a snapshot into the data directory. The answer is null if that failed, and the log then says why.

@@ -32,6 +32,8 @@ final class ClientAdmission {
     private final CertificateLogin login;
     /** Null if TLS is not configured for clients. */
     private final ClientTls tls;
+    /** The plaintext port accepts TLS too. */
+    private final boolean unified;
 
     ClientAdmission(ServerParts server, Authenticator authenticator) {
         this.config = server.config();
@@ -39,6 +41,7 @@ final class ClientAdmission {
         this.authenticator = authenticator;
         this.login = server.tls().login();
         this.tls = server.tls().secureClientPort();
+        this.unified = server.tls().clientPort() != null;
     }
 
     /** The result is null if the provider cannot decide now. A sender that lacks a required certificate never reaches a provider. */
@@ -89,6 +92,15 @@ final class ClientAdmission {
                 : new Result(Judgement.SCHEME_REQUIRED, List.of());
     }
 
+    /** A certificate identifies a client only at a TLS port that the client can reach, and that asks for certificates and trusts this one. */
+    List<AuthId> certificateIdentities(Sender sender) {
+        boolean counts = tls != null
+                && config.tls().clients().clientCertificate() != TlsSettings.ClientCertificate.NONE
+                && (reaches(sender, clients.secureAddress()) || (unified && reaches(sender, clients.address())))
+                && hasClientCertificate(sender, addressOf(sender));
+        return counts ? login.with(List.of(), sender.certificates().get(0)) : List.of();
+    }
+
     private boolean satisfiesEnforcement(List<AuthId> who) {
         List<String> required = config.access().requiredSchemes();
         return required.isEmpty()
@@ -112,15 +124,19 @@ final class ClientAdmission {
     /** Uses the ports that are open now, because a reconfiguration can change them. */
     private boolean needsCertificate(Sender sender) {
         InetSocketAddress plain = clients.address();
-        boolean reachesPlainPort = plain != null
-                && (plain.getAddress().isAnyLocalAddress()
-                        || sender.address().getAddress().isLoopbackAddress()
-                        || (!plain.getAddress().isLoopbackAddress()
-                                && plain.getAddress().equals(sender.serverAddress())));
         // While a port is being opened or moved, the stricter answer applies.
         boolean hasTlsPort = tls != null && (plain == null || clients.secureAddress() != null);
         return hasTlsPort
-                && !reachesPlainPort
+                && !reaches(sender, plain)
                 && config.tls().clients().clientCertificate() == TlsSettings.ClientCertificate.NEED;
+    }
+
+    /** The port is null if it is not open. */
+    private static boolean reaches(Sender sender, InetSocketAddress port) {
+        return port != null
+                && (port.getAddress().isAnyLocalAddress()
+                        || sender.address().getAddress().isLoopbackAddress()
+                        || (!port.getAddress().isLoopbackAddress()
+                                && port.getAddress().equals(sender.serverAddress())));
     }
 }

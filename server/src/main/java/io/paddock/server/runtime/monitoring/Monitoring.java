@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.monitoring;
 
 import io.netty.util.NetUtil;
+import io.paddock.common.AuthId;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Maintenance;
@@ -21,6 +22,7 @@ import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -85,8 +87,8 @@ public final class Monitoring {
     }
 
     /** Lets the pages of the console in, as clients. */
-    private Consumer<byte[]> enter(InetSocketAddress from, ClientDoor.Visitor visitor) {
-        InnerClient client = clients.port().connect(from, new InnerClient.Listener() {
+    private Consumer<byte[]> enter(InetSocketAddress from, List<AuthId> identities, ClientDoor.Visitor visitor) {
+        InnerClient client = clients.port().connect(from, identities, new InnerClient.Listener() {
             @Override
             public void onFrame(byte[] frame) {
                 visitor.onFrame(frame);

@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.Path;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Sender;
@@ -36,6 +37,11 @@ final class WholeData implements DataAccess {
     @Override
     public Judgement admit(String scheme, byte[] credential, Sender sender) {
         return admission.admit(scheme, credential, sender).judgement();
+    }
+
+    @Override
+    public List<AuthId> certificateIdentities(Sender sender) {
+        return admission.certificateIdentities(sender);
     }
 
     @Override

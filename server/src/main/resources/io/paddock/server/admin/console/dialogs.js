@@ -1,34 +1,49 @@
 /** Questions in front of the page. Each answers a promise, which is false if the person went back. */
-import { el, counted } from './dom.js';
-import { ask, logIn } from './server.js';
+import { el, count, counted } from './dom.js';
+import { ask, logIn, stream } from './server.js';
 
 /**
- * Asks, and does what was asked for. `act` gets the form and may fail: then its reason is shown, and the question stays.
+ * Shows a dialog, and calls `act(form, progress, signal)` when the user confirms. Closing the dialog aborts the signal. If `act` fails, the dialog
+ * stays and shows the error. If it returns a list of elements, the dialog shows them as the result.
  */
-function question({ title, body, doIt, danger = false, act }) {
+export function question({ title, body, doIt, danger = false, act }) {
   return new Promise(resolve => {
     let done = false;
+    const closed = new AbortController();
+    const status = el('p', { className: 'progress', role: 'status' });
     const problem = el('p', { className: 'problem', role: 'alert' });
     const go = el('button', { className: danger ? 'danger' : 'primary', type: 'submit' }, doIt);
     const back = el('button', { type: 'button', onclick: () => dialog.close() }, 'Cancel');
-    const form = el('form', { method: 'dialog' }, el('h2', {}, title), body, problem, el('div', { className: 'buttons' }, back, go));
-    const dialog = el('dialog', {}, form);
+    const form = el('form', { method: 'dialog' }, el('h2', {}, title), body, status, problem, el('div', { className: 'buttons' }, back, go));
+    const dialog = el('dialog', { 'aria-label': title }, form);
     form.addEventListener('submit', async event => {
       event.preventDefault();
+      const focused = document.activeElement;
+      back.focus(); // A disabled button loses the focus.
       go.disabled = true;
       problem.textContent = '';
       try {
-        await act(form, text => {
-          problem.textContent = text;
-        }, () => !dialog.open);
+        const result = await act(form, text => {
+          status.textContent = text;
+        }, closed.signal);
         done = true;
-        dialog.close();
+        if (Array.isArray(result)) {
+          const report = el('div', { id: 'report' }, result);
+          const close = el('button', { type: 'button', className: 'primary', 'aria-describedby': report.id, onclick: () => dialog.close() }, 'Close');
+          form.replaceChildren(form.firstChild, report, el('div', { className: 'buttons' }, close));
+          close.focus();
+        } else {
+          dialog.close();
+        }
       } catch (refusal) {
+        status.textContent = '';
         problem.textContent = refusal.message;
         go.disabled = false;
+        focused.focus();
       }
     });
     dialog.addEventListener('close', () => {
+      closed.abort();
       dialog.remove();
       resolve(done);
     });
@@ -38,7 +53,7 @@ function question({ title, body, doIt, danger = false, act }) {
   });
 }
 
-function field(label, control, hint) {
+export function field(label, control, hint) {
   return el('label', {}, el('span', {}, label), control, hint && el('small', {}, hint));
 }
 
@@ -92,7 +107,7 @@ export function askAcl(path, acl, version) {
   });
 }
 
-const BATCH = 200;
+const DELETE_BATCH = 500;
 
 /** Deletes a znode with all below it, after a question that says how much that is. */
 export async function askDelete(path) {
@@ -105,36 +120,32 @@ export async function askDelete(path) {
     danger: true,
     body: [el('p', { className: 'path' }, path), extent],
     doIt: order(),
-    act: async (form, tell, left) => {
-      const all = await deepestFirst(path, left);
+    act: async (form, progress, signal) => {
+      const all = await childrenFirst(path, progress, signal);
       if (all.length > below + 1) {
         below = all.length - 1;
         extent.textContent = warning();
         form.querySelector('[type=submit]').textContent = order();
         throw new Error('More znodes were created after this dialog opened. Nothing was deleted.');
       }
-      for (let from = 0; from < all.length && !left(); from += BATCH) {
-        await ask('delete', {}, all.slice(from, from + BATCH).join('\n'));
-        tell(`${from} of ${counted(all.length, 'znode', 'znodes')} deleted`);
+      const bytesMax = (await ask('limits')).bodyBytesMax / 2;
+      for (let from = 0; from < all.length && !signal.aborted;) {
+        const batch = all.slice(from, from + DELETE_BATCH);
+        let left = bytesMax;
+        // A character takes up to 3 bytes, and each deletion has a header.
+        const end = batch.findIndex(one => (left -= 3 * one.length + 20) < 0);
+        from += (await ask('delete', {}, batch.slice(0, end < 0 ? Infinity : Math.max(1, end)).join('\n'))).deleted;
+        progress(`${count(from)} of ${counted(all.length, 'znode', 'znodes')} deleted`);
       }
     },
   });
 }
 
-async function deepestFirst(path, left, paths = []) {
-  for (let from = 0, all = 1; from < all && !left();) {
-    const answer = await ask('children', { path, from, count: 500 });
-    for (const { name, children } of answer.rows) {
-      const child = `${path === '/' ? '' : path}/${name}`;
-      if (children > 0) {
-        await deepestFirst(child, left, paths);
-      } else {
-        paths.push(child);
-      }
-    }
-    from += 500;
-    all = answer.all;
+async function childrenFirst(path, progress, signal) {
+  const all = new Set();
+  for await (const { paths } of stream('paths', { path }, signal)) {
+    paths.forEach(one => all.add(one));
+    progress(`${counted(all.size, 'znode', 'znodes')} listed`);
   }
-  paths.push(path);
-  return paths;
+  return [...all].reverse();
 }

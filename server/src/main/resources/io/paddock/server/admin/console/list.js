@@ -1,3 +1,6 @@
+/** Browsers limit the height of an element. In a longer list, one pixel of scrolling stands for several. */
+const HEIGHT_MAX = 8_000_000;
+
 /** A list of any length of which only the rows exist that are seen. */
 export class VirtualList {
   #box;
@@ -36,14 +39,24 @@ export class VirtualList {
     }
   }
 
+  /** Sets the height, and returns how many pixels of the list one pixel of scrolling moves. */
+  #layOut() {
+    const full = this.#source.size() * this.rowHeight;
+    const visible = this.#box.clientHeight;
+    this.#inner.style.height = `${Math.min(full, HEIGHT_MAX)}px`;
+    return full > HEIGHT_MAX ? (full - visible) / (HEIGHT_MAX - visible) : 1;
+  }
+
   #drawNow() {
     const height = this.rowHeight;
-    const size = this.#source.size();
-    this.#inner.style.height = `${size * height}px`;
-    const first = Math.max(0, Math.floor(this.#box.scrollTop / height) - 6);
-    const last = Math.min(size, Math.ceil((this.#box.scrollTop + this.#box.clientHeight) / height) + 6);
+    const scale = this.#layOut();
+    const top = Math.round(this.#box.scrollTop * scale);
+    const shift = this.#box.scrollTop - top;
+    const first = Math.max(0, Math.floor(top / height) - 6);
+    const last = Math.min(this.#source.size(), Math.ceil((top + this.#box.clientHeight) / height) + 6);
     const before = this.#rows;
     this.#rows = new Map();
+    let previous = null;
     for (let index = first; index < last; index++) {
       let key = this.#source.key(index);
       key = this.#rows.has(key) ? `${key} ${index}` : key; // While a list changes, a row may stand there twice.
@@ -51,10 +64,12 @@ export class VirtualList {
       before.delete(key);
       if (row === undefined) {
         row = this.#source.row(index);
-        this.#inner.append(row);
+        // In the order of the list, for screen readers and the Tab key.
+        this.#inner.insertBefore(row, previous === null ? this.#inner.firstChild : previous.nextSibling);
       }
+      previous = row;
       this.#source.refresh(row, index);
-      row.style.transform = `translateY(${index * height}px)`;
+      row.style.transform = `translateY(${index * height + (scale > 1 ? shift : 0)}px)`;
       this.#rows.set(key, row);
     }
     before.forEach(row => row.remove());
@@ -64,11 +79,12 @@ export class VirtualList {
   show(index) {
     const height = this.rowHeight;
     const top = index * height;
-    this.#inner.style.height = `${this.#source.size() * height}px`;
-    if (top < this.#box.scrollTop) {
-      this.#box.scrollTop = top;
-    } else if (top + height > this.#box.scrollTop + this.#box.clientHeight) {
-      this.#box.scrollTop = top + height - this.#box.clientHeight;
+    const scale = this.#layOut();
+    const lowest = top + height - this.#box.clientHeight;
+    if (top < this.#box.scrollTop * scale) {
+      this.#box.scrollTop = Math.floor(top / scale);
+    } else if (lowest > this.#box.scrollTop * scale) {
+      this.#box.scrollTop = Math.ceil(lowest / scale);
     }
     this.draw();
   }

@@ -4,7 +4,8 @@ import { Activity } from './activity.js';
 import { askLogin } from './dialogs.js';
 import { Ensemble } from './ensemble.js';
 import { Node } from './node.js';
-import { ask, every, live, news, session } from './server.js';
+import { Search } from './search.js';
+import { ask, every, hasPassword, live, news, session } from './server.js';
 import { Sessions } from './sessions.js';
 import { Tree } from './tree.js';
 
@@ -14,6 +15,7 @@ const view = document.getElementById('view');
 const state = document.getElementById('state');
 const notice = document.getElementById('notice');
 const login = document.getElementById('login');
+const certificate = document.getElementById('certificate');
 const theme = document.getElementById('theme');
 
 class TreeView {
@@ -67,6 +69,7 @@ function go(path) {
 const ensemble = new Ensemble();
 const views = {
   tree: new TreeView(),
+  search: new Search(),
   ensemble: { element: ensemble.element, enter() {}, leave() {} },
   activity: new Activity(),
   sessions: new Sessions(),
@@ -119,11 +122,15 @@ function tell(text) {
 }
 
 function showWho() {
-  login.textContent = session.who.length === 0 ? 'Log in' : session.who.map(who => who.replace(/^digest:/, '')).join(', ');
-  login.title = session.who.length === 0 ? '' : 'Log out';
+  const named = scheme => session.who.filter(who => who.startsWith(scheme)).map(who => who.slice(scheme.length)).join(', ');
+  certificate.textContent = named('x509:');
+  certificate.title = `Logged in by client certificate as ${certificate.textContent}`;
+  certificate.hidden = certificate.textContent === '';
+  login.textContent = hasPassword() ? named('digest:') : 'Log in';
+  login.title = hasPassword() ? 'Log out' : '';
 }
 
-login.addEventListener('click', () => (session.who.length === 0 ? askLogin() : location.reload()));
+login.addEventListener('click', () => (hasPassword() ? location.reload() : askLogin()));
 
 theme.addEventListener('click', () => {
   const dark = getComputedStyle(document.documentElement).colorScheme === 'dark'
@@ -136,7 +143,7 @@ if (localStorage.getItem('theme') !== null) {
 }
 
 document.addEventListener('keydown', event => {
-  if (event.key === '/' && !event.target.closest('input, textarea, dialog')) {
+  if (event.key === '/' && !event.target.closest('input, textarea, select, dialog')) {
     event.preventDefault();
     location.hash = '#tree';
     route(); // Now: a field that is not in the page takes no focus.

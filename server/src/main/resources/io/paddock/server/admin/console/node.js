@@ -2,7 +2,8 @@
 import { el, ago, bytes, count, counted, moment, redraw } from './dom.js';
 import { bytesView, decode, jsonOf, jsonView, textOf, textView } from './bytes.js';
 import { askAcl, askCreate, askDelete, askLogin } from './dialogs.js';
-import { ask, news, session } from './server.js';
+import { ask, hasPassword, news, request, session } from './server.js';
+import { askExport, askImport, download } from './transfer.js';
 
 const REFRESH_MS = 300;
 /** The children of such a znode are watched: it costs little. */
@@ -52,7 +53,7 @@ export class Node {
       }
       this.#tree.learned(path, node.stat);
       if (node.stat.children < WATCHED_CHILDREN_MAX) {
-        ask('children', { path, count: 0 }).catch(() => {}); // For the watch; whoever may not list them sees none.
+        request('children', { path }).then(response => response.text()).catch(() => {}); // Only to set the watch.
       }
       const before = this.#shown;
       this.#shown = node;
@@ -65,7 +66,7 @@ export class Node {
       if (path === this.#path && refusal.code !== 'ENDED') {
         this.#editing = false;
         redraw(this.#box, this.#head(), el('p', { className: 'empty' }, refusal.message),
-          refusal.code === 'NO_AUTH' && session.who.length === 0 ? el('p', {}, el('button', { type: 'button', onclick: askLogin }, 'Log in')) : '');
+          refusal.code === 'NO_AUTH' && !hasPassword() ? el('p', {}, el('button', { type: 'button', onclick: askLogin }, 'Log in')) : '');
       }
     }
   }
@@ -119,17 +120,25 @@ export class Node {
   }
 
   #buttons() {
-    if (session.readOnly) {
-      return el('p', { className: 'buttons' }, el('small', {}, 'The server has no quorum and is read-only.'));
-    } else if (session.who.length === 0) {
-      return el('p', { className: 'buttons' }, el('button', { type: 'button', onclick: askLogin }, 'Log in to edit'));
-    }
+    const path = this.#path;
     const { data, stat } = this.#shown;
+    const button = (label, onclick, properties = {}) => el('button', { type: 'button', onclick, ...properties }, label);
+    const reading = [
+      button('Search below', () => location.assign(`#search:${encodeURI(path)}`), { disabled: stat.children === 0 }),
+      button('Export', () => askExport(path)),
+    ];
+    if (session.readOnly) {
+      return el('p', { className: 'buttons' }, reading, el('small', {}, 'The server has no quorum and is read-only.'));
+    } else if (session.who.length === 0) {
+      return el('p', { className: 'buttons' }, button('Log in to edit', askLogin), reading);
+    }
     const text = data === null || data.cut ? null : textOf(decode(data.base64));
     return el('p', { className: 'buttons' },
-      el('button', { type: 'button', disabled: text === null, onclick: () => this.#edit(text) }, 'Edit data'),
-      el('button', { type: 'button', disabled: stat.owner !== null, onclick: () => this.#create() }, 'New child'),
-      this.#path !== '/' && el('button', { type: 'button', className: 'danger', onclick: () => this.#delete() }, 'Delete'));
+      button('Edit data', () => this.#edit(text), { disabled: text === null }),
+      button('New child', () => this.#create(), { disabled: stat.owner !== null }),
+      reading,
+      button('Import', () => this.#import(), { disabled: stat.owner !== null }),
+      path !== '/' && button('Delete', () => this.#delete(), { className: 'danger' }));
   }
 
   #data(isNew) {
@@ -152,7 +161,12 @@ export class Node {
         this.#draw(false);
       },
     }, name));
-    card.append(el('h2', {}, 'Data', el('span', { className: 'choice', role: 'group', 'aria-label': 'Show as' }, choice)));
+    const problem = el('p', { className: 'problem', role: 'alert' });
+    const save = el('button', {
+      className: 'plain', type: 'button', hidden: raw.length === 0,
+      onclick: () => download(this.#path).catch(refusal => problem.replaceChildren(refusal.message)),
+    }, 'Download');
+    card.append(el('h2', {}, 'Data', el('span', {}, save, el('span', { className: 'choice', role: 'group', 'aria-label': 'Show as' }, choice))), problem);
     if (raw.length === 0) {
       card.append(el('p', { className: 'empty' }, data.none ? 'This znode has no data.' : 'The data is empty.'));
     } else {
@@ -225,6 +239,13 @@ export class Node {
 
   async #create() {
     const path = await askCreate(this.#path);
+    if (path !== false) {
+      location.hash = `#tree:${encodeURI(path)}`;
+    }
+  }
+
+  async #import() {
+    const path = await askImport(this.#path);
     if (path !== false) {
       location.hash = `#tree:${encodeURI(path)}`;
     }

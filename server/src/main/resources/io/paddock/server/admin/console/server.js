@@ -27,24 +27,80 @@ function url(question, parameters = {}) {
   return address;
 }
 
-/** Asks with GET; with a body it is a change, and a POST. */
-export async function ask(question, parameters, body) {
+/** Sends a GET request, or a POST request if there is a body. Returns the response unless the server refused. */
+export async function request(question, parameters, body, signal) {
   let response;
   try {
     response = await fetch(url(question, parameters), {
       method: body === undefined ? 'GET' : 'POST',
       headers: { 'x-paddock-console': session.token ?? 'none' },
       body,
+      signal,
     });
   } catch {
-    throw new Refusal('The server is unreachable.', 'SILENT');
+    throw unreachable();
   }
-  const answer = await response.json().catch(() => ({ error: `The server returned HTTP status ${response.status}.` }));
   if (!response.ok) {
+    const answer = await response.json().catch(() => ({ error: `The server returned HTTP status ${response.status}.` }));
     throw new Refusal(answer.error, answer.code);
   }
-  return answer;
+  return response;
 }
+
+const unreachable = () => new Refusal('The server is unreachable.', 'SILENT');
+
+/** As `request`, for a JSON response. */
+export async function ask(question, parameters, body) {
+  return (await request(question, parameters, body)).json().catch(() => {
+    throw unreachable();
+  });
+}
+
+/** Yields each line of a streamed response as `[fields, text]`. Aborting the signal, or leaving the loop, stops the work on the server. */
+export async function* streamLines(question, parameters, signal) {
+  const response = await request(question, parameters, undefined, signal);
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = '';
+  let ended = false;
+  try {
+    for (;;) {
+      const { done, value } = await reader.read().catch(() => ({ done: true }));
+      if (done) {
+        break;
+      }
+      const lines = value.split('\n');
+      lines[0] = rest + lines[0];
+      rest = lines.pop();
+      for (const line of lines) {
+        signal?.throwIfAborted();
+        const fields = JSON.parse(line);
+        if (fields.error !== undefined) {
+          throw new Refusal(fields.error, fields.code);
+        }
+        ended = fields.end === true;
+        if (!ended) {
+          yield [fields, line];
+        }
+      }
+    }
+  } finally {
+    reader.cancel().catch(() => {});
+  }
+  signal?.throwIfAborted();
+  if (!ended) {
+    throw unreachable();
+  }
+}
+
+/** As `streamLines`, with only the fields. */
+export async function* stream(question, parameters, signal) {
+  for await (const [fields] of streamLines(question, parameters, signal)) {
+    yield fields;
+  }
+}
+
+/** A client certificate gives the session an identity without a login. */
+export const hasPassword = () => session.who.some(who => who.startsWith('digest:'));
 
 export async function logIn(scheme, credential) {
   session.who = (await ask('login', { scheme }, credential)).who;
@@ -116,7 +172,7 @@ async function listen() {
 
 function onEvent(type, fields) {
   if (type === 'open') {
-    Object.assign(session, { token: fields.token, id: fields.session, readOnly: fields.readOnly });
+    Object.assign(session, { token: fields.token, id: fields.session, readOnly: fields.readOnly, who: fields.who });
     tell('open');
   } else if (type === 'change') {
     tell('change', fields);

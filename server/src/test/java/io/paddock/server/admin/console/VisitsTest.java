@@ -19,12 +19,13 @@ import org.junit.jupiter.api.Test;
 /** What an open page costs when nobody looks at it. */
 class VisitsTest {
 
-    private static final InetSocketAddress CLIENT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 5000);
+    private static final Credentials CLIENT =
+            new Credentials(new InetSocketAddress(InetAddress.getLoopbackAddress(), 5000), null, List.of());
 
     private long nowNanos;
     private final EmbeddedChannel browser = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private final List<byte[]> sent = new ArrayList<>();
-    private final Visits visits = new Visits((from, visitor) -> sent::add, () -> nowNanos);
+    private final Visits visits = new Visits((from, identities, visitor) -> sent::add, () -> nowNanos);
 
     private void pass(int minutes) {
         nowNanos += TimeUnit.MINUTES.toNanos(minutes);

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.http;
 
+import io.paddock.common.AuthId;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
@@ -80,6 +81,11 @@ final class ScriptedServer implements ServerView, DataAccess {
     @Override
     public void resetConnections() {
         throw busy();
+    }
+
+    @Override
+    public List<AuthId> certificateIdentities(Sender sender) {
+        return List.of();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.paddock.interop.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -41,7 +43,7 @@ final class Browser implements AutoCloseable {
         return PROGRAMS.stream().anyMatch(program -> Files.isExecutable(Path.of(program)));
     }
 
-    /** @param profile a folder for what it keeps */
+    /** @param profile a folder for what it keeps; its parent is the home directory, with the certificates */
     Browser(Path profile) throws IOException, InterruptedException {
         String program = PROGRAMS.stream()
                 .filter(one -> Files.isExecutable(Path.of(one)))
@@ -58,15 +60,16 @@ final class Browser implements AutoCloseable {
                 "--disable-sync",
                 "--no-first-run",
                 "--no-proxy-server",
-                "--host-resolver-rules=MAP rebound.example 127.0.0.1",
+                "--host-resolver-rules=MAP rebound.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
                 "--remote-debugging-port=0",
                 "--user-data-dir=" + profile,
                 "about:blank"));
         if (System.getProperty("user.name").equals("root")) {
             command.add(1, "--no-sandbox"); // For root it does not start with one.
         }
-        process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("HOME", profile.getParent().toString());
+        process = builder.redirectErrorStream(true)
                 .redirectOutput(profile.resolveSibling("browser.log").toFile())
                 .start();
         int port = Eventually.eventually(
@@ -179,7 +182,7 @@ final class Browser implements AutoCloseable {
     }
 
     void press(String key) {
-        int code = Map.of("Enter", 13, "ArrowDown", 40, "ArrowRight", 39, "ArrowLeft", 37, "End", 35)
+        int code = Map.of("Enter", 13, "ArrowDown", 40, "ArrowRight", 39, "ArrowLeft", 37, "End", 35, "Escape", 27)
                 .get(key);
         String text = key.equals("Enter") ? "\r" : "";
         for (String type : List.of("keyDown", "keyUp")) {
@@ -187,6 +190,52 @@ final class Browser implements AutoCloseable {
                     "Input.dispatchKeyEvent",
                     Map.of("type", type, "key", key, "code", key, "windowsVirtualKeyCode", code, "text", text));
         }
+    }
+
+    /** Waits until the value of the expression contains the text. */
+    void sees(String expression, String text) {
+        sees(expression, text, LIMIT);
+    }
+
+    void sees(String expression, String text, Duration limit) {
+        Eventually.eventually(limit, () -> assertThat(value(expression)).contains(text));
+    }
+
+    /** Waits for an element with this text, and clicks it. */
+    void click(String selector, String text) {
+        String find =
+                "[...document.querySelectorAll('" + selector + "')].find(e => e.textContent.includes('" + text + "'))";
+        sees("Boolean(" + find + ")", "true");
+        value(find + ".click()");
+    }
+
+    /** Replaces the text of a field, and leaves the focus there. */
+    void fill(String selector, String text) {
+        sees("Boolean(document.querySelector('" + selector + "'))", "true");
+        value("document.querySelector('" + selector + "').focus(); document.activeElement.select()");
+        type(text);
+    }
+
+    /** Logs in as ann, unless the page is logged in. */
+    void logIn() {
+        if (value("document.getElementById('login').textContent").equals("Log in")) {
+            click("button", "Log in to edit");
+            fill("dialog [name=user]", "ann");
+            fill("dialog [name=password]", "secret");
+            press("Enter");
+            sees("document.getElementById('login').textContent", "ann");
+        }
+    }
+
+    void downloadTo(Path folder) {
+        call("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
+    }
+
+    void chooseFile(Path file) {
+        String input = call("Runtime.evaluate", Map.of("expression", "document.querySelector('[type=file]')"))
+                .at("/result/result/objectId")
+                .asText();
+        call("DOM.setFileInputFiles", Map.of("objectId", input, "files", List.of(file.toString())));
     }
 
     void screenshot(Path file) throws IOException {

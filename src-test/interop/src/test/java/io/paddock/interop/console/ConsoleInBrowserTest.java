@@ -8,10 +8,15 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,12 +30,17 @@ class ConsoleInBrowserTest {
             "[...document.querySelectorAll('.tree .row .name')].map(e => e.textContent).join(' ')";
     private static final String DETAILS = "document.querySelector('.node').innerText";
 
+    private static final String MAIN = "document.querySelector('main').innerText";
+    private static final String DIALOG = "document.querySelector('dialog').innerText";
+
     @TempDir
     private static Path directory;
 
     private static ConsoleServer server;
-    private static RawClient client;
     private static Browser browser;
+
+    /** One per test, because it sends no pings. */
+    private RawClient client;
 
     static boolean hasBrowser() {
         return Browser.isInstalled();
@@ -39,77 +49,71 @@ class ConsoleInBrowserTest {
     @BeforeAll
     static void start() throws IOException, InterruptedException {
         server = new ConsoleServer();
-        client = server.client();
         browser = new Browser(directory.resolve("profile"));
         browser.size(1200, 800);
+        browser.downloadTo(directory.resolve("downloads"));
         browser.open(server.url());
     }
 
     @AfterAll
     static void stop() throws IOException, InterruptedException {
         browser.close();
-        client.close();
         server.close();
         assertThat(browser.complaints()).isEmpty();
     }
 
-    private static void create(String path, String data) throws IOException {
-        client.call(Op.CREATE, Requests.create(path, data.getBytes(StandardCharsets.UTF_8), 0));
+    @BeforeEach
+    void connect() throws IOException {
+        client = server.client();
     }
 
-    /** Waits until the expression has a value with that text in it. */
-    private static void sees(String expression, String text) {
-        Eventually.eventually(LIMIT, () -> assertThat(browser.value(expression)).contains(text));
+    @AfterEach
+    void disconnect() throws IOException {
+        client.close();
+    }
+
+    private void create(String path, String data) throws IOException {
+        client.call(Op.CREATE, Requests.create(path, data.getBytes(StandardCharsets.UTF_8), 0));
     }
 
     private static void go(String path) {
         browser.value("location.hash = '#tree:" + path + "'");
     }
 
-    private static void click(String selector, String text) {
-        String find =
-                "[...document.querySelectorAll('" + selector + "')].find(e => e.textContent.includes('" + text + "'))";
-        Eventually.eventually(
-                LIMIT, () -> assertThat(browser.value("Boolean(" + find + ")")).isEqualTo("true"));
-        browser.value(find + ".click()");
-    }
-
     @Test
     void theTreeFollowsWhatOthersDo() throws IOException {
         create("/live", "first");
-        sees(ROWS, "live");
+        browser.sees(ROWS, "live");
         go("/live");
-        sees(DETAILS, "first");
+        browser.sees(DETAILS, "first");
         client.call(Op.SET_DATA, Requests.setData("/live", "second".getBytes(StandardCharsets.UTF_8), -1));
-        sees(DETAILS, "second");
+        browser.sees(DETAILS, "second");
         create("/live/child", "");
         go("/live/child");
-        sees(ROWS, "live child");
+        browser.sees(ROWS, "live child");
         client.call(Op.DELETE, Requests.delete("/live/child", -1));
-        sees(DETAILS, "The znode does not exist");
+        browser.sees(DETAILS, "The znode does not exist");
     }
 
     @Test
-    void aFolderWithManyChildrenShowsThoseThatAreLookedAt() throws IOException {
+    void aFolderWithManyChildrenShowsThoseThatAreLookedAt() throws Exception {
         create("/large", "");
-        int children = 100_000;
-        for (int i = 0; i < children; i++) {
-            client.send(Op.CREATE, Requests.create("/large/n%06d".formatted(i), null, 0));
-            if (i % 1000 == 999) {
-                for (int j = 0; j < 1000; j++) {
-                    client.receiveReply();
-                }
-            }
-        }
+        server.createAll(
+                "/large",
+                IntStream.range(0, 100_000).mapToObj("n%06d"::formatted).toList(),
+                5000);
         go("/large/n050000");
-        sees(ROWS, "n050000");
+        browser.sees(ROWS, "n050000");
         assertThat(Integer.parseInt(browser.value("document.querySelectorAll('.tree .row').length")))
                 .isLessThan(100);
         browser.value("document.querySelector('.tree').focus()");
         browser.press("ArrowDown");
-        sees("location.hash", "n050001");
+        browser.sees("location.hash", "n050001");
         browser.press("End");
-        sees(ROWS, "zookeeper");
+        browser.sees(ROWS, "zookeeper");
+        go("/large/n000000");
+        browser.fill("[aria-label$=\"/large\"]", "N09999");
+        browser.sees(ROWS, "large n099990 n099991");
         go("/");
     }
 
@@ -118,16 +122,16 @@ class ConsoleInBrowserTest {
         String attack = "<img src=x onerror=\"document.title='run'\"><script>document.title='run'</script>";
         create("/<b>bold<b>", attack);
         browser.value("location.hash = '#tree:' + encodeURI('/<b>bold<b>')");
-        sees(DETAILS, "document.title='run'</script>");
-        sees(ROWS, "<b>bold<b>");
+        browser.sees(DETAILS, "document.title='run'</script>");
+        browser.sees(ROWS, "<b>bold<b>");
         assertThat(browser.value("document.querySelectorAll('.node img, .node b, .tree b').length"))
                 .isEqualTo("0");
         assertThat(browser.value("document.title")).startsWith("/<b>bold");
         create("/json", "{\"id\":12345678901234567890,\"a\":[1,{}]}");
         go("/json");
-        sees(DETAILS, "\"id\": 12345678901234567890,");
-        click(".choice button", "Bytes");
-        sees(DETAILS, "7b 22 69 64");
+        browser.sees(DETAILS, "\"id\": 12345678901234567890,");
+        browser.click(".choice button", "Bytes");
+        browser.sees(DETAILS, "7b 22 69 64");
     }
 
     @Test
@@ -135,26 +139,26 @@ class ConsoleInBrowserTest {
         create("/edit", "before");
         create("/edit/below", "");
         go("/edit");
-        sees(DETAILS, "before");
-        logIn();
-        click("button", "Edit data");
+        browser.sees(DETAILS, "before");
+        browser.logIn();
+        browser.click("button", "Edit data");
         browser.value("document.querySelector('.card.data textarea').select()");
         browser.type("after");
-        click("button", "Save");
-        sees(DETAILS, "after");
+        browser.click("button", "Save");
+        browser.sees(DETAILS, "after");
         assertThat(client.call(Op.GET_DATA, Requests.read("/edit", false)).err())
                 .isZero();
-        click("button.danger", "Delete");
-        sees("document.querySelector('dialog').innerText", "1 znode below it will be deleted, too.");
+        browser.click("button.danger", "Delete");
+        browser.sees("document.querySelector('dialog').innerText", "1 znode below it will be deleted, too.");
         assertThat(client.call(Op.EXISTS, Requests.read("/edit/below", false)).err())
                 .isZero();
-        click("dialog button", "Delete 2 znodes");
+        browser.click("dialog button", "Delete 2 znodes");
         Eventually.eventually(
                 LIMIT,
                 () -> assertThat(client.call(Op.EXISTS, Requests.read("/edit", false))
                                 .err())
                         .isEqualTo(-101));
-        sees("String(document.querySelector('dialog'))", "null");
+        browser.sees("String(document.querySelector('dialog'))", "null");
     }
 
     @Test
@@ -162,36 +166,24 @@ class ConsoleInBrowserTest {
         create("/asked", "");
         String page = "document.querySelector('main').innerText";
         browser.value("location.hash = '#ensemble'");
-        sees(page, "standalone");
-        sees(page, "znodes");
+        browser.sees(page, "standalone");
+        browser.sees(page, "znodes");
         browser.value("location.hash = '#activity'");
-        sees(page, "127.0.0.1");
+        browser.sees(page, "127.0.0.1");
         browser.value("location.hash = '#sessions'");
-        sees(page, "0x" + Long.toHexString(client.session().id()));
+        browser.sees(page, "0x" + Long.toHexString(client.session().id()));
         go("/");
-    }
-
-    private static void logIn() {
-        if (browser.value("document.getElementById('login').textContent").equals("Log in")) {
-            click("button", "Log in to edit");
-            browser.value("document.querySelector('dialog [name=user]').focus()");
-            browser.type("ann");
-            browser.value("document.querySelector('dialog [name=password]').focus()");
-            browser.type("secret");
-            browser.press("Enter");
-            sees("document.getElementById('login').textContent", "ann");
-        }
     }
 
     @Test
     void editingKeepsTheLineEndsOfWindows() throws IOException {
         create("/windows", "one\r\ntwo\r\n");
         go("/windows");
-        sees(DETAILS, "two");
-        logIn();
-        click("button", "Edit data");
-        click("button", "Save");
-        sees(DETAILS, "version 1");
+        browser.sees(DETAILS, "two");
+        browser.logIn();
+        browser.click("button", "Edit data");
+        browser.click("button", "Save");
+        browser.sees(DETAILS, "version 1");
 
         assertThat(client.call(Op.GET_DATA, Requests.read("/windows", false))
                         .in()
@@ -203,28 +195,28 @@ class ConsoleInBrowserTest {
     void noMoreIsDeletedThanTheQuestionSaid() throws IOException {
         create("/growing", "seed");
         go("/growing");
-        sees(DETAILS, "seed");
-        logIn();
-        click("button.danger", "Delete");
-        sees("document.querySelector('dialog').innerText", "It has no children.");
+        browser.sees(DETAILS, "seed");
+        browser.logIn();
+        browser.click("button.danger", "Delete");
+        browser.sees("document.querySelector('dialog').innerText", "It has no children.");
         create("/growing/late", "");
-        click("dialog button", "Delete");
+        browser.click("dialog button", "Delete");
 
-        sees("document.querySelector('dialog').innerText", "Nothing was deleted.");
+        browser.sees("document.querySelector('dialog').innerText", "Nothing was deleted.");
         assertThat(client.call(Op.EXISTS, Requests.read("/growing/late", false)).err())
                 .isZero();
-        click("dialog button", "Delete 2 znodes");
-        sees("String(document.querySelector('dialog'))", "null");
+        browser.click("dialog button", "Delete 2 znodes");
+        browser.sees("String(document.querySelector('dialog'))", "null");
     }
 
     @Test
     void theKeyboardKeepsItsPlaceWhileAZnodeChanges() throws IOException {
         create("/100%", "earlier");
         go("/100%");
-        sees(DETAILS, "earlier");
+        browser.sees(DETAILS, "earlier");
         browser.value("document.querySelector('.choice button').focus()");
         client.call(Op.SET_DATA, Requests.setData("/100%", "later".getBytes(StandardCharsets.UTF_8), -1));
-        sees(DETAILS, "later");
+        browser.sees(DETAILS, "later");
 
         assertThat(browser.value("document.activeElement.textContent")).isEqualTo("Text");
     }
@@ -234,7 +226,144 @@ class ConsoleInBrowserTest {
         create("/catalogue", "[" + "{\"a\":[1]},".repeat(20_000) + "{\"end\":[ ]}]");
         go("/catalogue");
 
-        sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
+        browser.sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
+    }
+
+    @Test
+    void aSearchShowsMatchesAsTextAndLinksToThem() throws IOException {
+        create("/haystack", "top");
+        create("/haystack/<i>needle", "");
+        create("/haystack/data", "<img src=x> a NEEDLE here");
+        go("/haystack");
+        browser.sees(DETAILS, "2 children");
+        browser.click("button", "Search below");
+        browser.sees("document.activeElement.name", "text");
+        browser.type("needle");
+        browser.press("Enter");
+
+        browser.sees(MAIN, "2 matches in 3 znodes.");
+        assertThat(browser.value(MAIN)).contains("/haystack/<i>needle", "<img src=x> a NEEDLE here");
+        assertThat(browser.value(
+                        "[...document.querySelectorAll('.matches :is(mark, i, img)')].map(e => e.textContent).join()"))
+                .isEqualTo("needle,NEEDLE");
+        browser.value("document.querySelector('.matches li:last-child a').focus()");
+        browser.press("Enter");
+        browser.sees(DETAILS, "a NEEDLE here");
+
+        browser.value("location.hash = '#search'");
+        browser.sees(MAIN, "2 matches");
+        browser.value("const [start, stop] = document.querySelectorAll('.query button'); start.click(); stop.click()");
+        browser.sees(MAIN, "Stopped. 0 matches");
+        go("/");
+    }
+
+    @Test
+    void aDownloadHasTheBytesAndAHarmlessName() throws IOException {
+        String path = "/.a\\b\"; \u202eexe.bat";
+        byte[] data = {0, -1, 13, 10};
+        client.call(Op.CREATE, Requests.create(path, data, 0));
+        go("/.a%5Cb%22;%20%E2%80%AEexe.bat");
+        browser.sees(DETAILS, "00 ff 0d 0a");
+        browser.click("button", "Download");
+
+        assertThat(downloaded("_a_b____exe.bat.bin")).hasBinaryContent(data);
+    }
+
+    private static Path downloaded(String name) {
+        Path file = directory.resolve("downloads").resolve(name);
+        Eventually.eventually(LIMIT, () -> assertThat(file).isNotEmptyFile());
+        return file;
+    }
+
+    @Test
+    void theConsoleAndTheShellReadEachOthersFiles() throws Exception {
+        ConsoleExportTest.createSample(server, "/sample");
+        Path ofShell = directory.resolve("shell.jsonl");
+        server.shell("export", "/sample", ofShell.toString());
+        go("/sample");
+        browser.sees(DETAILS, "sample root");
+        browser.click("button", "Export");
+        browser.click("dialog button", "Export");
+        browser.sees(DIALOG, "znodes to sample.jsonl");
+        browser.press("Enter");
+        assertThat(downloaded("sample.jsonl")).hasSameBinaryContentAs(ofShell);
+
+        browser.logIn();
+        String text = Files.readString(ofShell);
+        String windows = "\ufeff" + text.replace("\n", "\r\n") + "\r\n";
+        importFile(windows.getBytes(StandardCharsets.UTF_8), "/copy", "Created 10, replaced 0, unchanged 0.");
+        importFile(windows.getBytes(StandardCharsets.UTF_16LE), "/copy", "Created 0, replaced 0, unchanged 10.");
+        // The shell fails if any znode differs from its file.
+        server.shell("import", ofShell.toString(), "/copy");
+    }
+
+    @Test
+    void aBadFileIsRefusedBeforeAnythingIsWritten() throws Exception {
+        create("/anchor", "here");
+        go("/anchor");
+        browser.sees(DETAILS, "here");
+        browser.logIn();
+        String acl = "\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]}\n";
+        String start = "{\"export\":1,\"root\":\"/bad\"}\n{\"path\":\"/\"," + acl;
+        Map<String, String> errors = Map.of(
+                "name,value\n",
+                "This is not an export file",
+                start + "{\"path\":\"/a\",\"da",
+                "Line 3: expected a JSON object",
+                start + "{\"path\":\"/../a\"," + acl,
+                "Line 3: \"path\" is \"/../a\"",
+                start + "{\"path\":\"/a\",\"data\":\"?\",\"encoding\":\"base64\"," + acl,
+                "Line 3: \"data\" is not valid base64",
+                start + "{\"path\":\"/a/b\"," + acl + "{\"path\":\"/a\"," + acl,
+                "Line 4: \"/a\" must come before its child on line 3",
+                start + "{\"path\":\"/a\",\"data\":\"" + "x".repeat(1 << 20) + "\"," + acl,
+                "(jute.maxbuffer). Nothing was imported.");
+        for (Map.Entry<String, String> error : errors.entrySet()) {
+            importFile(error.getKey().getBytes(StandardCharsets.UTF_8), "/bad", error.getValue());
+        }
+        try (RawClient later = server.client()) {
+            assertThat(later.call(Op.EXISTS, Requests.read("/bad", false)).err())
+                    .isEqualTo(-101);
+        }
+        assertThat(
+                        browser.value(
+                                "import('./export-file.js').then(m => m.readExport({ size: 300 << 20 })).catch(e => e.message)"))
+                .contains("The file has 300 MB, and the console imports at most 256 MB");
+    }
+
+    private static void importFile(byte[] content, String destination, String result) throws IOException {
+        browser.click(".node button", "Import");
+        browser.chooseFile(Files.write(Files.createTempFile(directory, "import", ".jsonl"), content));
+        browser.sees("/Line|exported from|not an export/.test(" + DIALOG + ")", "true");
+        browser.fill("dialog [name=path]", destination);
+        browser.press("Enter");
+        browser.sees(DIALOG, result);
+        browser.press("Escape");
+        browser.sees("String(document.querySelector('dialog'))", "null");
+    }
+
+    @Test
+    void aCorruptedFileIsReadOrRefusedWithAMessage() {
+        browser.sees("document.title", "Paddock");
+        String outcomes = browser.value("""
+                import('./export-file.js').then(async ({ readExport, createRecord }) => {
+                  const acl = [{ scheme: 'world', id: 'anyone', perms: 31 }];
+                  const valid = [{ export: 1, root: '/a' }, { path: '/', data: 'text', acl }, { path: '/b', data: 'AP8=', encoding: 'base64', acl }]
+                    .map(line => JSON.stringify(line)).join('\\n');
+                  const pieces = ['', 'null', '[]', '{}', '"', '/', '7', ',', '\\r', '\\0', '\\\\ud800'];
+                  let seed = 1;
+                  const random = bound => (seed = seed * 48271 % 2147483647) % bound;
+                  const outcomes = new Set();
+                  for (let round = 0; round < 5000; round++) {
+                    const at = random(valid.length);
+                    const content = new TextEncoder().encode(valid.slice(0, at) + pieces[random(pieces.length)] + valid.slice(at + random(9)));
+                    await readExport({ size: content.length, arrayBuffer: () => content.buffer }).then(
+                      ({ znodes }) => znodes.forEach(znode => createRecord(znode.path, znode) && outcomes.add('read')),
+                      ({ message }) => outcomes.add(/^(Line \\d: ("|expected|the path)|This is not|The file)/.test(message) ? 'refused' : message));
+                  }
+                  return [...outcomes].sort().join();
+                })""");
+        assertThat(outcomes).isEqualTo("read,refused");
     }
 
     @Test

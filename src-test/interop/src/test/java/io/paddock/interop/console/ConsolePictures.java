@@ -66,8 +66,12 @@ class ConsolePictures {
         browser.open(url + "/console/#tree:/services/checkout");
         sees("checkout");
         browser.value("document.querySelector('.twist').click()");
+        browser.value("location.hash = '#search:/services'");
+        browser.fill(".query [name=text]", "ch");
+        browser.press("Enter");
         for (boolean dark : new boolean[] {false, true}) {
             browser.dark(dark);
+            take("search", "#search", "matches", dark);
             take("tree", "#tree:/services/checkout", "replicas", dark);
             take("large", "#tree:/users/u00500", "u00500", dark);
             take("ensemble", "#ensemble", "follower", dark);
@@ -77,6 +81,7 @@ class ConsolePictures {
         browser.size(390, 800);
         for (boolean dark : new boolean[] {false, true}) {
             browser.dark(dark);
+            take("phone-search", "#search", "matches", dark);
             take("phone-tree", "#tree", "services", dark);
             take("phone-node", "#tree:/services/checkout", "replicas", dark);
             take("phone-ensemble", "#ensemble", "follower", dark);
@@ -92,6 +97,7 @@ class ConsolePictures {
         browser.press("Enter");
         sees("Edit data");
         take("logged-in", "#tree:/services", "Delete", true);
+        takeExportAndImport();
         browser.value("document.querySelector('.node button.danger').click()");
         Eventually.eventually(
                 LIMIT,
@@ -104,6 +110,32 @@ class ConsolePictures {
         browser.close();
         client.close();
         ensemble.close();
+    }
+
+    private void takeExportAndImport() throws IOException {
+        String dialog = "document.querySelector('dialog').innerText";
+        Path file = directory.resolve("services.jsonl");
+        browser.downloadTo(directory);
+        browser.click(".node button", "Export");
+        browser.click("dialog button", "Export");
+        browser.sees(dialog, "Exported");
+        browser.screenshot(pictures.resolve("export-dark.png"));
+        browser.press("Enter");
+        Eventually.eventually(LIMIT, () -> assertThat(file).isNotEmptyFile());
+        Files.writeString(file, Files.readString(file).replace("eu-west", "eu-north"));
+        browser.dark(false);
+        browser.click(".node button", "Import");
+        browser.chooseFile(file);
+        browser.sees(dialog, "exported from");
+        browser.screenshot(pictures.resolve("import.png"));
+        browser.size(390, 800);
+        browser.screenshot(pictures.resolve("phone-import.png"));
+        browser.click("dialog button", "Import");
+        browser.sees(dialog, "Not imported");
+        browser.screenshot(pictures.resolve("phone-import-result.png"));
+        browser.press("Enter");
+        browser.screenshot(pictures.resolve("phone-logged-in.png"));
+        browser.size(1240, 780);
     }
 
     private void sees(String text) {

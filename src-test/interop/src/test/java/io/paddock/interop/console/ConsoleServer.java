@@ -1,15 +1,23 @@
 package io.paddock.interop.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.Transaction;
 import io.paddock.testing.TestServer;
 import io.paddock.testing.TestSetup;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.RawClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A server in this process, with its console. Owned by the test that closes it. */
@@ -72,6 +80,35 @@ final class ConsoleServer implements AutoCloseable {
 
     RawClient client() throws IOException {
         return RawClient.session(server.port());
+    }
+
+    /** Creates empty children, so many in each multi. */
+    void createAll(String parent, List<String> names, int perMulti) throws InterruptedException {
+        try (Client client = Client.open(connectString())) {
+            for (int from = 0; from < names.size(); from += perMulti) {
+                Transaction multi = new Transaction();
+                for (String name : names.subList(from, Math.min(names.size(), from + perMulti))) {
+                    multi.create(NewNode.persistent(parent + "/" + name));
+                }
+                client.blocking().commit(multi);
+            }
+        }
+    }
+
+    /** Runs one command of the real shell, which must succeed. */
+    void shell(String... command) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                Installation.paddock().classPathArgument(),
+                "io.paddock.client.cli.Main",
+                "-server",
+                connectString()));
+        line.addAll(List.of(command));
+        Process shell = new ProcessBuilder(line).redirectErrorStream(true).start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,24 +40,23 @@ class ConsoleTest {
     }
 
     @Test
-    void aLargeFolderIsToldInPartsAndInOrder() throws Exception {
+    void aLargeFolderIsSentInPages() throws Exception {
         try (RawClient client = server.client();
                 Page page = new Page(server.url())) {
             client.call(Op.CREATE, Requests.create("/many", null, 0));
-            for (int i = 999; i >= 0; i--) {
-                client.send(Op.CREATE, Requests.create("/many/n%03d".formatted(i), new byte[i % 10], 0));
-            }
-            for (int i = 0; i < 1000; i++) {
-                client.receiveReply();
-            }
-            JsonNode part = page.ask("children", "path", "/many", "from", "500", "count", "3", "find", "n007/gone");
-            assertThat(part.get("all").asInt()).isEqualTo(1000);
-            assertThat(part.get("rows").findValuesAsText("name")).containsExactly("n500", "n501", "n502");
-            assertThat(part.get("rows").findValuesAsText("bytes")).containsExactly("0", "1", "2");
-            assertThat(part.get("places")).hasToString("{\"n007\":7}");
-            JsonNode found = page.ask("children", "path", "/many", "filter", "N99");
-            assertThat(found.get("matching").asInt()).isEqualTo(10);
-            assertThat(found.get("rows").get(0).get("name").asText()).isEqualTo("n990");
+            List<String> names =
+                    IntStream.range(0, 4500).mapToObj("n%04d"::formatted).toList();
+            server.createAll("/many", names, 1500);
+            client.call(Op.SET_DATA, Requests.setData("/many/n0007", new byte[7], -1));
+
+            List<JsonNode> pages = page.lines("children", "path", "/many");
+            assertThat(pages).extracting(one -> one.get("names").size()).containsExactly(2000, 2000, 500);
+            assertThat(pages.stream()
+                            .flatMap(one -> Page.texts(one.get("names")))
+                            .toList())
+                    .isEqualTo(names);
+            assertThat(page.ask("rows", "path", "/many", "names", "n0007/gone").findValuesAsText("bytes"))
+                    .containsExactly("7", "0");
         }
     }
 
@@ -173,6 +173,8 @@ class ConsoleTest {
             GET  | /console/api/server   | Host: localhost¶X-Paddock-Console: a                              | 200 | standalone
             GET  | /console/api/server   | Host: localhost¶X-Paddock-Console: a¶Origin: http://evil.example  | 403 | Only the console itself
             GET  | /console/api/server   | Host: localhost¶X-Paddock-Console: a¶Sec-Fetch-Site: cross-site   | 403 | Only the console itself
+            GET  | /console/api/export?path=/ | Host: localhost                                              | 403 | Only the console itself
+            GET  | /console/api/download?path=/ | Host: localhost¶X-Paddock-Console: a                       | 410 | no session
             GET  | /console/api/node?path=/ | Host: localhost¶X-Paddock-Console: a                           | 410 | no session
             POST | /console/api/delete   | Host: localhost¶X-Paddock-Console: a                              | 410 | no session
             POST | /console/api/data     | Host: localhost¶X-Paddock-Console: a¶Content-Length: 9000         | 413 | 8192 bytes

@@ -65,7 +65,7 @@ class EnforcedAuthenticationTest {
                 Page proxied = new Page(server.url(), "X-Forwarded-For", "192.0.2.7, 127.0.0.1")) {
             client.blocking().setAcl("/", List.of(new Acl(Acl.ALL, new AuthId("ip", "127.0.0.1"))), -1);
 
-            assertThat(direct.ask("children", "path", "/").has("rows")).isTrue();
+            assertThat(direct.ask("children", "path", "/").has("names")).isTrue();
             assertThat(proxied.ask("children", "path", "/").get("code").asText())
                     .isEqualTo("NO_AUTH");
         }

@@ -2,6 +2,7 @@ package io.paddock.interop.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.client.Client;
 import io.paddock.common.Acl;
@@ -30,6 +31,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The AdminServer with TLS, by the certificate that servers show each other. */
 class HttpsTest {
@@ -87,10 +90,7 @@ class HttpsTest {
 
     private HttpResponse<String> get(URI uri, Path own)
             throws IOException, GeneralSecurityException, InterruptedException {
-        return HttpClient.newBuilder()
-                .sslContext(context(own))
-                .version(HttpClient.Version.HTTP_1_1)
-                .build()
+        return client(own)
                 .send(
                         HttpRequest.newBuilder(uri)
                                 .header("authorization", "x509")
@@ -176,6 +176,123 @@ class HttpsTest {
             awaitAdminServer(server, port);
             assertThat(statusesWithCertificate(port, own)).containsOnly(403);
         }
+    }
+
+    @Test
+    void aCertificateIsAnIdentityInTheConsole() throws Exception {
+        Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
+        Path ann = authority.keyStore("ann.p12", TestAuthority.localhost("CN=ann"));
+        int port = FreePorts.one();
+        String url = "https://localhost:" + port + "/console/";
+        try (EmbeddedServer server = EmbeddedServer.start(
+                tlsOnly(port, own, trusted).set("enforce.auth.enabled", "true").set("enforce.auth.schemes", "x509"))) {
+            awaitAdminServer(server, port);
+            try (Page page = new Page(client(ann), url);
+                    Page other = new Page(client(own), url)) {
+                assertThat(page.who()).containsExactly("x509:CN=ann");
+                page.change("create", "secret", "path", "/ann", "acl", "auth::cdrwa");
+                assertThat(page.ask("node", "path", "/ann").at("/acl/0/id").asText())
+                        .isEqualTo("CN=ann");
+                assertThat(other.ask("download", "path", "/ann").get("code").asText())
+                        .isEqualTo("NO_AUTH");
+
+                HttpRequest.Builder read = HttpRequest.newBuilder(URI.create(url + "api/download?path=/ann"));
+                assertThat(send(ann, read)).as("as an image or a link").contains("Only the console itself");
+                read.header("x-paddock-console", page.token());
+                assertThat(send(ann, read)).isEqualTo("secret");
+                assertThat(send(own, read)).as("the token alone").contains("another client certificate");
+                assertThat(send(ann, read.header("origin", "https://site.example")))
+                        .contains("Only the console itself");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssl.clientAuth, want, accept, x509:CN=ann",
+        "X509AuthenticationProvider.superUser, CN=ann, accept, super: x509:CN=ann",
+        "ssl.clientAuth, want, x-forwarded-for, ''",
+        "ssl.clientAuth, none, accept, ''",
+        "ssl.trustStore.location, another CA, accept, ''"
+    })
+    void theConsoleGivesACertificateNoMoreThanTheClientPortDoes(String key, String value, String header, String who)
+            throws Exception {
+        Path ann = authority.keyStore("ann.p12", TestAuthority.localhost("CN=ann"));
+        String setting = value.equals("another CA")
+                ? TestAuthority.in(directory.resolve("clients"))
+                        .trustStore("clients.p12")
+                        .toString()
+                : value;
+        int port = FreePorts.one();
+        try (EmbeddedServer server = EmbeddedServer.start(
+                tlsOnly(port, ann, trusted).set("ssl.clientAuth", "want").set(key, setting))) {
+            awaitAdminServer(server, port);
+            try (Page page = new Page(client(ann), "https://localhost:" + port + "/console/", header, "192.0.2.7")) {
+                assertThat(String.join(" ", page.who())).isEqualTo(who);
+            }
+        }
+    }
+
+    @Test
+    void withoutTlsForClientsACertificateIsNoIdentityInTheConsole() throws Exception {
+        Path ann = authority.keyStore("ann.p12", TestAuthority.localhost("CN=ann"));
+        try (ConsoleServer server = server("admin.forceHttps=true", "admin.needClientAuth=true");
+                Page page = new Page(client(ann), "https://localhost:" + server.port() + "/console/")) {
+            assertThat(page.who()).isEmpty();
+        }
+    }
+
+    @Test
+    void aBrowserLogsInByItsCertificateButNotForAnotherSite() throws Exception {
+        assumeTrue(Browser.isInstalled() && BrowserCertificate.hasTools(), "needs Chromium and libnss3-tools");
+        Path own = authority.keyStore("server.p12", TestAuthority.localhost("CN=server"));
+        Path ann = authority.keyStore("ann.p12", TestAuthority.localhost("CN=ann"));
+        int port = FreePorts.one();
+        String origin = "https://localhost:" + port;
+        Path profile = directory.resolve("home/profile");
+        BrowserCertificate.install(profile, origin, authority.trustStore("authority.pem"), ann);
+        try (EmbeddedServer server = EmbeddedServer.start(tlsOnly(port, own, trusted));
+                Browser browser = new Browser(profile)) {
+            awaitAdminServer(server, port);
+            browser.open(origin + "/console/");
+            browser.sees("document.getElementById('certificate').textContent", "CN=ann");
+            browser.click("button", "New child");
+            browser.fill("dialog [name=name]", "mine");
+            browser.fill("dialog [name=acl]", "auth::cdrwa");
+            browser.press("Enter");
+            browser.sees("document.querySelector('.node').innerText", "x509:CN=ann");
+            assertThat(browser.complaints()).isEmpty();
+
+            browser.open("http://127.0.0.1:" + port + "/commands");
+            browser.sees("location.hostname", "127.0.0.1");
+            assertThat(fetch(browser, origin + "/commands/ruok", "mode: 'no-cors'"))
+                    .as("the browser presents its certificate for the other site")
+                    .isEqualTo("opaque");
+            assertThat(fetch(browser, origin + "/console/api/live", "headers: { 'x-paddock-console': 'none' }"))
+                    .isEqualTo("blocked");
+            fetch(browser, origin + "/console/api/delete", "mode: 'no-cors', method: 'POST', body: '/mine'");
+            browser.open(origin + "/console/#tree:/mine");
+            browser.sees("document.querySelector('.node').innerText", "x509:CN=ann");
+        }
+    }
+
+    /** Returns the type of the response, or "blocked". */
+    private static String fetch(Browser browser, String url, String options) {
+        return browser.value("fetch('%s', { credentials: 'include', %s }).then(r => r.type, () => 'blocked')"
+                .formatted(url, options));
+    }
+
+    private HttpClient client(Path own) throws IOException, GeneralSecurityException {
+        return HttpClient.newBuilder()
+                .sslContext(context(own))
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
+    }
+
+    private String send(Path own, HttpRequest.Builder request) throws Exception {
+        return client(own)
+                .send(request.build(), HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     private Configuration tlsOnly(int adminPort, Path keys, Path trustedClients) {

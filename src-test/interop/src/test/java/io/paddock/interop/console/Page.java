@@ -15,6 +15,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Does what the page does in a browser: reads the stream of events, and asks with the token that came by it. */
 final class Page implements AutoCloseable {
@@ -24,8 +28,7 @@ final class Page implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http;
     private final String url;
     private final InputStream stream;
     private final BufferedReader events;
@@ -33,6 +36,11 @@ final class Page implements AutoCloseable {
 
     /** @param headers names and values of more headers for the request that opens the session */
     Page(String url, String... headers) throws IOException, InterruptedException {
+        this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build(), url, headers);
+    }
+
+    Page(HttpClient http, String url, String... headers) throws IOException, InterruptedException {
+        this.http = http;
         this.url = url;
         HttpRequest.Builder live =
                 HttpRequest.newBuilder(URI.create(url + "api/live")).header("x-paddock-console", "none");
@@ -50,6 +58,15 @@ final class Page implements AutoCloseable {
 
     String session() {
         return session.get("session").asText();
+    }
+
+    /** The identities that the session started with. */
+    List<String> who() {
+        return texts(session.get("who")).toList();
+    }
+
+    static Stream<String> texts(JsonNode array) {
+        return StreamSupport.stream(array.spliterator(), false).map(JsonNode::asText);
     }
 
     String token() {
@@ -77,6 +94,38 @@ final class Page implements AutoCloseable {
     JsonNode change(String question, String body, String... parameters) throws IOException, InterruptedException {
         return fields(
                 HttpRequest.newBuilder(uri(question, parameters)).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    JsonNode change(String question, byte[] body, String... parameters) throws IOException, InterruptedException {
+        return fields(
+                HttpRequest.newBuilder(uri(question, parameters)).POST(HttpRequest.BodyPublishers.ofByteArray(body)));
+    }
+
+    <T> HttpResponse<T> get(HttpResponse.BodyHandler<T> body, String question, String... parameters)
+            throws IOException, InterruptedException {
+        return http.send(
+                HttpRequest.newBuilder(uri(question, parameters))
+                        .header("x-paddock-console", token())
+                        .build(),
+                body);
+    }
+
+    /** Returns the lines of a streamed response before its end marker, which must be there. */
+    List<String> textLines(String question, String... parameters) throws IOException, InterruptedException {
+        List<String> lines = get(HttpResponse.BodyHandlers.ofString(), question, parameters)
+                .body()
+                .lines()
+                .toList();
+        assertThat(lines).last().isEqualTo("{\"end\":true}");
+        return lines.subList(0, lines.size() - 1);
+    }
+
+    List<JsonNode> lines(String question, String... parameters) throws IOException, InterruptedException {
+        List<JsonNode> lines = new ArrayList<>();
+        for (String line : textLines(question, parameters)) {
+            lines.add(JSON.readTree(line));
+        }
+        return lines;
     }
 
     private URI uri(String question, String... parameters) {

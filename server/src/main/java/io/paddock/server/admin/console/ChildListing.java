@@ -1,0 +1,39 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends the names of a znode's children, one line per page, and sets a child watch. The browser sorts and keeps the names, so the server holds one
+ * page at a time. Owned by the thread of the port.
+ */
+final class ChildListing implements LineStream.Source {
+
+    private static final int PAGE_NAMES = 2_000;
+
+    private final ChildPager pager;
+    private Long firstPzxid;
+
+    ChildListing(Requests tree, Path path) {
+        this.pager = new ChildPager(tree, path, true);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return pager.hasNext();
+    }
+
+    /** Only the last page sets the watch, so {@code stale} reports the changes before that page. */
+    @Override
+    public CompletableFuture<String> next() {
+        return pager.next(PAGE_NAMES).thenApply(page -> {
+            if (firstPzxid == null) {
+                firstPzxid = page.parent().pzxid();
+            }
+            boolean stale = firstPzxid != page.parent().pzxid();
+            return LineStream.line(
+                    Map.of("names", page.names(), "all", page.parent().numChildren(), "stale", stale));
+        });
+    }
+}

@@ -1,0 +1,21 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.AuthId;
+import io.paddock.server.admin.http.Sender;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+
+/**
+ * What the connection of a page proves before any login.
+ *
+ * @param certificate the client certificate; null if the session gets no identity from one
+ * @param identities those that the client port would give the certificate
+ */
+record Credentials(InetSocketAddress address, X509Certificate certificate, List<AuthId> identities) {
+
+    /** A token alone must not grant the identity of a certificate. Each request has to come with the same certificate. */
+    boolean isPresentedBy(Sender sender) {
+        return certificate == null || sender.certificates().indexOf(certificate) == 0;
+    }
+}

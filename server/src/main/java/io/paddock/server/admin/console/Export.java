@@ -1,0 +1,77 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.ServerReply.AclReply;
+import io.paddock.common.protocol.ServerReply.DataReply;
+import io.paddock.server.admin.console.SubtreeWalk.Znode;
+import io.paddock.server.export.ExportLines;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends the lines of an export file, and a line {@code {"unreadable":path}} for each znode that the ACL hides. The browser sorts the lines and
+ * saves the file, so the server never holds all names of a parent. Owned by the thread of the port.
+ */
+final class Export implements LineStream.Source {
+
+    /** Small, because the size of an ACL is unknown until it is read. */
+    private static final int BATCH_ZNODES = 32;
+
+    /** Belongs to the server. As in the shell, an export of the root leaves it out. */
+    private static final Path RESERVED = Path.of("/zookeeper");
+
+    private final Requests tree;
+    private final Path root;
+    private final SubtreeWalk walk;
+    private boolean started;
+
+    Export(Requests tree, Path root) {
+        this.tree = tree;
+        this.root = root;
+        this.walk = new SubtreeWalk(tree, root, path -> !path.equals(RESERVED));
+    }
+
+    @Override
+    public boolean hasNext() {
+        return walk.hasNext();
+    }
+
+    @Override
+    public CompletableFuture<String> next() {
+        String header = started ? "" : ExportLines.header(root.toString());
+        started = true;
+        return walk.next(BATCH_ZNODES)
+                .thenCompose(
+                        znodes -> Requests.all(znodes.stream().map(this::read).toList()))
+                .thenApply(lines -> header + String.join("", lines));
+    }
+
+    private CompletableFuture<String> read(Znode znode) {
+        Path path = znode.path();
+        if (znode.stat() == null) {
+            return CompletableFuture.completedFuture(unreadable(path));
+        }
+        CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
+        return data.thenCombine(
+                        tree.ask(new GetAcl(path)), (content, acl) -> line(path, (DataReply) content, (AclReply) acl))
+                .exceptionally(failure -> SubtreeWalk.isDenied(failure) ? unreadable(path) : "");
+    }
+
+    private String line(Path path, DataReply data, AclReply acl) {
+        String relative = path.equals(root)
+                ? "/"
+                : path.toString().substring(root.isRoot() ? 0 : root.toString().length());
+        Stat stat = data.stat();
+        ExportLines.Metadata metadata = new ExportLines.Metadata(
+                stat.mzxid(), acl.stat().aversion(), stat.ctime(), stat.mtime(), stat.ephemeralOwner() != 0);
+        return ExportLines.znode(relative, data.data(), metadata, acl.acl());
+    }
+
+    private static String unreadable(Path path) {
+        return LineStream.line(Map.of("unreadable", path.toString()));
+    }
+}

@@ -1,0 +1,154 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.ServerReply;
+import io.paddock.common.protocol.ServerReply.AclReply;
+import io.paddock.common.protocol.ServerReply.DataReply;
+import io.paddock.common.protocol.ServerReply.StatReply;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireInput;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Imports some znodes by the rules of the shell's {@code import}. Owned by the thread of the port.
+ *
+ * <p>The browser checks the whole file, and then sends its znodes in batches of {@link Create} records. A line of JSON can be six times as long as
+ * its data, but a record always fits into a request.
+ *
+ * <p>A batch does all its reads before its writes, so that the writes share an fsync. The writes keep the order of the file, with parents first.
+ */
+final class ImportBatch {
+
+    private static final int ZNODES_MAX = 128;
+
+    /** The outcome is created, replaced, same or refused. Only the last has a reason. */
+    private record Result(String outcome, String reason) {
+
+        static Result refused(String reason) {
+            return new Result("refused", reason);
+        }
+
+        Map<String, String> fields() {
+            return Map.of("outcome", outcome, "reason", reason);
+        }
+    }
+
+    /** What to do with a znode after the reads. */
+    private interface Step extends Supplier<CompletableFuture<Result>> {}
+
+    private final Requests tree;
+    private final boolean overwrite;
+
+    ImportBatch(Requests tree, boolean overwrite) {
+        this.tree = tree;
+        this.overwrite = overwrite;
+    }
+
+    /** Returns one result per record. Throws a {@link Refusal}, and writes nothing, if any record is invalid. */
+    CompletableFuture<Map<String, Object>> run(byte[] body) {
+        return Requests.all(decode(body).stream().map(this::plan).toList())
+                .thenCompose(steps -> Requests.all(steps.stream()
+                        .map(step -> step.get().exceptionally(ImportBatch::refused))
+                        .toList()))
+                .thenApply(results ->
+                        Map.of("results", results.stream().map(Result::fields).toList()));
+    }
+
+    private static List<Create> decode(byte[] body) {
+        List<Create> znodes = new ArrayList<>();
+        WireInput in = new WireInput(body);
+        try {
+            while (in.remaining() > 0) {
+                Create znode = Create.read(OpCode.CREATE, in);
+                if (znodes.size() == ZNODES_MAX) {
+                    throw Refusal.tooLarge("An import request is limited to " + ZNODES_MAX + " znodes.");
+                } else if (!znode.path().isValid() || znode.acl() == null || znode.flags() != 0) {
+                    throw new MalformedRecord("a znode needs a valid path, an ACL and the persistent mode");
+                }
+                znodes.add(znode);
+            }
+        } catch (MalformedRecord malformed) {
+            throw Refusal.bad("The import request is malformed: " + malformed.getMessage() + ".");
+        }
+        return znodes;
+    }
+
+    private CompletableFuture<Step> plan(Create wanted) {
+        return tree.ask(new Exists(wanted.path(), false))
+                .thenCompose(reply -> compare(wanted, (StatReply) reply))
+                .exceptionally(failure -> Refusal.causeOf(failure).is(ErrorCode.NO_NODE)
+                        ? () -> create(wanted)
+                        : () -> CompletableFuture.failedFuture(failure));
+    }
+
+    /** Reads only data of the wanted length, so a batch reads no more data than it brings. */
+    private CompletableFuture<Step> compare(Create wanted, StatReply existing) {
+        CompletableFuture<Boolean> sameData =
+                existing.stat().dataLength() == (wanted.data() == null ? 0 : wanted.data().length)
+                        ? tree.ask(new GetData(wanted.path(), false))
+                                .thenApply(reply -> Arrays.equals(((DataReply) reply).data(), wanted.data()))
+                        : CompletableFuture.completedFuture(false);
+        CompletableFuture<Boolean> sameAcl = tree.ask(new GetAcl(wanted.path()))
+                .thenApply(reply -> ((AclReply) reply).acl().equals(wanted.acl()));
+        return sameData.thenCombine(sameAcl, (data, acl) -> () -> update(wanted, existing, data, acl));
+    }
+
+    private CompletableFuture<Result> create(Create wanted) {
+        return isMasked(wanted)
+                ? CompletableFuture.completedFuture(masked())
+                : tree.ask(wanted).thenApply(reply -> new Result("created", ""));
+    }
+
+    private CompletableFuture<Result> update(Create wanted, StatReply existing, boolean sameData, boolean sameAcl) {
+        if (sameData && sameAcl) {
+            return CompletableFuture.completedFuture(new Result("same", ""));
+        } else if (!overwrite) {
+            return CompletableFuture.completedFuture(Result.refused(
+                    "The znode already exists with " + (sameData ? "a different ACL." : "different data.")));
+        } else if (!sameAcl && isMasked(wanted)) {
+            return CompletableFuture.completedFuture(masked());
+        }
+        List<CompletableFuture<ServerReply>> writes = new ArrayList<>();
+        if (!sameData) {
+            writes.add(tree.ask(
+                    new SetData(wanted.path(), wanted.data(), existing.stat().version())));
+        }
+        if (!sameAcl) {
+            writes.add(tree.ask(
+                    new SetAcl(wanted.path(), wanted.acl(), existing.stat().aversion())));
+        }
+        return Requests.all(writes).thenApply(replies -> new Result("replaced", ""));
+    }
+
+    /** No client could match such an ACL, so writing it would lock everyone out. */
+    private static boolean isMasked(Create znode) {
+        return znode.acl().stream()
+                .anyMatch(entry -> "digest".equals(entry.id().scheme())
+                        && String.valueOf(entry.id().id()).endsWith(":x"));
+    }
+
+    private static Result masked() {
+        return Result.refused("The ACL has a masked password hash. Export the znode as a user with admin permission.");
+    }
+
+    private static Result refused(Throwable failure) {
+        Refusal refusal = Refusal.causeOf(failure);
+        if (refusal.isEnd()) {
+            throw refusal;
+        }
+        return Result.refused(
+                refusal.is(ErrorCode.NO_NODE) ? "The parent znode does not exist." : refusal.getMessage());
+    }
+}

@@ -1,0 +1,28 @@
+package io.paddock.server.admin.console;
+
+import io.paddock.common.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Sends all paths of a subtree, parents first, for a recursive delete. Owned by the thread of the port. */
+final class SubtreePaths implements LineStream.Source {
+
+    private final SubtreeWalk walk;
+
+    SubtreePaths(Requests tree, Path root) {
+        this.walk = new SubtreeWalk(tree, root, path -> true);
+    }
+
+    @Override
+    public boolean hasNext() {
+        return walk.hasNext();
+    }
+
+    @Override
+    public CompletableFuture<String> next() {
+        return walk.next(Integer.MAX_VALUE)
+                .thenApply(znodes -> LineStream.line(Map.of(
+                        "paths",
+                        znodes.stream().map(znode -> znode.path().toString()).toList())));
+    }
+}

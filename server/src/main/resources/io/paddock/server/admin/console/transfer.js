@@ -1,0 +1,186 @@
+/** Downloads the data of a znode, and exports and imports subtrees. */
+import { el, bytes, count, counted } from './dom.js';
+import { field, question } from './dialogs.js';
+import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, sortedLines } from './export-file.js';
+import { ask, request, streamLines } from './server.js';
+import { nameOf } from './tree.js';
+
+const BATCH_ZNODES = 128;
+const PROBLEMS_SHOWN = 20;
+/** Any client may choose the name of a znode, so no other extension is kept: a download must not look like a program or a web page. */
+const HARMLESS_EXTENSION = /\.(json|txt|ya?ml|properties|conf|cfg|toml|bin)$/i;
+
+const znodes = number => counted(number, 'znode', 'znodes');
+
+/** Keeps only letters, digits and a few signs, so a name cannot add a directory, hide the file, or reverse the text. */
+function fileNameOf(path) {
+  return nameOf(path).slice(-60).replace(/[^\p{L}\p{N}._-]|^[.-]/gu, '_') || 'root';
+}
+
+function save(parts, name) {
+  const href = URL.createObjectURL(new Blob(parts, { type: 'application/octet-stream' }));
+  el('a', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+export async function download(path) {
+  const data = await (await request('download', { path })).arrayBuffer();
+  const name = fileNameOf(path);
+  save([data], HARMLESS_EXTENSION.test(name) ? name : `${name}.bin`);
+}
+
+/** Lists the first entries, and counts the others. */
+function problemList(entries, total) {
+  return total > 0 && el('ul', { className: 'problems', tabIndex: 0 },
+    entries.map(([path, reason]) => el('li', {}, el('span', { className: 'path' }, path), reason && el('small', {}, reason))),
+    total > entries.length && el('li', {}, `and ${count(total - entries.length)} more`));
+}
+
+export function askExport(path) {
+  return question({
+    title: 'Export this subtree',
+    body: [el('p', { className: 'path' }, path),
+      el('p', {}, 'The file holds the data and ACL of each znode that you can read. The console and zkCli.sh can import it.')],
+    doIt: 'Export',
+    act: (form, progress, signal) => runExport(path, progress, signal),
+  });
+}
+
+async function runExport(path, progress, signal) {
+  const lines = new Map();
+  const unreadable = new Set();
+  const utf8 = new TextEncoder();
+  let header;
+  let size = 0;
+  let masked = 0;
+  for await (const [fields, line] of streamLines('export', { path }, signal)) {
+    size += utf8.encode(line).length + 1;
+    if (size > FILE_BYTES_MAX) {
+      throw new Error(`The export exceeds the console's limit of ${bytes(FILE_BYTES_MAX)}. Export a smaller subtree, or use export in zkCli.sh.`);
+    } else if (fields.export !== undefined) {
+      header = line;
+    } else if (fields.unreadable !== undefined) {
+      unreadable.add(fields.unreadable);
+    } else {
+      lines.set(fields.path, line);
+      masked += fields.acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x')) ? 1 : 0;
+      if (lines.size % 1000 === 0) {
+        progress(`${znodes(lines.size)} read`);
+      }
+    }
+  }
+  const name = `${fileNameOf(path)}.jsonl`;
+  save([sortedLines(header, lines).join('')], name);
+  return [
+    el('p', {}, `Exported ${znodes(lines.size)} to ${name}.`),
+    masked > 0 && el('p', { className: 'problem' },
+      `ACLs with masked password hashes: ${count(masked)}. An import skips these znodes. Log in as a user with admin permission, and export again.`),
+    unreadable.size > 0 && el('p', { className: 'problem' }, `Not exported: ${znodes(unreadable.size)} that you cannot read, with all descendants.`),
+    problemList([...unreadable].slice(0, PROBLEMS_SHOWN).map(one => [one, null]), unreadable.size),
+  ];
+}
+
+const join = (root, relative) => (relative === '/' ? root : root === '/' ? relative : root + relative);
+
+/** Returns the path of the imported subtree, or false. */
+export async function askImport(selected) {
+  let reading;
+  let destination = false;
+  const file = el('input', { name: 'file', type: 'file', required: true });
+  const content = el('small', { role: 'status' }, 'A file from the console, zkCli.sh or zkBackup.sh');
+  const target = el('input', { name: 'path', value: selected, required: true, spellcheck: false, autocapitalize: 'off' });
+  const overwrite = el('input', { name: 'overwrite', type: 'checkbox' });
+  let suggested = selected;
+  file.addEventListener('change', () => {
+    const current = file.files.length > 0 ? readExport(file.files[0]) : undefined;
+    reading = current;
+    content.textContent = current === undefined ? '' : 'Checking the file';
+    content.className = '';
+    current?.then(({ root, znodes: all }) => {
+      if (reading === current) {
+        content.textContent = `${znodes(all.length)}, exported from ${root}`;
+        if (target.value === suggested) {
+          suggested = selected === '/' || selected === root ? root : join(selected, `/${nameOf(root)}`);
+          target.value = suggested;
+        }
+      }
+    }, problem => {
+      if (reading === current) {
+        content.textContent = problem.message;
+        content.className = 'problem';
+      }
+    });
+  });
+  await question({
+    title: 'Import a subtree',
+    body: [el('label', {}, el('span', {}, 'Export file'), file, content),
+      field('Destination', target, 'The top znode of the file gets this path. Its parent must exist.'),
+      el('label', { className: 'check' }, overwrite, 'Replace the data and ACL of existing znodes')],
+    doIt: 'Import',
+    act: async (form, progress, signal) => {
+      const root = target.value.trim(); // As shown now: the check of the file may still change the field.
+      const all = await reading.then(result => result.znodes, () => {
+        throw new Error('Nothing was imported. Correct the file, and choose it again.');
+      });
+      if (root !== target.value.trim()) {
+        throw new Error('Nothing was imported. Check the destination, and choose Import again.');
+      }
+      const report = await runImport(all, root, overwrite.checked, progress, signal);
+      destination = root;
+      return report;
+    },
+  });
+  return destination;
+}
+
+/** Encodes all znodes before the first is written, so that a znode that is too large changes nothing. */
+function batchesOf(all, root, bytesMax) {
+  const batches = [];
+  for (const znode of all) {
+    const path = join(root, znode.path);
+    const record = createRecord(path, znode);
+    if (record.length > bytesMax) {
+      throw new Error(`Line ${count(znode.line)}: the znode needs ${count(record.length)} bytes, and this server accepts ${count(bytesMax)}`
+        + ' (jute.maxbuffer). Nothing was imported.');
+    }
+    if (batches.length === 0 || batches.at(-1).paths.length === BATCH_ZNODES || batches.at(-1).size + record.length > bytesMax) {
+      batches.push({ paths: [], records: [], size: 0 });
+    }
+    const batch = batches.at(-1);
+    batch.paths.push(path);
+    batch.records.push(record);
+    batch.size += record.length;
+  }
+  return batches;
+}
+
+async function runImport(all, root, overwrite, progress, signal) {
+  if (!isValidPath(root)) {
+    throw new Error(`The destination "${root}" is not a valid znode path, such as /app.`);
+  }
+  const persistent = all.filter(znode => !znode.ephemeral);
+  const counts = { created: 0, replaced: 0, same: 0, refused: 0 };
+  const summary = () => `Created ${count(counts.created)}, replaced ${count(counts.replaced)}, unchanged ${count(counts.same)}.`;
+  const problems = [];
+  let done = 0;
+  for (const { paths, records } of batchesOf(persistent, root, (await ask('limits')).bodyBytesMax)) {
+    signal.throwIfAborted();
+    const { results } = await ask('import', { overwrite }, await new Blob(records).arrayBuffer()).catch(refusal => {
+      throw new Error(`${refusal.message.replace(/\.?$/, '.')} ${summary()} Import the file again to resume.`);
+    });
+    results.forEach(({ outcome, reason }, index) => {
+      counts[outcome]++;
+      if (outcome === 'refused' && problems.length < PROBLEMS_SHOWN) {
+        problems.push([paths[index], reason]);
+      }
+    });
+    done += paths.length;
+    progress(`${count(done)} of ${znodes(persistent.length)} done. Cancel keeps them.`);
+  }
+  const ephemerals = all.length - persistent.length;
+  return [
+    el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
+    counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),
+    problemList(problems, counts.refused),
+  ];
+}
