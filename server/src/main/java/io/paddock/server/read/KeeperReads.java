@@ -32,6 +32,9 @@ final class KeeperReads {
     /** One request may visit each znode once, and this many more. */
     private static final int EXTRA_VISITS = 1 << 20;
 
+    /** Building a long path counts as several visits, because a list that fails leaves none of those bytes in the response. */
+    private static final int PATH_BYTES_PER_VISIT = 128;
+
     private static final byte[] API_VERSION = {'2'};
 
     private final Tree tree;
@@ -214,6 +217,7 @@ final class KeeperReads {
                     continue;
                 }
                 Path path = tree.path(n);
+                visits += path.length() / PATH_BYTES_PER_VISIT;
                 long bytes = (long) out.size() - start + path.length();
                 if (bytes > Math.min(listBytesMax, bytesMax)) {
                     return bytes > listBytesMax ? ErrorCode.BAD_ARGUMENTS : null;

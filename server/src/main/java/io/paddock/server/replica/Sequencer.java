@@ -192,8 +192,8 @@ final class Sequencer {
         LoggedTxn txn = prepare.prepare(request, leading.nextZxid(), txnTimeMs());
         if (request.type() == OpCode.CLOSE_SESSION) {
             sessions.markClosing(request.sessionId());
-        } else if (prepare.visitedZnodes() - visitsAtPause >= VISITS_PER_PAUSE) {
-            visitsAtPause = prepare.visitedZnodes();
+        } else if (proposed.visits() - visitsAtPause >= VISITS_PER_PAUSE) {
+            visitsAtPause = proposed.visits();
             pausedUntilZxid = txn.zxid();
         }
         propose(txn);

@@ -33,16 +33,10 @@ final class KeeperWrites {
 
     private final Prepare prepare;
     private final ProposedTree proposed;
-    private long visited;
 
     KeeperWrites(Prepare prepare, ProposedTree proposed) {
         this.prepare = prepare;
         this.proposed = proposed;
-    }
-
-    /** The number of znodes that recursive deletes have ever visited, including those that failed. */
-    long visited() {
-        return visited;
     }
 
     /** Returns the whole transaction for an operation outside a multi. */
@@ -119,19 +113,16 @@ final class KeeperWrites {
         long size = Math.max(1, proposed.subtreeSizeAtLeast(root));
         require(size <= limit && size * bytesOfDelete(root) <= bytesLeft, ErrorCode.NOT_EMPTY);
         List<Path> paths = new ArrayList<>(List.of(root));
-        long bytes = bytesOfDelete(root);
+        long[] bytes = {bytesOfDelete(root)};
         for (int i = 0; i < paths.size(); i++) {
-            Path path = paths.get(i);
-            ProposedZnode node = proposed.find(path);
+            ProposedZnode node = proposed.find(paths.get(i));
             if (node.children > 0) {
                 require((long) paths.size() + node.children <= limit, ErrorCode.NOT_EMPTY);
-                require(bytes + node.children * bytesOfDelete(path) <= bytesLeft, ErrorCode.NOT_EMPTY);
-                visited += node.children;
-                for (Path child : proposed.childrenOf(path, node)) {
+                proposed.forEachChild(paths.get(i), node, child -> {
+                    bytes[0] += bytesOfDelete(child);
+                    require(bytes[0] <= bytesLeft, ErrorCode.NOT_EMPTY);
                     paths.add(child);
-                    bytes += bytesOfDelete(child);
-                }
-                require(bytes <= bytesLeft, ErrorCode.NOT_EMPTY);
+                });
             }
         }
         return paths;

@@ -96,11 +96,6 @@ public final class Prepare {
         return capacity;
     }
 
-    /** The work that recursive deletes have caused so far, in znodes. A short request can cause much work, and leave only an error in the log. */
-    public long visitedZnodes() {
-        return keeper.visited();
-    }
-
     /** Returns false, and tells the listener, if the tree is full and has its share of sessions already. */
     public boolean admitsSession(long sessionId) {
         boolean fits = space.hasSpaceForSession(capacity);
@@ -228,11 +223,18 @@ public final class Prepare {
         List<Txn> parts = new ArrayList<>(ops.size());
         long bytes = RECORD_OVERHEAD_BYTES;
         int firstGrowing = 0;
+        int lastSubtree = -1;
         for (int i = 0; i < ops.size(); i++) {
             try {
-                for (Txn part : elements(ops.get(i), parts.size(), options.recordBytesMax() - bytes)) {
+                List<Txn> elements = elements(ops.get(i), parts.size(), options.recordBytesMax() - bytes);
+                for (Txn part : elements) {
                     bytes += 8 + bytesOf(part);
                     parts.add(part);
+                }
+                lastSubtree = elements.size() > 1 ? i : lastSubtree;
+                if (lastSubtree >= 0 && bytes > options.recordBytesMax()) {
+                    return failedMulti(
+                            ops.size(), lastSubtree, ErrorCode.NOT_EMPTY); // The client can delete it in parts.
                 }
                 checkRecord(OpCode.MULTI, bytes);
                 firstGrowing = space.firstGrown() == null ? i + 1 : firstGrowing;

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The leader's view: the tree plus all that is proposed and not yet applied, as an overlay of the znodes concerned.
@@ -21,6 +22,8 @@ import java.util.Set;
  */
 public final class ProposedTree {
 
+    private static final int PATH_BYTES_PER_VISIT = 128;
+
     private final Tree tree;
     private final Map<Path, ProposedZnode> nodes = new HashMap<>();
     private final Map<Long, Set<Path>> createdEphemerals = new HashMap<>();
@@ -31,10 +34,11 @@ public final class ProposedTree {
     /** What the last of these, those of the transaction being prepared, have replaced in the overlay; null for nothing. */
     private final ArrayList<ProposedZnode> undo = new ArrayList<>();
 
-    /** The existing znodes of the overlay, by parent. Null until {@link #childrenOf} needs it, and again when the overlay is empty. */
+    /** The existing znodes of the overlay, by parent. Null until {@link #forEachChild} needs it, and again when the overlay is empty. */
     private Map<Path, Set<Path>> byParent;
 
     private long digest;
+    private long visits;
     private long queued;
     private long removed;
 
@@ -58,22 +62,32 @@ public final class ProposedTree {
         return node == Tree.NONE ? null : ProposedZnode.of(tree, node, path);
     }
 
-    /** The children that this existing znode will have. Takes time in proportion to them and to its children in the tree. */
-    List<Path> childrenOf(Path path, ProposedZnode parent) {
-        List<Path> children = new ArrayList<>(parent.children);
+    /** Passes the children that this existing znode will have, one at a time, because their paths together may not fit into the heap. */
+    void forEachChild(Path path, ProposedZnode parent, Consumer<Path> action) {
         int node = tree.find(path);
         if (node != Tree.NONE && tree.czxid(node) == parent.czxid) {
-            tree.forEachChild(node, child -> children.add(tree.path(child)));
-            children.removeIf(nodes::containsKey);
+            tree.forEachChild(node, child -> {
+                Path childPath = visit(tree.path(child));
+                if (!nodes.containsKey(childPath)) {
+                    action.accept(childPath);
+                }
+            });
         }
-        if (children.size() < parent.children) {
-            if (byParent == null) {
-                byParent = new HashMap<>();
-                changes.forEach(change -> indexByParent(change.path));
-            }
-            children.addAll(byParent.get(path));
+        if (byParent == null) {
+            byParent = new HashMap<>();
+            changes.forEach(change -> indexByParent(change.path));
         }
-        return children;
+        byParent.getOrDefault(path, Set.of()).forEach(child -> action.accept(visit(child)));
+    }
+
+    private Path visit(Path path) {
+        visits += 1 + path.length() / PATH_BYTES_PER_VISIT;
+        return path;
+    }
+
+    /** The work of {@link #forEachChild} so far, in znodes; a long path counts as several. Only recursive deletes cause it, also those that fail. */
+    public long visits() {
+        return visits;
     }
 
     /** Call after the overlay's entry for this path has changed. */

@@ -34,6 +34,8 @@ import io.paddock.common.protocol.ServerReply.MultiReadReply;
 import io.paddock.common.protocol.ServerReply.MultiReply;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.TryRemove;
+import io.paddock.server.replica.Submission;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -163,6 +165,34 @@ class KeeperExtensionsTest {
         assertThat(reply.results().get(500).err()).isZero();
         assertThat(reply.results().get(999).err()).isEqualTo(ErrorCode.BAD_ARGUMENTS.code());
         assertThat(names(FilteredList.EPHEMERAL)).hasSize(1);
+    }
+
+    @Test
+    void aBatchCannotBuildLongPathsWithoutEnd() {
+        String parent = "/a/" + "x".repeat(500_000);
+        client.ok(Client.create(parent));
+        IntStream.range(0, 10).forEach(i -> client.ok(Client.create(parent + "/" + i)));
+        List<ClientRequest> lists = new ArrayList<>(Collections.nCopies(40, new ListRecursive(A, -1)));
+        lists.add(new ListRecursive(A, 1));
+
+        MultiReadReply reply = (MultiReadReply) client.ok(new MultiRead(lists)).body();
+
+        assertThat(reply.results()).extracting(MultiResult::err).containsOnly(ErrorCode.BAD_ARGUMENTS.code());
+    }
+
+    @Test
+    void aClientCannotQueueLargeRecursiveDeletesByLeaving() {
+        for (int i = 0; i < 3; i++) {
+            client.send(new RemoveRecursive(A, -1));
+        }
+        client.send(Client.create("/later"));
+        bench.shard.onEndOfInput(client.connection);
+        client.disconnect();
+        bench.publish();
+
+        assertThat(bench.submitted)
+                .filteredOn(Submission.Write.class::isInstance)
+                .hasSize(1);
     }
 
     @Test

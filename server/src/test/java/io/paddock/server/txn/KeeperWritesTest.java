@@ -257,9 +257,33 @@ class KeeperWritesTest {
         bench.prepare.limitTo(new Capacity(10 << 20, DiskLevel.NORMAL));
 
         assertThat(bench.refusal(removeAll("/a", NO_LIMIT))).isEqualTo(ErrorCode.NOT_EMPTY);
-        assertThat(bench.prepare.visitedZnodes()).isZero();
+        assertThat(bench.overlay.visits()).isZero();
         bench.done(delete("/a/0"));
         bench.done(removeAll("/a", NO_LIMIT));
+    }
+
+    @Test
+    void aRecursiveDeleteBuildsNoMorePathsThanFitIntoItsRecord() {
+        bench = new TxnBench(TxnBench.recordsUpTo(30_000));
+        createAll("/a");
+        for (int i = 0; i < 50; i++) {
+            createAll("/a/" + i + "x".repeat(12_800));
+        }
+
+        assertThat(bench.refusal(removeAll("/a", NO_LIMIT))).isEqualTo(ErrorCode.NOT_EMPTY);
+        assertThat(bench.overlay.visits())
+                .as("3 paths that count as 101 znodes each")
+                .isEqualTo(303);
+    }
+
+    @Test
+    void aMultiThatASubtreeMakesTooLargeFailsAtThatSubtree() {
+        bench = new TxnBench(TxnBench.recordsUpTo(1000));
+        createAll("/a", "/a/" + "x".repeat(800));
+
+        Outcome outcome = bench.run(multi(removeAll("/a", 2), createWithData("/b", "x".repeat(200))));
+
+        assertThat(TxnBench.errors(outcome)).containsExactly(ErrorCode.NOT_EMPTY, ErrorCode.RUNTIME_INCONSISTENCY);
     }
 
     /** The model is a set of paths. A random number of transactions is outstanding, and a third of the multis fail at their end. */

@@ -107,7 +107,9 @@ public final class RequestOrder {
     /** The request has passed the throttle. If its connection has closed meanwhile, it is a write that still takes effect. */
     public void onAdmitted(Request request) {
         Connection connection = request.connection();
-        if (connection.isDisconnected()) {
+        if (connection.isDisconnected() && isLargeDelete(request)) {
+            connection.requests().markBroken();
+        } else if (connection.isDisconnected()) {
             connection.credit().addRequestBytes(request.heapBytes());
             submissions.addWrite(request, List.of());
         } else {
@@ -121,7 +123,9 @@ public final class RequestOrder {
         RequestQueue queue = connection.requests();
         while (queue.hasWaitingWrite()) {
             Request next = queue.firstWaiting();
-            if (next.isWrite()) {
+            if (queue.firstInFlight() != null && isLargeDelete(next)) {
+                return; // It is dropped with the connection, and so are the writes after it.
+            } else if (next.isWrite()) {
                 submissions.addWrite(next, queue.submitFirstWaiting());
                 submissions.hurry();
             } else {
@@ -221,11 +225,15 @@ public final class RequestOrder {
 
     /** Closing a local session is no transaction. Nothing would be looked up before it, and its response would overtake the writes in flight. */
     private boolean maySubmit(Request write, RequestQueue queue) {
-        if (queue.firstInFlight() != null && deletesAtMost(write.body()) > PIPELINED_DELETES_MAX) {
+        if (queue.firstInFlight() != null && isLargeDelete(write)) {
             return false;
         }
         return write.type() != OpCode.CLOSE_SESSION
                 || (localSessions ? queue.firstInFlight() == null : queue.deferredBytes() == 0);
+    }
+
+    private static boolean isLargeDelete(Request write) {
+        return deletesAtMost(write.body()) > PIPELINED_DELETES_MAX;
     }
 
     /** The sum of the limits of the request's recursive deletes. */
