@@ -5,6 +5,8 @@ import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.client.compound.Updates;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
@@ -97,6 +99,10 @@ public interface Client extends AutoCloseable {
      * MayHaveHappenedException}, whose cause is the first failure.
      */
     default CompletableFuture<Void> deleteRecursive(String path) {
+        if (path.equals("/") && chroot().isEmpty()) {
+            return CompletableFuture.failedFuture(new DidNotHappenException(
+                    ErrorCode.BAD_ARGUMENTS, OpCode.DELETE, path, "the root of the tree cannot be deleted"));
+        }
         return SubtreeDelete.start(this, path);
     }
 

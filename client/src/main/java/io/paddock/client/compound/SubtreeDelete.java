@@ -68,17 +68,13 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /** See {@link Client#deleteRecursive}. */
+    /** See {@link Client#deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
     public static CompletableFuture<Void> start(Client client, String root) {
-        if (root.equals("/") && client.chroot().isEmpty()) {
-            return CompletableFuture.failedFuture(new DidNotHappenException(
-                    ErrorCode.BAD_ARGUMENTS, OpCode.DELETE, root, "the root of the tree cannot be deleted"));
-        }
-        return start(client, root, BATCH_SIZE, BATCH_BYTES);
+        return inBatches(client, root, BATCH_SIZE, BATCH_BYTES);
     }
 
     /** With other limits for a transaction. If znodes may be gone when it fails, the first failure is the cause of the exception. */
-    public static CompletableFuture<Void> start(Client client, String root, int batchSize, int batchBytes) {
+    public static CompletableFuture<Void> inBatches(Client client, String root, int batchSize, int batchBytes) {
         SubtreeDelete delete = new SubtreeDelete(client, root, batchSize, batchBytes);
         delete.startPass();
         return delete.result;

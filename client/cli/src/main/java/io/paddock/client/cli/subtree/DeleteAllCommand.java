@@ -1,6 +1,5 @@
 package io.paddock.client.cli.subtree;
 
-import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
@@ -8,7 +7,10 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.command.Invocation;
+import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code deleteall}: deletes a subtree while it lists it, children first, in transactions of many deletions each. What a transaction has deleted
@@ -17,13 +19,9 @@ import io.paddock.common.ErrorCode;
 public final class DeleteAllCommand implements Command {
 
     private static final int BATCH = 1000;
-    private static final int BATCH_BYTES = 128 << 10;
 
     /** With {@code -b}, only the default {@code jute.maxbuffer} ends a transaction early. */
     private static final int EXPLICIT_BATCH_BYTES = 1_048_000;
-
-    /** Bounds the attempts against an application that keeps creating znodes. */
-    private static final int PASSES_MAX = 10;
 
     private static final CommandSpec SPEC = CommandSpec.of(
                     "deleteall", "path [-b batch size]", "Deletes a znode and everything below it.")
@@ -40,55 +38,26 @@ public final class DeleteAllCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int batch = batch(in.value("b"));
         String path = in.path();
-        for (int pass = 1; ; pass++) {
-            Deletions deletions =
-                    new Deletions(in.client(), batch, in.value("b") == null ? BATCH_BYTES : EXPLICIT_BATCH_BYTES);
-            ClientException readFailure = deleteOnce(in.client(), path, deletions);
-            ClientException failure = deletions.failure() == null ? readFailure : deletions.failure();
-            if (failure == null || (pass > 1 && failure instanceof RefusedException.NoNode)) {
-                return;
-            }
-            boolean temporary = failure.error() == ErrorCode.CONNECTION_LOSS || failure.error() == ErrorCode.NOT_EMPTY;
-            if (temporary && deletions.deleted() > 0 && pass < PASSES_MAX) {
-                continue;
-            }
-            if (deletions.failure() == null) {
-                throw failure;
+        // To the library, a missing znode is no error.
+        if (in.blocking().exists(path).isEmpty()) {
+            throw RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_CHILDREN2, path);
+        }
+        CompletableFuture<Void> deletion = in.value("b") == null
+                ? SubtreeDelete.start(in.client(), path)
+                : SubtreeDelete.inBatches(in.client(), path, batch, EXPLICIT_BATCH_BYTES);
+        try {
+            in.blocking().await(deletion);
+        } catch (ClientException e) {
+            ClientException first = e.getCause() instanceof ClientException cause ? cause : e;
+            if (first.operation().kind() == OpCode.Kind.READ) {
+                throw first;
             }
             // ZooKeeper's shell prints the same line, but exits with 0.
             throw new CommandFailure(
-                    "Failed to delete some node(s) in the subtree!", "First error: " + ErrorTexts.text(failure));
+                    "Failed to delete some node(s) in the subtree!", "First error: " + ErrorTexts.text(first));
+        } finally {
+            deletion.cancel(false); // After Ctrl-C, the deletion must not continue in the background.
         }
-    }
-
-    /** Returns the failure of a read that ended the walk, or null. */
-    private static ClientException deleteOnce(Client client, String root, Deletions deletions)
-            throws CommandFailure, InterruptedException {
-        PostOrderWalk walk = new PostOrderWalk(client, false, new PostOrderWalk.Visitor() {
-            @Override
-            public void visit(PostOrderWalk.Node node, String path) throws InterruptedException {
-                deletions.add(path);
-            }
-
-            @Override
-            public void refused(String path, RefusedException failure) {
-                throw failure;
-            }
-
-            @Override
-            public boolean isDone() {
-                return deletions.isDisconnected();
-            }
-        });
-        ClientException readFailure = null;
-        try {
-            walk.run(root);
-            deletions.flush();
-        } catch (ClientException e) {
-            readFailure = e;
-        }
-        deletions.await();
-        return readFailure;
     }
 
     private static int batch(String value) throws CommandFailure {

@@ -1,7 +1,6 @@
 package io.paddock.client.cli.subtree;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.Command;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.CommandSpec;
@@ -9,6 +8,7 @@ import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
+import io.paddock.client.compound.SubtreeWalk;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -67,19 +67,20 @@ public final class DuCommand implements Command {
         Comparator<Total> order = in.value("n") == null ? TREE_ORDER : LARGEST_FIRST;
         Output output = in.pagedOutput();
         PriorityQueue<Total> lastFirst = new PriorityQueue<>(order.reversed());
-        PostOrderWalk.Visitor collector = new PostOrderWalk.Visitor() {
-            private long bytesLeft = Runtime.getRuntime().maxMemory() / 4 * 3;
-
-            @Override
-            public void visit(PostOrderWalk.Node node, String path) throws CommandFailure {
-                if (node.depth > depthMax) {
-                    return;
-                }
-                long heapBytes = node.dataBytes + node.nameChars + ZNODE_BYTES * node.znodes;
-                lastFirst.add(new Total(path, node.znodes, node.dataBytes, heapBytes));
-                bytesLeft -= LINE_BYTES + path.length();
-                if (lastFirst.size() - 1 > countMax) {
-                    bytesLeft += LINE_BYTES + lastFirst.remove().path.length();
+        long bytesLeft = Runtime.getRuntime().maxMemory() / 4 * 3;
+        SubtreeWalk walk = new SubtreeWalk(in.client(), in.path(), true);
+        while (walk.hasNext() && !output.isBroken()) {
+            for (SubtreeWalk.Node node : in.blocking().await(walk.next())) {
+                if (node.refusal() != null) {
+                    output.error("Insufficient permission : " + node.path());
+                } else if (node.depth() <= depthMax) {
+                    long heapBytes = node.dataBytes() + node.nameChars() + ZNODE_BYTES * node.znodes();
+                    Total total = new Total(node.path(), node.znodes(), node.dataBytes(), heapBytes);
+                    lastFirst.add(total);
+                    bytesLeft -= LINE_BYTES + total.path.length();
+                    if (lastFirst.size() - 1 > countMax) {
+                        bytesLeft += LINE_BYTES + lastFirst.remove().path.length();
+                    }
                 }
                 if (bytesLeft < 0) {
                     throw new CommandFailure(
@@ -87,18 +88,7 @@ public final class DuCommand implements Command {
                             "du -n 10 PATH lists only the largest.");
                 }
             }
-
-            @Override
-            public void refused(String path, RefusedException failure) {
-                output.error("Insufficient permission : " + path);
-            }
-
-            @Override
-            public boolean isDone() {
-                return output.isBroken();
-            }
-        };
-        new PostOrderWalk(in.client(), true, collector).run(in.path());
+        }
         lastFirst.stream().sorted(order).forEach(output::show);
     }
 
