@@ -10,6 +10,7 @@ import io.paddock.common.protocol.WatchType;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -116,6 +117,10 @@ public final class BlockingClient {
      */
     public Iterator<String> iterateChildren(String path) throws InterruptedException {
         return new ChildIterator(this, await(mayWait().getChildPage(path)));
+    }
+
+    public Map<String, NodeData> getChildrenData(String path) throws InterruptedException {
+        return await(mayWait().getChildrenData(path));
     }
 
     public NodeAcl getAcl(String path) throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.ChildReads;
 import io.paddock.client.compound.GuaranteedDelete;
 import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.client.compound.Updates;
@@ -12,6 +13,7 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -94,9 +96,9 @@ public interface Client extends AutoCloseable {
     }
 
     /**
-     * Deletes a znode and all its descendants, however many. A missing znode is no error. The client deletes children first, in transactions of up to
-     * 1,000 znodes, and continues after a lost connection. If it fails after a part may have been deleted, it fails with {@link
-     * MayHaveHappenedException}, whose cause is the first failure.
+     * Deletes a znode and all its descendants, however many. A missing znode is no error. A server with {@code keeperExtensions} deletes up to 10,000
+     * znodes atomically. Otherwise the client deletes children first, in transactions of up to 1,000 znodes. It continues after a lost connection. If
+     * it fails after a part may have been deleted, it fails with {@link MayHaveHappenedException}, whose cause is the first failure.
      */
     default CompletableFuture<Void> deleteRecursive(String path) {
         if (path.equals("/") && chroot().isEmpty()) {
@@ -150,6 +152,15 @@ public interface Client extends AutoCloseable {
      */
     default CompletableFuture<ChildPage> getChildPage(String path) {
         return getChildren(path).thenApply(all -> new ChildPage(all.names(), all.stat(), null));
+    }
+
+    /**
+     * The data and stats of all children, by name; unmodifiable. This is one atomic read if the server has {@code keeperExtensions} and the result
+     * fits into one response. Otherwise the client lists the children and reads each, and omits those that vanish meanwhile. Fails with {@code
+     * NO_AUTH} if a child may not be read.
+     */
+    default CompletableFuture<Map<String, NodeData>> getChildrenData(String path) {
+        return ChildReads.data(this, path);
     }
 
     CompletableFuture<NodeAcl> getAcl(String path);

@@ -1,5 +1,6 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.Extensions;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
@@ -8,6 +9,7 @@ import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.WatchType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +17,7 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 
 /** Implements {@link Client#namespace}: passes each call to another client, and translates the paths in both directions. Thread-safe. */
-final class NamespaceView implements Client {
+final class NamespaceView implements Client, Extensions {
 
     private final Client client;
     private final Namespace namespace;
@@ -148,6 +150,16 @@ final class NamespaceView implements Client {
                                 page.names(),
                                 page.stat(),
                                 () -> innerPage(page.next().read())));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Map<String, NodeData>>> tryReadChildren(String path, boolean withData) {
+        return inner(Extensions.of(client).tryReadChildren(namespace.outer(path), withData));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> tryDeleteSubtree(String path, int znodesMax) {
+        return inner(Extensions.of(client).tryDeleteSubtree(namespace.outer(path), znodesMax));
     }
 
     @Override

@@ -17,12 +17,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Deletes a subtree while it lists it, children first, in transactions of many deletes. A znode that is already gone counts as deleted. Little is in
- * flight at a time, because the server may be short of memory and has other clients.
+ * Deletes a subtree with one request if the server can. Otherwise it deletes while it lists, children first, in transactions of many deletes. A
+ * znode that is already gone counts as deleted. Little is in flight, because the server may be short of memory and has other clients.
  *
  * <p>A pass continues after a refused delete, and ends at a failed read or a lost response. Another pass follows if the cause was temporary.
  */
 public final class SubtreeDelete {
+
+    /** The server applies a transaction without serving reads, so a larger one would delay its other clients. */
+    private static final int ATOMIC_ZNODES_MAX = 10_000;
 
     private static final int BATCH_SIZE = 1_000;
     private static final int BATCH_BYTES = 128 << 10;
@@ -38,6 +41,7 @@ public final class SubtreeDelete {
     private record Batch(List<String> paths, CompletableFuture<?> result) {}
 
     private final Client client;
+    private final Extensions extensions;
     private final String root;
     private final int batchSize;
     private final int batchBytes;
@@ -60,8 +64,9 @@ public final class SubtreeDelete {
 
     private boolean passEnded;
 
-    private SubtreeDelete(Client client, String root, int batchSize, int batchBytes) {
+    private SubtreeDelete(Client client, Extensions extensions, String root, int batchSize, int batchBytes) {
         this.client = client;
+        this.extensions = extensions;
         this.root = root;
         this.batchSize = Math.max(1, batchSize);
         this.batchBytes = batchBytes;
@@ -70,14 +75,17 @@ public final class SubtreeDelete {
 
     /** See {@link Client#deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
     public static CompletableFuture<Void> start(Client client, String root) {
-        return inBatches(client, root, BATCH_SIZE, BATCH_BYTES);
+        return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }
 
-    /** With other limits for a transaction. If znodes may be gone when it fails, the first failure is the cause of the exception. */
+    /** Like {@link #start}, but always in transactions within these limits. */
     public static CompletableFuture<Void> inBatches(Client client, String root, int batchSize, int batchBytes) {
-        SubtreeDelete delete = new SubtreeDelete(client, root, batchSize, batchBytes);
-        delete.startPass();
-        return delete.result;
+        return new SubtreeDelete(client, Extensions.NONE, root, batchSize, batchBytes).run();
+    }
+
+    private CompletableFuture<Void> run() {
+        startPass();
+        return result;
     }
 
     private void startPass() {
@@ -89,7 +97,17 @@ public final class SubtreeDelete {
         deletedInPass = 0;
         failure = null;
         passEnded = false;
-        step();
+        result.after(
+                extensions.tryDeleteSubtree(root, ATOMIC_ZNODES_MAX),
+                deleted -> {
+                    passEnded = deleted;
+                    step();
+                },
+                e -> {
+                    mayHaveDeleted |= e instanceof MayHaveHappenedException;
+                    fail((ClientException) e, true);
+                    step();
+                });
     }
 
     /** The reads go first, so that they do not wait for the fsync of the deletes. */

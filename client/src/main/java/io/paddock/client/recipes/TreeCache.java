@@ -5,8 +5,11 @@ import io.paddock.client.NodeData;
 import io.paddock.client.Part;
 import io.paddock.client.ReadBatch;
 import io.paddock.client.ReadBatchResult;
+import io.paddock.client.RefusedException;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
+import io.paddock.client.compound.ChildReads;
+import io.paddock.client.compound.Extensions;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatchMode;
 import java.util.ArrayList;
@@ -44,6 +47,9 @@ public final class TreeCache implements AutoCloseable {
 
     private static final int BATCH_MAX = 128;
     private static final int ROUNDS_MAX = 16;
+
+    /** The stats and names of more children do not fit into the default {@code replyBytesMax}, even without data. */
+    private static final int ONE_RESPONSE_CHILDREN_MAX = 200_000;
 
     private final Client client;
     private final String root;
@@ -333,55 +339,106 @@ public final class TreeCache implements AutoCloseable {
         return changes;
     }
 
-    /** Reads the whole subtree, batch by batch, into a table of its own. */
+    /** The children of a znode: with their data, or only their names. */
+    private record Listing(Map<String, NodeData> read, List<String> unread) {}
+
+    /**
+     * Reads the whole subtree into a table of its own: children with their data if the server can, else their names in pages and their data in
+     * batches. The order of the reads does not matter, because the watch reports every change since before the first read.
+     */
     private final class Load {
 
         private ImmutableTreeMap<NodeData> loaded = ImmutableTreeMap.empty();
         private final Set<String> left = new LinkedHashSet<>(List.of(root));
+
+        /** The znodes whose children are not listed yet, with the number of children. */
+        private final Map<String, Integer> parents = new LinkedHashMap<>();
+
         private long loadZxid = -1;
 
         void readNext() {
             List<String> batch;
+            boolean listing;
             synchronized (TreeCache.this) {
-                batch = takeBatch(left);
+                listing = left.isEmpty();
+                batch = listing ? parents.keySet().stream().limit(BATCH_MAX).toList() : takeBatch(left);
             }
-            ReadBatch request = new ReadBatch();
-            Map<String, Part<NodeData>> data = new LinkedHashMap<>();
-            Map<String, Part<List<String>>> children = new LinkedHashMap<>();
-            for (String path : batch) {
-                data.put(path, request.data(path));
-                children.put(path, request.children(path));
+            if (listing) {
+                list(batch);
+            } else {
+                readData(batch);
             }
-            Retry.acrossSessions(client, () -> client.read(request))
-                    .whenComplete((result, failure) -> onRead(batch, data, children, result, failure));
         }
 
-        private void onRead(
-                List<String> batch,
-                Map<String, Part<NodeData>> data,
-                Map<String, Part<List<String>>> children,
-                ReadBatchResult result,
-                Throwable failure) {
-            boolean finished;
-            if (failure != null) {
-                onReadFailure(failure, batch.size());
-            }
-            synchronized (TreeCache.this) {
-                if (failure == null) {
-                    loadZxid = Math.max(loadZxid, result.zxid());
-                    for (String path : batch) {
-                        loaded = with(loaded, path, data.get(path), result);
-                        if (loaded.containsKey(path) && result.refusalOf(children.get(path)) == null) {
-                            result.of(children.get(path)).forEach(name -> left.add(Znodes.join(path, name)));
-                        }
-                    }
-                } else {
+        private void readData(List<String> batch) {
+            ReadBatch request = new ReadBatch();
+            Map<String, Part<NodeData>> data = new LinkedHashMap<>();
+            batch.forEach(path -> data.put(path, request.data(path)));
+            Retry.acrossSessions(client, () -> client.read(request)).whenComplete((result, failure) -> {
+                if (failure != null) {
+                    onReadFailure(failure, batch.size());
                     left.addAll(batch);
+                } else {
+                    loadZxid = Math.max(loadZxid, result.zxid());
+                    data.forEach((path, part) -> {
+                        if (result.refusalOf(part) == null) {
+                            add(path, result.of(part));
+                        }
+                    });
                 }
-                finished = left.isEmpty() || closed || everything;
+                finishOrGoOn();
+            });
+        }
+
+        private void list(List<String> batch) {
+            Map<String, CompletableFuture<Listing>> lists = new LinkedHashMap<>();
+            batch.forEach(path -> lists.put(path, listing(path, parents.remove(path))));
+            CompletableFuture.allOf(lists.values().toArray(CompletableFuture<?>[]::new))
+                    .whenComplete((done, failure) -> {
+                        if (failure != null) {
+                            end(Retry.cause(failure));
+                            left.addAll(batch);
+                        } else {
+                            lists.forEach((path, listing) -> {
+                                listing.join().read().forEach((name, node) -> add(Znodes.join(path, name), node));
+                                listing.join().unread().forEach(name -> left.add(Znodes.join(path, name)));
+                            });
+                        }
+                        finishOrGoOn();
+                    });
+        }
+
+        /** A retry starts at the first page, because the next server may offer no paging. A deleted or unreadable znode has no children. */
+        private CompletableFuture<Listing> listing(String path, int children) {
+            Extensions extensions = children <= ONE_RESPONSE_CHILDREN_MAX ? Extensions.of(client) : Extensions.NONE;
+            return Retry.acrossSessions(
+                            client,
+                            () -> extensions
+                                    .tryReadChildren(path, true)
+                                    .thenCompose(read -> read.isPresent()
+                                            ? CompletableFuture.completedFuture(new Listing(read.get(), List.of()))
+                                            : ChildReads.names(client, path)
+                                                    .thenApply(names -> new Listing(Map.of(), names))))
+                    .exceptionallyCompose(failure -> Retry.cause(failure) instanceof RefusedException
+                            ? CompletableFuture.completedFuture(new Listing(Map.of(), List.of()))
+                            : CompletableFuture.failedFuture(failure));
+        }
+
+        private void add(String path, NodeData node) {
+            loaded = loaded.with(path, node);
+            if (node.stat().numChildren() > 0) {
+                parents.put(path, node.stat().numChildren());
+            }
+        }
+
+        private void finishOrGoOn() {
+            boolean complete = left.isEmpty() && parents.isEmpty();
+            boolean finished;
+            synchronized (TreeCache.this) {
+                finished = complete || closed || everything;
                 if (finished) {
                     reading = false;
-                    if (left.isEmpty()) {
+                    if (complete) {
                         touched.addAll(nodes.keySet());
                         touched.addAll(loaded.keySet());
                         nodes = loaded;

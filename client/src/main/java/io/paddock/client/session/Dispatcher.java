@@ -5,6 +5,7 @@ import io.paddock.client.ClientOptions;
 import io.paddock.client.RetryPolicy;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
@@ -38,8 +39,8 @@ final class Dispatcher {
     /** Null for none. */
     private final RetryPolicy policy;
 
-    /** Null while the session has no connection. */
-    private Link link;
+    /** Null while the session has no connection. Written by the I/O thread, read by any. */
+    private volatile Link link;
 
     /** Null unless a retry is backing off. Nothing is sent meanwhile. */
     private ScheduledFuture<?> backoff;
@@ -78,6 +79,12 @@ final class Dispatcher {
         callbacks.publish();
     }
 
+    /** Whether the connected server is known to lack this operation of Keeper. Any thread may ask. */
+    boolean lacks(OpCode op) {
+        Link current = link;
+        return current != null && current.features().lacks(op);
+    }
+
     private boolean isSendable() {
         return link != null && link.isSendable() && backoff == null;
     }
@@ -87,39 +94,62 @@ final class Dispatcher {
             call.settleLocally(null);
             return;
         }
+        OpCode op = call.request().op();
+        Path probe = link.features().probeFor(op);
+        if (probe != null) {
+            waiting.putBack(call);
+            probe(link, probe);
+            return;
+        }
+        if (!link.features().offers(op) && settleUnsupported(call)) {
+            return;
+        }
         if (call.request() instanceof AddWatch add) {
             watches.onAddSent(add);
         } else if (call.request() instanceof Auth auth) {
             credentials.add(new Credential(auth.scheme(), auth.auth()));
-        } else if (call.request() instanceof GetChildrenPage page) {
-            if (link.paging() == Link.Paging.UNKNOWN) {
-                waiting.putBack(call);
-                probePaging(link);
-                return;
-            } else if (link.paging() == Link.Paging.ABSENT && !PageRead.isFirst(page)) {
-                call.settleUnsent(
-                        ErrorCode.CONNECTION_LOSS,
-                        "the client has reconnected to " + link.server()
-                                + ", which offers no paging; start the listing again");
-                return;
-            }
         }
         lastSent = Math.max(lastSent, call.order);
         link.send(call);
     }
 
-    private void probePaging(Link to) {
-        GetData probe = new GetData(GetChildrenPage.PROBE, false);
-        to.paging(Link.Paging.PROBING);
-        to.send(new Call<>(callbacks, OpCode.GET_DATA, null, probe, ReplyReader.nothing(), () -> {})
-                .watching((code, table) -> {
-                    to.paging(code == 0 ? Link.Paging.OFFERED : Link.Paging.ABSENT);
-                    if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
-                        pump();
-                    } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
-                        waiting.remove().settle(code, 0, null, table);
-                    }
-                }));
+    /** Returns false for a first page of children, which the link sends as a plain getChildren. */
+    private boolean settleUnsupported(Call<?> call) {
+        if (!(call.request() instanceof GetChildrenPage page)) {
+            call.settle(ErrorCode.UNIMPLEMENTED.code(), 0, null, watches.table());
+        } else if (PageRead.isFirst(page)) {
+            return false;
+        } else {
+            call.settleUnsent(
+                    ErrorCode.CONNECTION_LOSS,
+                    "the client has reconnected to " + link.server()
+                            + ", which offers no paging; start the listing again");
+        }
+        return true;
+    }
+
+    private void probe(Link to, Path path) {
+        ReplyReader<Void> reader = new ReplyReader<>() {
+            @Override
+            public Void read(WireInput body, long zxid) {
+                to.features().onProbed(path, Replies.DATA.read(body, zxid));
+                pump();
+                return null;
+            }
+
+            @Override
+            public Void refused(int code, OpCode op, String unused) {
+                to.features().onProbed(path, null);
+                if (code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code()) {
+                    pump();
+                } else if (!waiting.isEmpty()) { // The waiting request would have got this error.
+                    waiting.remove().settle(code, 0, null, watches.table());
+                }
+                return null;
+            }
+        };
+        to.features().onProbeSent();
+        to.send(new Call<>(callbacks, OpCode.GET_DATA, null, new GetData(path, false), reader, () -> {}));
     }
 
     /** Restores the credentials, the watches and a lost sync on a new connection. The caller continues with {@link #pump}. */

@@ -51,24 +51,15 @@ final class Link implements FrameListener {
         CLOSED
     }
 
-    /** Whether the server offers paged getChildren. A server that does not would close the connection on such a request. */
-    enum Paging {
-        UNKNOWN,
-        /** No request is sent until the probe's response arrives, so that the requests keep their order. */
-        PROBING,
-        OFFERED,
-        ABSENT
-    }
-
     private final Session session;
     private final Server server;
     private final long deadlineMs;
+    private final ServerFeatures features = new ServerFeatures();
     private final WireOutput output = new WireOutput(1024);
     private final ArrayDeque<Call<?>> pending = new ArrayDeque<>();
     private final ArrayDeque<Call<?>> pendingAuths = new ArrayDeque<>();
 
     private Phase phase = Phase.CONNECTING;
-    private Paging paging = Paging.UNKNOWN;
     private boolean hasAsked;
     private FrameChannel channel;
     private String drainReason;
@@ -133,15 +124,11 @@ final class Link implements FrameListener {
     }
 
     boolean isSendable() {
-        return phase == Phase.OPEN && paging != Paging.PROBING && channel.isWritable();
+        return phase == Phase.OPEN && !features.isProbing() && channel.isWritable();
     }
 
-    Paging paging() {
-        return paging;
-    }
-
-    void paging(Paging known) {
-        paging = known;
+    ServerFeatures features() {
+        return features;
     }
 
     /** Encodes a request; it goes out with the next {@link #flush} at the latest. One that cannot be encoded fails. */
@@ -166,7 +153,7 @@ final class Link implements FrameListener {
             call.xid = lastXid;
             encode(
                     lastXid,
-                    call.request() instanceof GetChildrenPage page && paging != Paging.OFFERED
+                    call.request() instanceof GetChildrenPage page && !features.offers(page.op())
                             ? new GetChildren2(page.path(), false)
                             : call.request());
             pending.add(call);
@@ -400,7 +387,11 @@ final class Link implements FrameListener {
                 throw new MalformedRecord("a frame of " + length + " bytes that answers no request");
             }
             Call<?> call = oldest(xid);
-            session.onZxid(beginning.int64());
+            long zxid = beginning.int64();
+            if (call.order == 0) { // A probe, for which other requests wait.
+                settle(call, ErrorCode.MARSHALLING_ERROR.code(), zxid, null);
+            }
+            session.onZxid(zxid);
             call.settleUnknown(
                     ErrorCode.MARSHALLING_ERROR,
                     "the reply has " + length + " bytes, and the client accepts at most "

@@ -12,8 +12,12 @@ import io.paddock.common.Stat;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** Results from the bodies of replies (specification, client protocol 3.3). */
 final class Replies {
@@ -33,6 +37,11 @@ final class Replies {
 
     /** That the server had no such watch is as good. */
     static final ReplyReader<Void> REMOVED = otherwise(ErrorCode.NO_WATCHER, null, (body, zxid) -> null);
+
+    static final ReplyReader<Optional<Map<String, NodeData>>> CHILDREN_WITH_DATA =
+            unlessRefused(Optional.empty(), (body, zxid) -> Optional.of(childrenWithData(body)));
+
+    static final ReplyReader<Boolean> SUBTREE_DELETED = unlessRefused(false, (body, zxid) -> true);
 
     private Replies() {}
 
@@ -57,6 +66,22 @@ final class Replies {
                 .toList();
     }
 
+    private static Map<String, NodeData> childrenWithData(WireInput body) {
+        ServerReply.ChildrenWithDataReply reply = ServerReply.ChildrenWithDataReply.read(body);
+        int count = reply.children().size();
+        if (reply.stats().size() != count
+                || !reply.data().isEmpty() && reply.data().size() != count) {
+            throw new MalformedRecord("the stats or the data do not match the " + count + " children");
+        }
+        Map<String, NodeData> children = new LinkedHashMap<>(2 * count);
+        for (int i = 0; i < count; i++) {
+            byte[] data = reply.data().isEmpty() ? null : reply.data().get(i);
+            children.put(
+                    reply.children().get(i), new NodeData(data, reply.stats().get(i)));
+        }
+        return Collections.unmodifiableMap(children);
+    }
+
     private static List<Acl> acl(WireInput body) {
         return required(Acl.readList(body), "the access control list");
     }
@@ -69,6 +94,15 @@ final class Replies {
     }
 
     private static <T> ReplyReader<T> otherwise(ErrorCode expected, T instead, ReplyReader<T> reader) {
+        return otherwise(code -> code == expected.code(), instead, reader);
+    }
+
+    /** For an extension, whose caller falls back to ordinary requests. A demand for authentication ends the session, so it is reported. */
+    private static <T> ReplyReader<T> unlessRefused(T instead, ReplyReader<T> reader) {
+        return otherwise(code -> code != ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code(), instead, reader);
+    }
+
+    private static <T> ReplyReader<T> otherwise(IntPredicate expected, T instead, ReplyReader<T> reader) {
         return new ReplyReader<>() {
             @Override
             public T read(WireInput body, long zxid) {
@@ -77,7 +111,7 @@ final class Replies {
 
             @Override
             public T refused(int code, OpCode op, String path) {
-                return code == expected.code() ? instead : reader.refused(code, op, path);
+                return expected.test(code) ? instead : reader.refused(code, op, path);
             }
         };
     }

@@ -135,6 +135,10 @@ final class Session {
         return listeners;
     }
 
+    boolean serverLacks(OpCode op) {
+        return dispatcher.lacks(op);
+    }
+
     static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }

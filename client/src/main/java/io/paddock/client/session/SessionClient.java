@@ -24,6 +24,8 @@ import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
 import io.paddock.client.Watcher;
 import io.paddock.client.compound.Creates;
+import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.Retry;
 import io.paddock.client.watch.PersistentWatch;
 import io.paddock.client.watch.WatchTable;
 import io.paddock.client.watch.WatchTable.OneShot;
@@ -42,12 +44,14 @@ import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetAcl;
 import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
 import io.paddock.common.protocol.Reconfig;
+import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.RemoveWatches;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
@@ -55,6 +59,7 @@ import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +72,7 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * <p>Usable by any thread.
  */
-public final class SessionClient implements Client {
+public final class SessionClient implements Client, Extensions {
 
     private final Session session;
     private final Chroot chroot;
@@ -171,6 +176,28 @@ public final class SessionClient implements Client {
     @Override
     public CompletableFuture<ChildPage> getChildPage(String path) {
         return PageRead.first(this, path, server(path)).submit();
+    }
+
+    @Override
+    public CompletableFuture<Optional<Map<String, NodeData>>> tryReadChildren(String path, boolean withData) {
+        if (session.serverLacks(OpCode.LIST_WITH_DATA)) { // Request listeners should not count what is never sent.
+            return Extensions.NONE.tryReadChildren(path, withData);
+        }
+        FilteredList request =
+                new FilteredList(OpCode.LIST_WITH_DATA, server(path), false, FilteredList.ALL, true, withData);
+        return submit(request.op(), path, request, Replies.CHILDREN_WITH_DATA)
+                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.MARSHALLING_ERROR) // Above replyBytesMax.
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> tryDeleteSubtree(String path, int znodesMax) {
+        if (session.serverLacks(OpCode.REMOVE_RECURSIVE)) {
+            return Extensions.NONE.tryDeleteSubtree(path, znodesMax);
+        }
+        return submit(
+                OpCode.REMOVE_RECURSIVE, path, new RemoveRecursive(server(path), znodesMax), Replies.SUBTREE_DELETED);
     }
 
     @Override

@@ -254,7 +254,7 @@ final class FakeClient {
             case "isEnded" -> ended;
             case "isCallbackThread" -> inCallback;
             case "addListener", "removeListener" -> null;
-            case "blocking" -> InvocationHandler.invokeDefault(self, method);
+            case "blocking", "getChildPage" -> InvocationHandler.invokeDefault(self, method, arguments);
             case "toString" -> "a fake client";
             default -> throw new UnsupportedOperationException(method.getName());
         };

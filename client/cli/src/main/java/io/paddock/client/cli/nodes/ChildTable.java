@@ -2,12 +2,14 @@ package io.paddock.client.cli.nodes;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.client.Children;
+import io.paddock.client.NodeData;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.output.Message;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StatView;
 import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
+import io.paddock.client.cli.subtree.ChildStats;
 import io.paddock.client.cli.subtree.Siblings;
 import io.paddock.common.Stat;
 import java.io.IOException;
@@ -16,7 +18,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * {@code ls -l}: the children of a znode in a table, with data, children, version, time of the last change, name. Rows are shown as
@@ -60,7 +64,14 @@ final class ChildTable {
             String head = String.format(FORMAT, "bytes", "children", "version", "changed", "name");
             output.text(output.style().dim(head));
         }
-        Siblings<Optional<Stat>> rows = Siblings.of(path, children.names(), in.client()::exists);
+        Map<String, NodeData> known =
+                ChildStats.read(in.client(), path, children.names().size(), false);
+        Siblings<Optional<Stat>> rows = Siblings.of(path, children.names(), child -> {
+            NodeData node = known.get(child.substring(child.lastIndexOf('/') + 1));
+            return node == null
+                    ? in.client().exists(child)
+                    : CompletableFuture.completedFuture(Optional.of(node.stat()));
+        });
         while (rows.hasNext() && !output.isBroken()) {
             rows.readAhead(AHEAD);
             String name = rows.peek().name();

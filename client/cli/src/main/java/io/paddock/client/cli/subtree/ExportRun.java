@@ -51,8 +51,13 @@ final class ExportRun {
 
     void walk(Receiver receiver) throws CommandFailure, InterruptedException {
         Progress progress = new Progress(output, "export");
+        Walk<Content> walk = Walk.paged(client, this::read, Content::names, AHEAD);
+        if (earlier == null) {
+            walk.readLeavesWithData((path, leaf) ->
+                    client.getAcl(path).thenApply(acl -> new Content(new Children(List.of(), leaf.stat()), leaf, acl)));
+        }
         try {
-            Walk.paged(client, this::read, Content::names, AHEAD).run(root, new Walk.Visitor<>() {
+            walk.run(root, new Walk.Visitor<>() {
                 @Override
                 public boolean visit(Step step, Content content) throws InterruptedException {
                     if (step.path().equals("/zookeeper") && step.parent() != null) {

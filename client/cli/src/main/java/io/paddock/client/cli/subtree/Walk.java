@@ -3,11 +3,14 @@ package io.paddock.client.cli.subtree;
 import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
+import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
 import io.paddock.client.cli.command.CommandFailure;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -26,12 +29,25 @@ public final class Walk<T> {
 
     private static final int AHEAD = 128;
 
+    /** While waiting leaves take more heap than this, the walk fetches no more of them in bulk. */
+    private static final int LEAF_BYTES_MAX = 8 << 20;
+
+    private static final int LEAF_OVERHEAD_BYTES = 200;
+
     private final Client client;
     private final Function<String, CompletableFuture<Optional<T>>> aheadReader;
     private final BlockingReader<T> reader;
     private final Function<T, List<String>> names;
     private final KeptLists<T> lists;
     private final int ahead;
+
+    /** Reads the rest of a leaf whose stat came with those of its siblings; null if every znode needs its own read. */
+    private BiFunction<String, NodeData, CompletableFuture<T>> leafReader;
+
+    private boolean withLeafData;
+
+    /** The heap of the leaves that wait for their turn. */
+    private long leafBytes;
 
     /** What happens at each znode. */
     @FunctionalInterface
@@ -93,7 +109,7 @@ public final class Walk<T> {
             BiFunction<String, CompletableFuture<Children>, CompletableFuture<T>> reader,
             Function<T, List<String>> names,
             int ahead) {
-        return new Walk<>(
+        Walk<T> walk = new Walk<>(
                 client,
                 path -> {
                     CompletableFuture<ChildPage> first = client.getChildPage(path);
@@ -105,6 +121,15 @@ public final class Walk<T> {
                         .await(reader.apply(path, CompletableFuture.completedFuture(AllChildren.of(client, path)))),
                 names,
                 ahead);
+        walk.leafReader = (path, leaf) ->
+                reader.apply(path, CompletableFuture.completedFuture(new Children(List.of(), leaf.stat())));
+        return walk;
+    }
+
+    /** Lets the data of leaves come with their stats, where the server offers that. */
+    void readLeavesWithData(BiFunction<String, NodeData, CompletableFuture<T>> withData) {
+        leafReader = withData;
+        withLeafData = true;
     }
 
     /**
@@ -160,9 +185,34 @@ public final class Walk<T> {
             if (below.isEmpty()) {
                 return; // Most have none: nothing is kept for them.
             }
-            toCome.addFirst(new Siblings<>(
-                    step, below, path -> aheadReader.apply(path).thenApply(read -> read.flatMap(lists::keep))));
+            Map<String, NodeData> leaves = leaves(step, below.size());
+            toCome.addFirst(new Siblings<>(step, below, path -> {
+                NodeData leaf = leaves.remove(path.substring(path.lastIndexOf('/') + 1));
+                if (leaf == null) {
+                    return aheadReader.apply(path).thenApply(read -> read.flatMap(lists::keep));
+                }
+                leafBytes -= heapBytes(leaf);
+                return leafReader.apply(path, leaf).thenApply(Optional::of);
+            }));
         }
+    }
+
+    /** Returns, by name, the children that need no listing. */
+    private Map<String, NodeData> leaves(Step parent, int children) throws InterruptedException {
+        Map<String, NodeData> leaves = new HashMap<>();
+        if (leafReader != null && leafBytes < LEAF_BYTES_MAX) {
+            ChildStats.read(client, parent.path(), children, withLeafData).forEach((name, child) -> {
+                if (child.stat().numChildren() == 0) {
+                    leaves.put(name, child);
+                    leafBytes += heapBytes(child);
+                }
+            });
+        }
+        return leaves;
+    }
+
+    private static int heapBytes(NodeData leaf) {
+        return LEAF_OVERHEAD_BYTES + (leaf.data() == null ? 0 : leaf.data().length);
     }
 
     private void readAhead(Deque<Siblings<Optional<T>>> toCome) {

@@ -9,6 +9,7 @@ import io.paddock.client.RetryPolicy;
 import io.paddock.client.recipes.Lock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 
 /** The everyday calls, a namespace and a retry policy. */
 public final class EverydayCallsExample {
@@ -37,6 +38,10 @@ public final class EverydayCallsExample {
         zk.deleteGuaranteed(till.path(), Client.ANY_VERSION);
         zk.deleteRecursive("/shop");
         System.out.println(stock.text() + " apples were left");
+
+        zk.create(NewNode.persistent("/shop/stock/pears").data("4").withParents());
+        Map<String, NodeData> fruit = zk.getChildrenData("/shop/stock");
+        fruit.forEach((name, node) -> System.out.println(name + ": " + node.text()));
 
         Client billing = client.namespace("/apps/billing");
         billing.blocking().create(NewNode.persistent("/rate").data("19"));

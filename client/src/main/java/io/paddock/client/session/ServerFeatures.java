@@ -1,0 +1,67 @@
+package io.paddock.client.session;
+
+import io.paddock.client.NodeData;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.KeeperFeature;
+
+/**
+ * The extensions that the server of one connection offers. A server closes the connection on a request that it does not know, and the servers of an
+ * ensemble may differ. So each connection reads a probe path before its first request that needs an extension.
+ *
+ * <p>Owned by the I/O thread.
+ */
+final class ServerFeatures {
+
+    /** Null until probed. */
+    private Boolean paging;
+
+    /** Null until probed. Written by the I/O thread, read by any. */
+    private volatile byte[] keeperFlags;
+
+    private boolean probing;
+
+    /** Returns the path to read before this operation can be sent, or null. */
+    Path probeFor(OpCode op) {
+        if (op == OpCode.GET_CHILDREN_PAGE) {
+            return paging == null ? GetChildrenPage.PROBE : null;
+        }
+        return op.isKeeperExtension() && keeperFlags == null ? KeeperFeature.FLAGS_PATH : null;
+    }
+
+    void onProbeSent() {
+        probing = true;
+    }
+
+    /** No request is sent during a probe, so that the requests keep their order. */
+    boolean isProbing() {
+        return probing;
+    }
+
+    /** @param found null if the server responded with an error */
+    void onProbed(Path probe, NodeData found) {
+        probing = false;
+        if (probe.equals(GetChildrenPage.PROBE)) {
+            paging = found != null;
+        } else {
+            // Anybody can store a znode at this path, also on ZooKeeper. Only the server's own flags have no czxid.
+            boolean announced = found != null && found.stat().czxid() == 0 && found.data() != null;
+            keeperFlags = announced ? found.data() : new byte[0];
+        }
+    }
+
+    /** Whether a probe has shown that the server lacks this operation of Keeper. Any thread may ask. */
+    boolean lacks(OpCode op) {
+        return keeperFlags != null && !offers(op);
+    }
+
+    boolean offers(OpCode op) {
+        return switch (op) {
+            case GET_CHILDREN_PAGE -> Boolean.TRUE.equals(paging);
+            case REMOVE_RECURSIVE -> KeeperFeature.REMOVE_RECURSIVE.isIn(keeperFlags);
+            case LIST_WITH_DATA -> KeeperFeature.LIST_WITH_DATA.isIn(keeperFlags);
+            default -> !op.isKeeperExtension();
+        };
+    }
+}
