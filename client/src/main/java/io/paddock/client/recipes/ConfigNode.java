@@ -7,6 +7,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Stat;

@@ -9,6 +9,7 @@ import io.paddock.client.ReadBatch;
 import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.nio.ByteBuffer;

@@ -6,6 +6,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

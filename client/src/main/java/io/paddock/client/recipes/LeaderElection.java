@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
+import io.paddock.client.compound.Retry;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

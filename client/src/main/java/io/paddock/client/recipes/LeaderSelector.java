@@ -3,6 +3,7 @@ package io.paddock.client.recipes;
 import io.paddock.client.Client;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
+import io.paddock.client.compound.Retry;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import io.paddock.client.Created;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

@@ -5,6 +5,7 @@ import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.util.ArrayDeque;

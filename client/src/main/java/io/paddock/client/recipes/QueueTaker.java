@@ -10,6 +10,7 @@ import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 

@@ -10,6 +10,7 @@ import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
 import io.paddock.client.compound.ChildReads;
 import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatchMode;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionState;
 import io.paddock.client.WatchEvent;
+import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.util.List;

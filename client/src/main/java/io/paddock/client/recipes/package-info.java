@@ -7,7 +7,7 @@
  * those of Curator's recipes, so that both can take part.
  *
  * <p>Listeners run on the client's callback executor and must not block on the client. <b>Uses:</b> {@code client} (its
- * words only), {@code common}.
+ * words only), {@code compound}, {@code common}.
  *
  * <p><b>ACLs.</b> Recipes create their znodes and missing parents with the client's {@linkplain
  * io.paddock.client.ClientBuilder#defaultAcl(java.util.List) default ACL}. Without one, any client can change or delete them.
