@@ -27,5 +27,9 @@ public final class BarrierExample {
         DoubleBarrier round = new DoubleBarrier(client, "/barriers/round", "host-1", 1);
         round.enter().get(); // All have entered.
         round.leave().get(); // All are done.
+
+        DoubleBarrier shared = new DoubleBarrier(client, "/barriers/job-17", "host-1", 1).curatorLayout();
+        shared.enter().get();
+        shared.leave().get();
     }
 }

@@ -19,5 +19,8 @@ public final class CounterExample {
         long now = visits.add(1).get();
         System.out.println(
                 "visit number " + now + ", and in all " + visits.get().get());
+
+        Counter orders = new Counter(client, "/counters/orders").curatorLongLayout();
+        orders.add(1).get();
     }
 }

@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.recipes.Balancer;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
+import java.util.Map;
 
 /** Offers a service, finds it and chooses an instance. */
 public final class ServiceDiscoveryExample {
@@ -28,5 +29,11 @@ public final class ServiceDiscoveryExample {
         billing.choose().ifPresent(instance -> System.out.println("call " + instance.host() + ":" + instance.port()));
         billing.close();
         offered.withdraw().get();
+
+        ServiceDiscovery shared = new ServiceDiscovery(client, "/services").curatorLayout();
+        Map<String, String> attributes = Map.of("payload", "{\"@class\":\"com.example.Details\",\"zone\":\"north\"}");
+        shared.register("search", new ServiceInstance("search-1", "10.0.0.2", 8080, 0, attributes))
+                .registered()
+                .get();
     }
 }
