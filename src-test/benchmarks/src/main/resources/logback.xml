@@ -9,6 +9,8 @@
   </appender>
   <!-- ZooKeeper's client logs a stack trace for each disconnect, and the benchmarks cause many. -->
   <logger name="org.apache.zookeeper.ClientCnxn" level="ERROR" />
+  <!-- Curator's queue logs a stack trace when it is closed during a request. -->
+  <logger name="org.apache.curator.framework.recipes.queue" level="OFF" />
   <root level="WARN">
     <appender-ref ref="CONSOLE" />
   </root>

@@ -6,6 +6,7 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.compound.Retry;
+import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -70,7 +71,10 @@ public final class PersistentNode implements AutoCloseable {
             throw new IllegalArgumentException("PersistentNode keeps ephemeral znodes, not " + node
                     + "; use NewNode.ephemeral, or create a znode that outlives sessions directly");
         }
-        PersistentNode kept = new PersistentNode(client, node);
+        // The recipe protects a sequential znode and creates container parents by itself.
+        boolean persistentParents = node.parentMode().orElse(null) == CreateMode.PERSISTENT;
+        PersistentNode kept =
+                new PersistentNode(client, persistentParents ? node.plain().withParents() : node.plain());
         kept.create();
         return kept;
     }

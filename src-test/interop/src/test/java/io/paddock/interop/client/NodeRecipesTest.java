@@ -110,6 +110,14 @@ class NodeRecipesTest {
     }
 
     @Test
+    void aProtectedNodeGetsOnePrefix() throws Exception {
+        PersistentNode node = PersistentNode.keep(
+                client, NewNode.ephemeral("/app/n-").protectedSequential().withParents());
+        node.created().get();
+        assertThat(node.path()).matches("/app/_c_.{36}-n-\\d{10}");
+    }
+
+    @Test
     void aPersistentNodeMustBeEphemeral() {
         assertThatThrownBy(() -> PersistentNode.keep(client, NewNode.persistent("/n")))
                 .hasMessageContaining("NewNode.ephemeral");
