@@ -19,8 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,7 +37,11 @@ final class TreeScan {
 
     private static final int BATCH_READS = 32;
     private static final int BATCHES_MAX = 4;
-    private static final int BATCH_DATA_BYTES_MAX = 128 << 10;
+
+    /** Siblings tend to be alike. Once the first responses for a parent have had little data, its batches can be longer. */
+    private static final int LONG_BATCH_READS = 128;
+
+    private static final int MEAN_DATA_BYTES_MAX = 4 << 10;
     private static final int SINGLE_BATCHES = 256;
 
     /** A longer child list is read by itself, in pages if the server has them. */
@@ -51,7 +55,7 @@ final class TreeScan {
     private sealed interface Work permits Names, Listing {}
 
     /** Children whose stat is still to be read. */
-    private record Names(String parent, Iterator<String> names, int count) implements Work {}
+    private record Names(String parent, ListIterator<String> names, int count) implements Work {}
 
     /** A child list to read. For a further page, the cursor is set and the bytes are those of the earlier pages. */
     private record Listing(String path, int count, ChildPage.Cursor cursor, long bytes) implements Work {}
@@ -143,7 +147,7 @@ final class TreeScan {
 
     private List<Read> nextReads() {
         List<Read> reads = new ArrayList<>(BATCH_READS);
-        while (reads.size() < BATCH_READS) {
+        while (reads.size() < batchReads()) {
             if (stack.peek() instanceof Names names) {
                 reads.add(new Read(child(names.parent(), names.names().next()), false));
                 if (!names.names().hasNext()) {
@@ -158,6 +162,12 @@ final class TreeScan {
             }
         }
         return reads;
+    }
+
+    private int batchReads() {
+        return stack.peek() instanceof Names names && names.names().nextIndex() > BATCHES_MAX * BATCH_READS
+                ? LONG_BATCH_READS
+                : BATCH_READS;
     }
 
     private void send(List<Read> reads) {
@@ -212,7 +222,7 @@ final class TreeScan {
                 onFailure(path, failure);
             }
         }
-        if (dataBytes > BATCH_DATA_BYTES_MAX) {
+        if (dataBytes > (long) Math.max(BATCH_READS, results.size()) * MEAN_DATA_BYTES_MAX) {
             singleBatchesLeft = SINGLE_BATCHES;
         }
     }
@@ -264,7 +274,7 @@ final class TreeScan {
                     .forEach(name -> topLevel.add(child(root, name)));
         }
         if (!names.isEmpty()) {
-            stack.push(new Names(parent, names.iterator(), names.size()));
+            stack.push(new Names(parent, names.listIterator(), names.size()));
             heldNames += names.size();
         }
         return listBytes(names);

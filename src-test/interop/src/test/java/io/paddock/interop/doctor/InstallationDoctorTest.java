@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -137,6 +138,41 @@ class InstallationDoctorTest {
         diagnosis.assertFinds(Stream.ofNullable(finding).toArray(String[]::new));
         if (diagnosis.findings().equals(diagnosis.entries("findings"))) {
             assertThat(diagnosis.exitCode()).isEqualTo(exitCode);
+        }
+    }
+
+    @Test
+    void aProviderForPaddockIsAcceptedAndOneForZooKeeperIsABlocker() throws Exception {
+        Diagnosis diagnosis = Diagnosis.of(config(
+                "authProvider.1=io.paddock.interop.login.ScriptedProvider",
+                "authProvider.1.key=" + SECRET,
+                "authProvider.2=org.apache.zookeeper.server.auth.KeyAuthenticationProvider"));
+        diagnosis.assertFinds("blocker custom-provider authProvider.2: .*port-a-zookeeper-provider");
+        assertThat(diagnosis.output()).doesNotContain(SECRET);
+    }
+
+    @Test
+    void aServerThatWritesSnapshotsAndPurgesMeanwhileHasNoFindings() throws Exception {
+        try (ServerProcess busy = ServerSetup.of(Installation.paddock(), directory)
+                        .config("snapCount", "100")
+                        .config("autopurge.purgeInterval", "50ms")
+                        .config("forceSync", "no")
+                        .start();
+                Client client = Client.open(busy.connectString())) {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                while (!done.isDone()) {
+                    client.setData("/", new byte[5_000], Client.ANY_VERSION).join();
+                }
+            });
+            try {
+                for (int i = 0; i < Integer.getInteger("doctor.rounds", 30); i++) {
+                    Diagnosis.of(directory).assertHealthy();
+                }
+            } finally {
+                done.complete(null);
+            }
+            writer.join();
         }
     }
 
