@@ -59,6 +59,9 @@ if $live; then
 else
   # Not the server's flags: they may open a JMX port or overwrite a log. Java's default heap is a quarter of the memory.
   flags="-Xmn16m ${ZK_DOCTOR_HEAP:+-Xmx${ZK_DOCTOR_HEAP}m}"
+  # Java would also apply these, and print them with any passwords.
+  export SERVER_JAVA_TOOL_OPTIONS=$JAVA_TOOL_OPTIONS SERVER_JDK_JAVA_OPTIONS=$JDK_JAVA_OPTIONS SERVER__JAVA_OPTIONS=$_JAVA_OPTIONS
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 fi
 case "$flags $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
   *-XX:+Use*GC*) ;;

@@ -56,6 +56,10 @@ final class ServerJvm {
     /** Reads the environment files of the directory, on top of the environment. The directory is null if the script has run them already. */
     static ServerJvm read(Path directory, Map<String, String> environment, Report report) {
         Map<String, String> variables = new HashMap<>(environment);
+        // The script renames these, so that they do not apply to this JVM.
+        for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            variables.putIfAbsent(name, environment.getOrDefault("SERVER_" + name, ""));
+        }
         if (directory != null) {
             variables.put("ZOOCFGDIR", directory.toString());
             apply(directory.resolve("zookeeper-env.sh"), variables, report);

@@ -336,7 +336,11 @@ class InstallationDoctorTest {
         Files.writeString(
                 directory.resolve("java.env"),
                 "ZK_SERVER_HEAP=300\nif touch " + trace + "; then\n  ZK_SERVER_HEAP=400\nfi\n");
-        Diagnosis read = Diagnosis.ofScript(Map.of(), "--config", directory);
+        Diagnosis read = Diagnosis.ofScript(
+                Map.of("JAVA_TOOL_OPTIONS", "-Dzookeeper.flushDelay=9 -Dpassword=" + SECRET), "--config", directory);
+        assertThat(read.output())
+                .contains("NOTE [no-effect] -Dzookeeper.flushDelay")
+                .doesNotContain(SECRET);
         assertThat(read.output())
                 .contains(
                         "The configured heap is 300 MB",
