@@ -8,6 +8,7 @@ import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.model.JApiClass;
+import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
 import java.io.IOException;
@@ -61,12 +62,12 @@ class ApiCompatibilityTest {
                         List.of(archive(release)),
                         build.stream().map(ApiCompatibilityTest::archive).toList()));
         broken.removeIf(JApiClass::isBinaryCompatible);
-        if (broken.isEmpty()) {
-            return "";
-        }
         Options report = Options.newDefault();
         report.setOutputOnlyBinaryIncompatibleModifications(true);
-        return new StdoutOutputGenerator(report, broken).generate();
+        // japicmp also counts the removal of a package-private constructor. The filter keeps public and protected
+        // members only.
+        new OutputFilter(report).filter(broken);
+        return broken.isEmpty() ? "" : new StdoutOutputGenerator(report, broken).generate();
     }
 
     private static JApiCmpArchive archive(Path jar) {
