@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,11 @@ public final class HealthEndpoints implements WebPages {
     private static final String METRICS = "/metrics";
     private static final String TEXT = "text/plain; charset=utf-8";
 
+    /** A waiting scrape outlives its connection, so the ports' limits do not bound it. This is half of the AdminServer's connections. */
+    private static final int SCRAPES_MAX = 32;
+
     private final HealthSource source;
+    private final Semaphore scrapes = new Semaphore(SCRAPES_MAX);
     private final ExecutorService collector =
             Executors.newSingleThreadExecutor(new DefaultThreadFactory("paddock-metrics-scrape", true));
 
@@ -63,12 +68,21 @@ public final class HealthEndpoints implements WebPages {
             Map<String, List<String>> parameters,
             Channel channel,
             Executor port) {
-        if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+        return answer(request.method(), path, parameters, channel, port);
+    }
+
+    /** The result completes on the port's thread. */
+    CompletableFuture<Answer> answer(
+            HttpMethod method, String path, Map<String, List<String>> parameters, Channel channel, Executor port) {
+        if (!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) {
             return CompletableFuture.completedFuture(
                     new BytesAnswer(HttpResponseStatus.METHOD_NOT_ALLOWED, Map.of("allow", "GET, HEAD"), new byte[0]));
         } else if (path.equals(METRICS)) {
-            return scrape(Set.copyOf(parameters.getOrDefault("name[]", List.of())))
-                    .whenCompleteAsync((answer, failure) -> {}, port);
+            if (!scrapes.tryAcquire()) {
+                return CompletableFuture.completedFuture(unavailable(SCRAPES_MAX + " scrapes are waiting already."));
+            }
+            return scrape(Set.copyOf(parameters.getOrDefault("name[]", List.of())), channel)
+                    .whenCompleteAsync((answer, failure) -> scrapes.release(), port);
         }
         HealthSource.Status status = path.equals(LIVE)
                 ? source.liveness()
@@ -78,13 +92,14 @@ public final class HealthEndpoints implements WebPages {
                 text(status.ok() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, status.text()));
     }
 
-    private synchronized CompletableFuture<Answer> scrape(Set<String> names) {
+    private synchronized CompletableFuture<Answer> scrape(Set<String> names, Channel channel) {
         if (next == null) {
             next = CompletableFuture.supplyAsync(this::collect, collector);
         }
-        return next.handle((families, failure) -> failure == null
+        // Nobody reads the response of a closed connection, so it is not worth rendering.
+        return next.handle((families, failure) -> failure == null && channel.isOpen()
                 ? response(HttpResponseStatus.OK, PrometheusText.CONTENT_TYPE, PrometheusText.of(families, names))
-                : text(HttpResponseStatus.SERVICE_UNAVAILABLE, "Cannot collect the metrics; see the server log."));
+                : unavailable("Cannot collect the metrics; see the server log."));
     }
 
     private List<Family> collect() {
@@ -99,6 +114,10 @@ public final class HealthEndpoints implements WebPages {
             }
             throw e;
         }
+    }
+
+    private static Answer unavailable(String reason) {
+        return text(HttpResponseStatus.SERVICE_UNAVAILABLE, reason);
     }
 
     static Answer text(HttpResponseStatus status, String line) {

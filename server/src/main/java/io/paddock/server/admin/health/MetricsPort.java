@@ -12,9 +12,9 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -44,7 +44,6 @@ public final class MetricsPort {
 
     private static final int CONNECTIONS_MAX = 128;
     private static final int CONNECTION_SECONDS_MAX = 60;
-    private static final int BODY_BYTES_MAX = 8 << 10;
     private static final int CLOSE_MS_MAX = 2_000;
 
     private final HealthEndpoints endpoints;
@@ -92,7 +91,7 @@ public final class MetricsPort {
             connections.remove(channel);
             deadline.cancel(false);
         });
-        channel.pipeline().addLast(new HttpServerCodec(), new HttpObjectAggregator(BODY_BYTES_MAX), new Handler());
+        channel.pipeline().addLast(new HttpServerCodec(), new Handler());
     }
 
     /** Closes the port and its connections. */
@@ -100,7 +99,7 @@ public final class MetricsPort {
         group.shutdownGracefully(0, CLOSE_MS_MAX, TimeUnit.MILLISECONDS).await(CLOSE_MS_MAX);
     }
 
-    private CompletableFuture<Answer> answer(FullHttpRequest request, Channel channel) {
+    private CompletableFuture<Answer> answer(HttpRequest request, Channel channel) {
         if (request.decoderResult().isFailure()) {
             return refuse(HttpResponseStatus.BAD_REQUEST, "Malformed HTTP request.");
         }
@@ -111,7 +110,7 @@ public final class MetricsPort {
         try {
             QueryStringDecoder uri = new QueryStringDecoder(request.uri());
             return endpoints.serves(uri.path())
-                    ? endpoints.answer(request, uri.path(), uri.parameters(), channel, channel.eventLoop())
+                    ? endpoints.answer(request.method(), uri.path(), uri.parameters(), channel, channel.eventLoop())
                     : refuse(HttpResponseStatus.NOT_FOUND, "This port serves /livez, /readyz and /metrics.");
         } catch (IllegalArgumentException e) {
             return refuse(HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding.");
@@ -122,14 +121,14 @@ public final class MetricsPort {
         return CompletableFuture.completedFuture(HealthEndpoints.text(status, reason));
     }
 
-    /** Answers the first request of a connection, and ignores the others. */
-    private final class Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    /** Answers the head of the first request, and drops all other input. An aggregator would send responses of its own to {@code Expect} headers. */
+    private final class Handler extends SimpleChannelInboundHandler<HttpObject> {
 
         private boolean requested;
 
         @Override
-        protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-            if (!requested) {
+        protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+            if (!requested && message instanceof HttpRequest request) {
                 requested = true;
                 // The codec remembers the method of each request, so a client must not keep sending requests.
                 context.channel().config().setAutoRead(false);

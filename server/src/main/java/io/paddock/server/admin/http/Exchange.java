@@ -6,9 +6,13 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.timeout.TimeoutException;
@@ -32,6 +36,8 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     /** The last answer is on its way, or waited for: what was asked behind its request is not answered. */
     private boolean ended;
 
+    private int ignored;
+
     Exchange(Routes routes) {
         this.routes = routes;
     }
@@ -40,6 +46,10 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     @SuppressWarnings("FutureReturnValueIgnored") // There is nothing to do for a socket that cannot be closed.
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (ended) {
+            // Each of these can leave a 100 Continue in the output, and the codec remembers its method.
+            if (++ignored > WAITING_MAX) {
+                context.close();
+            }
             return;
         }
         context.pipeline().get(RequestDeadline.class).settle();
@@ -59,6 +69,11 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             ended = true;
             malformed(request.decoderResult().cause()).sendLast(context);
             return;
+        } else if (hasUnknownExpectation(request)) {
+            ended = true;
+            TextAnswer.sentence(HttpResponseStatus.EXPECTATION_FAILED, "The header Expect must be 100-continue.")
+                    .sendLast(context);
+            return;
         }
         answering = true;
         if (routes.isReport(request)) {
@@ -77,6 +92,14 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 failed(context, failure);
             }
         });
+    }
+
+    /** HTTP/1.0 has no {@code Expect} header. */
+    static boolean hasUnknownExpectation(HttpMessage request) {
+        String expectation = request.headers().get(HttpHeaderNames.EXPECT);
+        return expectation != null
+                && !HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expectation)
+                && request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0;
     }
 
     @Override

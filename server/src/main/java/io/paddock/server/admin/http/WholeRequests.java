@@ -5,27 +5,41 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
 
-/** Puts requests together whose body is small, as all are that only ask. */
-final class WholeRequests extends HttpObjectAggregator {
+/** Joins the parts of a request, up to a limit for its body. */
+class WholeRequests extends HttpObjectAggregator {
 
     private static final int BODY_BYTES_MAX = 8 << 10;
 
+    private final String tooLarge;
+
+    /** For the small bodies of ordinary requests. */
     WholeRequests() {
-        super(BODY_BYTES_MAX);
+        this(BODY_BYTES_MAX, "The request body is limited to " + BODY_BYTES_MAX + " bytes.");
     }
 
-    /** A client that asks before it sends what is too much is told the same as one that does not ask. */
+    WholeRequests(int bodyBytesMax, String tooLarge) {
+        super(bodyBytesMax);
+        this.tooLarge = tooLarge;
+    }
+
+    /**
+     * Sends only {@code 100 Continue}. Netty's own 413 and 417 keep the connection open and bypass {@link Exchange}, so they would pile up for a client
+     * that never reads.
+     */
     @Override
     protected Object newContinueResponse(HttpMessage start, int bytesMax, ChannelPipeline pipeline) {
-        return isContentLengthInvalid(start, bytesMax) ? null : super.newContinueResponse(start, bytesMax, pipeline);
+        return HttpUtil.is100ContinueExpected(start)
+                        && !Exchange.hasUnknownExpectation(start)
+                        && !isContentLengthInvalid(start, bytesMax)
+                ? super.newContinueResponse(start, bytesMax, pipeline)
+                : null;
     }
 
     @Override
     protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
-        TextAnswer.sentence(
-                        HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
-                        "The request body is limited to " + BODY_BYTES_MAX + " bytes.")
+        TextAnswer.sentence(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, tooLarge)
                 .sendLast(context);
     }
 }

@@ -77,6 +77,23 @@ class AdminPortTest {
                 .contains("8192 bytes");
     }
 
+    @Test
+    void anUnknownExpectationEndsTheConnection() throws Exception {
+        assertThat(ask(open("30000"), "GET /commands/ruok HTTP/1.1\r\nExpect: x\r\n\r\n".repeat(5)))
+                .startsWith("HTTP/1.1 417 ")
+                .containsOnlyOnce("HTTP/1.1 ");
+    }
+
+    @Test
+    void requestsBehindTheLastOneCannotPileUpInterimResponses() throws Exception {
+        // The snapshot never arrives.
+        String last = "GET /commands/snapshot HTTP/1.1\r\nAuthorization: digest all:x\r\nConnection: close\r\n\r\n";
+        String more = "GET / HTTP/1.1\r\nExpect: 100-continue\r\n\r\n";
+        assertThat(ask(open("30000"), last + more.repeat(30)).lines())
+                .filteredOn(line -> line.startsWith("HTTP/1.1 100 "))
+                .hasSizeLessThan(20);
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
             POST                                   | 401 | Auth info is missing for the command
