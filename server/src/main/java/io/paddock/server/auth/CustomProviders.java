@@ -49,7 +49,7 @@ public final class CustomProviders {
         CustomProviders providers = new CustomProviders();
         for (ProviderCheck check : checks) {
             if (check.verdict() == ProviderCheck.Verdict.MISSING) {
-                LOG.warn("Problems loading {}, so its scheme is not available: {}", check.className(), check.problem());
+                LOG.warn("Problems loading {}, so its scheme is not available: {}", check.subject(), check.problem());
                 providers.anyMissing = true;
             } else if (check.verdict() == ProviderCheck.Verdict.CUSTOM) {
                 providers.add(check, config, loader);

@@ -59,8 +59,15 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
     }
 
     /** The key and its value, as in {@code zoo.cfg}. */
-    public String setting() {
+    String setting() {
         return Keys.AUTH_PROVIDER + name + "=" + className;
+    }
+
+    /** Names the class in a message. A key with a dot may be an option whose provider is commented out, so its value may be a secret. */
+    public String subject() {
+        return verdict == Verdict.MISSING && name.contains(".")
+                ? "the value of " + Keys.AUTH_PROVIDER + name + " (an option without its provider, or a class name)"
+                : className;
     }
 
     /** Also true for a missing provider, because an option may hold a secret and must not be reported as a class name. */

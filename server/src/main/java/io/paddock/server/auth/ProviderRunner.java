@@ -13,7 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +58,25 @@ final class ProviderRunner {
         }
     }
 
+    /**
+     * The timeout includes the wait. In an overload, the oldest call has too little time left to succeed, so a first-in, first-out queue would
+     * spend all threads on calls that time out. The clients retry those calls, so that overload would never end.
+     */
+    private static final class NewestFirst extends LinkedBlockingDeque<Runnable> {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public boolean offer(Runnable call) {
+            return offerFirst(call);
+        }
+
+        /** The call that times out is among the oldest. */
+        @Override
+        public boolean remove(Object call) {
+            return removeLastOccurrence(call);
+        }
+    }
+
     private final AuthProvider provider;
     private final String scheme;
     private final int timeoutMs;
@@ -77,7 +96,7 @@ final class ProviderRunner {
                 THREADS,
                 60,
                 SECONDS,
-                new LinkedBlockingQueue<>(), // Bounded by pendingBytes.
+                new NewestFirst(), // Bounded by pendingBytes.
                 task -> {
                     Thread thread = new Thread(task, "paddock-auth-" + scheme + "-" + number.incrementAndGet());
                     thread.setDaemon(true);

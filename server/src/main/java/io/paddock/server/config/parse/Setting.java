@@ -2,6 +2,7 @@ package io.paddock.server.config.parse;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A key with its value, and where it was written.
@@ -18,6 +19,9 @@ public record Setting(String key, String value, String source, int line) {
 
     /** Parts of the names of keys with secrets, in lower case, and of such names misspelt. */
     private static final List<String> SECRETS = List.of("passw", "pasw", "secret", "provider.superd");
+
+    /** Only a custom authentication provider knows which of its options are secret. */
+    private static final Pattern PROVIDER_OPTION = Pattern.compile("authprovider\\.[^.]*+\\.");
 
     /** A key that should be in the file and is not. */
     public static Setting missing(String key, String file) {
@@ -47,7 +51,8 @@ public record Setting(String key, String value, String source, int line) {
     /** True if the value of such a key is for nobody's eyes. */
     public static boolean isSecret(String key) {
         String name = key.toLowerCase(Locale.ROOT);
-        return SECRETS.stream().anyMatch(name::contains);
+        return SECRETS.stream().anyMatch(name::contains)
+                || PROVIDER_OPTION.matcher(name).find();
     }
 
     /** What an editor does not show, such as a blank that is none, is written as the file could write it. */

@@ -63,7 +63,7 @@ final class AuthenticationCheck {
                         Severity.BLOCKER,
                         Check.CUSTOM_PROVIDER,
                         Keys.AUTH_PROVIDER + provider.name(),
-                        "Paddock cannot use " + provider.className() + ": " + provider.problem() + ".",
+                        "Paddock cannot use " + provider.subject() + ": " + provider.problem() + ".",
                         "Provide the class for Paddock's interface, or move clients and ACLs to a built-in scheme and remove the key.");
             }
         }

@@ -10,7 +10,7 @@ class ShownTextTest {
 
     @Test
     void aTextWithoutSecretsIsShownAsItIs() {
-        String text = "# A comment\r\ndataDir=/data\r\n\r\nclientPort : 2181";
+        String text = "# A comment\r\ndataDir=/data\r\nauthProvider.1=com.example.Tokens\r\n\r\nclientPort : 2181";
         assertThat(ShownText.of(text)).isEqualTo(text);
     }
 
@@ -39,7 +39,9 @@ class ShownTextTest {
                 "ssl.keyStore.pass\\u0077ord hush",
                 "  ! ssl.keyStore.password: hush",
                 "# a path such as C:\\\nssl.keyStore.password=hush",
-                "ssl.keyStore.passwordPath=hush"
+                "ssl.keyStore.passwordPath=hush",
+                "authProvider.1.apiKey=hush",
+                "#zookeeper.authProvider.ldap.bind.token=hush"
             })
     void aSecretIsHiddenHoweverItIsWritten(String text) {
         assertThat(ShownText.of(text + "\nclientPort=2181"))

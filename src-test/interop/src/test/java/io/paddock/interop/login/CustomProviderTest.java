@@ -287,6 +287,17 @@ class CustomProviderTest {
                 .hasMessageContaining(message);
     }
 
+    @Test
+    void anOptionWithoutItsProviderIsReportedByItsKey() {
+        Map<String, String> keys = Map.of("1.password", "hunter2", "2", "com.example.Absent");
+        List<ProviderCheck> checks =
+                ProviderCheck.of(new TreeMap<>(keys), getClass().getClassLoader());
+        assertThat(checks.get(0).subject() + checks.get(0).problem())
+                .contains("authProvider.1.password")
+                .doesNotContain("hunter2");
+        assertThat(checks.get(1).subject()).isEqualTo("com.example.Absent");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"com.example.Absent", "java.lang.String", "", "not a/class name"})
     void theCheckReportsAMissingProviderButNotItsOptions(String className) {
