@@ -303,6 +303,7 @@ final class Membership implements RunMode, PeerWorld {
         }
         if (joined) {
             joined = false;
+            mode = modeOf(replica.role());
             rehearse(replica.role());
             if (mode == Mode.LEADER) {
                 snapshots.onLeading();
@@ -497,10 +498,12 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void transition(EnsembleRole from, EnsembleRole to) {
+        // A server that joins reports its mode only after the step, when it accepts sessions.
+        Mode shown = from.serves() ? modeOf(to) : Mode.NOT_SERVING;
         if (mode != Mode.READ_ONLY) {
-            mode = modeOf(to);
+            mode = shown;
         } else if (!keepsTree(to)) {
-            mode = modeOf(to); // From here on the tree changes.
+            mode = shown; // From here on the tree changes.
             replica.onReadOnly(false);
             clients.stopServing();
             onRoleChanged.run();
