@@ -103,7 +103,7 @@ public final class PaddockServer {
             assemble();
             healthPorts.openProviderPort();
             clients.listen();
-            health.onStarted(parts, runMode);
+            health.onStarted(parts, runMode, () -> machine.clock().nowMs(System.nanoTime()));
             InetSocketAddress shown = clientAddress() == null ? clients.secureAddress() : clientAddress();
             if (shown != null) {
                 runMode.onListening(shown.getPort(), uptimeMs());

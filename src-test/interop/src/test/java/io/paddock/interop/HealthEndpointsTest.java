@@ -2,6 +2,7 @@ package io.paddock.interop;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +11,9 @@ import io.paddock.client.NewNode;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.embedded.Configuration;
 import io.paddock.server.embedded.EmbeddedServer;
+import io.paddock.server.runtime.PaddockServer;
 import io.paddock.server.runtime.machine.Machine;
+import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.testing.FragileDisk;
 import io.paddock.testsupport.FourLetterWord;
@@ -24,11 +27,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,38 @@ class HealthEndpointsTest {
     private Path directory;
 
     private final int port = FreePorts.one();
+    private final StoppedClock clock = new StoppedClock();
+
+    /** Moves only when the test sets it. */
+    private static final class StoppedClock implements ServerClock {
+        private volatile long ms;
+        private volatile Runnable onRead = () -> {};
+
+        Machine machine() {
+            return new Machine(new FileDisk(), this, wire -> {}, wire -> {});
+        }
+
+        /** That thread runs the action each time it has read the clock. */
+        void onRead(String thread, Runnable action) {
+            onRead = () -> {
+                if (Thread.currentThread().getName().startsWith(thread)) {
+                    action.run();
+                }
+            };
+        }
+
+        @Override
+        public long nowMs(long machineNanos) {
+            long now = ms;
+            onRead.run();
+            return now;
+        }
+
+        @Override
+        public long wallMs() {
+            return System.currentTimeMillis();
+        }
+    }
 
     @Test
     void thePortIsOpenFromBeforeTheLoadUntilTheEnd() throws Exception {
@@ -105,6 +139,14 @@ class HealthEndpointsTest {
                 assertThat(get(port, path)).startsWith("404");
                 assertThat(get(provider, path)).startsWith("404");
             }
+            for (String header : List.of("Expect: x", "Expect: 100-continue", "Content-Length: 900000")) {
+                try (Socket socket = send(port, ("GET /livez HTTP/1.1\r\n" + header + "\r\n\r\n").repeat(5))) {
+                    socket.shutdownOutput();
+                    assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                            .startsWith("HTTP/1.1 200 ")
+                            .containsOnlyOnce("HTTP/1.1 ");
+                }
+            }
             assertThat(ask(admin, "POST /commands/drain", SUPER_USER)).startsWith("200");
             assertThat(get(port, "/readyz")).startsWith("503 drained");
             assertThat(get(port, "/metrics")).contains("\nserver_ready 0.0\n");
@@ -164,7 +206,10 @@ class HealthEndpointsTest {
                 }
                 Path data = Files.createDirectories(directory.resolve("data" + ports.get(i)));
                 Files.writeString(data.resolve("myid"), Integer.toString(i + 1));
-                servers.add(EmbeddedServer.start(member.set("readonlymode.enabled", "true")));
+                servers.add(EmbeddedServer.start(
+                        member.set("readonlymode.enabled", "true"),
+                        (thread, cause) -> {},
+                        i == 0 ? clock.machine() : Machine.real()));
                 if (i == 0) {
                     assertThat(get(ports.get(0), "/readyz")).matches("(?s)503 (not serving|read-only): .*");
                 }
@@ -174,20 +219,50 @@ class HealthEndpointsTest {
                     assertThat(get(each, "/readyz")).matches("200 ready: (leader|follower)\n");
                 });
             }
+            // The replica thread reads the clock before each step, so the hold cannot end while it waits for this
+            // probe.
+            FutureTask<String> duringHold = new FutureTask<>(() -> get(ports.get(0), "/readyz"));
+            PaddockServer survivor = servers.get(0).server();
+            clock.onRead("paddock-replica", () -> {
+                if (survivor.mode() == Mode.NOT_SERVING) {
+                    duringHold.run();
+                }
+            });
             servers.get(1).kill();
             servers.get(2).kill();
-            Set<String> seen = new LinkedHashSet<>();
+            assertThat(duringHold.get(LIMIT.toSeconds(), SECONDS)).isEqualTo("200 ready: leader change\n");
             eventually(LIMIT, () -> {
-                String answer = get(ports.get(0), "/readyz");
-                seen.add(answer);
-                assertThat(answer).startsWith("503 read-only");
+                assertThat(get(ports.get(0), "/readyz")).startsWith("503 read-only");
             });
-            assertThat(seen).contains("200 ready: leader change\n");
             assertThat(servers.get(0).server().mode()).isEqualTo(Mode.READ_ONLY);
             assertThat(get(ports.get(0), "/readyz?allowReadOnly=true")).startsWith("200 read-only");
             assertThat(get(ports.get(0), "/livez")).startsWith("200");
         } finally {
             servers.forEach(EmbeddedServer::kill);
+        }
+    }
+
+    @Test
+    void theFirstProbeAfterAStallReportsIt() throws Exception {
+        try (EmbeddedServer server =
+                EmbeddedServer.start(configuration(port), (thread, cause) -> {}, clock.machine())) {
+            CompletableFuture<Void> release = blockReplica(server);
+            try {
+                Semaphore heartbeats = new Semaphore(0);
+                clock.onRead("paddock-heartbeat", heartbeats::release);
+                // The first may still have waited for an earlier ping.
+                assertThat(heartbeats.tryAcquire(2, LIMIT.toSeconds(), SECONDS)).isTrue();
+                clock.ms = 10_000;
+                assertThat(get(port, "/readyz")).isEqualTo("503 stalled: a server thread has not responded for 10 s\n");
+                assertThat(get(port, "/livez")).isEqualTo("200 alive\n");
+                clock.ms = 60_000;
+                assertThat(get(port, "/livez")).startsWith("503 stalled");
+            } finally {
+                release.complete(null);
+            }
+            eventually(LIMIT, () -> {
+                assertThat(get(port, "/readyz")).isEqualTo("200 ready: standalone\n");
+            });
         }
     }
 

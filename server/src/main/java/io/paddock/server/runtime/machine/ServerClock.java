@@ -3,8 +3,8 @@ package io.paddock.server.runtime.machine;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time by which clients and znodes grow old: sessions, TTLs, containers, and what a {@code Stat} shows. Members of an ensemble
- * watch each other by the machine's own time, whatever this one does. Any thread.
+ * The time by which clients and znodes grow old: sessions, TTLs, containers, and what a {@code Stat} shows. The health
+ * checks measure stalls by it too. Members of an ensemble watch each other by the machine's own time, whatever this one does. Any thread.
  */
 public interface ServerClock {
 

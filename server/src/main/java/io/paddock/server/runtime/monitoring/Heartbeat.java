@@ -1,28 +1,58 @@
 package io.paddock.server.runtime.monitoring;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Detects stalled threads without waiting for them. Each check sends a ping, unless the last ping is unanswered. Any thread. */
+/**
+ * Detects stalled threads without waiting for them. A timer sends the pings, so the first probe of a server already sees how long it has been
+ * stalled. Any thread.
+ */
 final class Heartbeat {
 
     private final Supplier<Future<?>> ping;
+    private final LongSupplier clockMs;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("paddock-heartbeat", true));
 
     // Guarded by this.
     private Future<?> last;
-    private long sentNanos;
+    private long sentMs;
 
-    Heartbeat(Supplier<Future<?>> ping) {
+    Heartbeat(Supplier<Future<?>> ping, LongSupplier clockMs) {
         this.ping = ping;
+        this.clockMs = clockMs;
+    }
+
+    void start() {
+        var unused = timer.scheduleWithFixedDelay(this::beat, 1, 1, SECONDS);
+    }
+
+    void stop() {
+        timer.shutdown();
+    }
+
+    /** Sends a ping, unless the last one is unanswered. */
+    private synchronized void beat() {
+        long nowMs = clockMs.getAsLong();
+        if (!isWaiting()) {
+            last = ping.get();
+            sentMs = nowMs;
+        }
     }
 
     /** Returns how long the last ping has been unanswered, or 0. */
-    synchronized long stalledSeconds(long nowNanos) {
-        if (last == null || last.isDone()) {
-            last = ping.get();
-            sentNanos = nowNanos;
-        }
-        return TimeUnit.NANOSECONDS.toSeconds(nowNanos - sentNanos);
+    synchronized long stalledSeconds() {
+        return isWaiting() ? MILLISECONDS.toSeconds(clockMs.getAsLong() - sentMs) : 0;
+    }
+
+    private boolean isWaiting() {
+        return last != null && !last.isDone();
     }
 }

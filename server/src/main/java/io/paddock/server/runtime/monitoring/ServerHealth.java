@@ -13,6 +13,7 @@ import io.paddock.server.runtime.member.ServerParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /** Decides whether a server is alive and ready, from before its data loads until it has stopped. Any thread. */
 public final class ServerHealth implements HealthSource {
@@ -49,10 +50,13 @@ public final class ServerHealth implements HealthSource {
     }
 
     /** The data is loaded, and the client port is open. */
-    public void onStarted(ServerParts parts, RunMode runMode) {
-        Heartbeat heartbeat = new Heartbeat(() -> CompletableFuture.allOf(
-                parts.replicaThread().ask(replica -> true),
-                parts.clients().port().ask(shard -> true)));
+    public void onStarted(ServerParts parts, RunMode runMode, LongSupplier clockMs) {
+        Heartbeat heartbeat = new Heartbeat(
+                () -> CompletableFuture.allOf(
+                        parts.replicaThread().ask(replica -> true),
+                        parts.clients().port().ask(shard -> true)),
+                clockMs);
+        heartbeat.start();
         running = new Running(parts.clients(), runMode, heartbeat);
     }
 
@@ -64,7 +68,11 @@ public final class ServerHealth implements HealthSource {
     /** The server's threads are about to end, so they answer no more questions. */
     public void onEnding() {
         stopping = true;
+        Running was = running;
         running = null;
+        if (was != null) {
+            was.heartbeat().stop();
+        }
     }
 
     public void onFailed() {
@@ -112,7 +120,7 @@ public final class ServerHealth implements HealthSource {
         if (failed) {
             return new Status(false, "failed: the server had a fatal error; see its log");
         }
-        long seconds = now == null || stopping ? 0 : now.heartbeat().stalledSeconds(System.nanoTime());
+        long seconds = now == null || stopping ? 0 : now.heartbeat().stalledSeconds();
         return seconds < stallSecondsMax
                 ? null
                 : new Status(false, "stalled: a server thread has not responded for " + seconds + " s");
