@@ -1,27 +1,27 @@
 # Prometheus alerts on quorum, latency, clients and certificates. Load space-alerts.yml too, for the tree, the heap and the disks.
 # The thresholds are starting points for an ensemble in one data center with SSDs.
-# Targets form one ensemble if their labels job, namespace and ensemble are equal. Only job is required.
+# Targets form one ensemble if their labels job, namespace and paddock_ensemble are equal. Only job is required.
 # The runbook paths are relative to the installation directory. See also docs/operations/monitoring.md.
 groups:
   - name: paddock
     rules:
       # The metric names have no prefix, so other programs may use them too. This rule selects Paddock's targets: those with the
-      # label ensemble, and those that have exported a metric that only Paddock has. It remembers them while they are down.
+      # label paddock_ensemble, and those that have exported a metric that only Paddock has. It remembers them while they are down.
       - record: paddock:up
         expr: >-
-          up and on (job, namespace, instance) (up{ensemble!=""} or tree_limit_bytes or last_over_time(paddock:up[1h]))
+          up and on (job, namespace, instance) (up{paddock_ensemble!=""} or tree_limit_bytes or last_over_time(paddock:up[1h]))
 
       # A server has leader_uptime only while it leads, and lag only while it follows. A standalone server has no quorum_size.
       # The range keeps the alert firing if the targets disappear, as those of deleted pods do.
       - alert: PaddockNoQuorum
         expr: >-
-          group by (job, namespace, ensemble) (last_over_time(paddock:up[1h]))
-          unless on (job, namespace, ensemble) (leader_uptime or lag or (znode_count unless quorum_size))
+          group by (job, namespace, paddock_ensemble) (last_over_time(paddock:up[1h]))
+          unless on (job, namespace, paddock_ensemble) (leader_uptime or lag or (znode_count unless quorum_size))
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: The ensemble {{ or $labels.ensemble $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} has no quorum, or none of its servers can be scraped.
+          summary: The ensemble {{ or $labels.paddock_ensemble $labels.job }}{{ with $labels.namespace }} in {{ . }}{{ end }} has no quorum, or none of its servers can be scraped.
           runbook: docs/runbooks/no-quorum.md
 
       - alert: PaddockVoterMissing
@@ -67,6 +67,16 @@ groups:
           summary: The server {{ $labels.instance }} has entered {{ $value | printf "%.0f" }} elections in 15 minutes.
           runbook: docs/runbooks/repeated-elections.md
 
+      # Under a Paddock leader, a server exits at a digest mismatch and repairs its data when it starts again. The uptime is in ms.
+      - alert: PaddockCorruptData
+        expr: corrupt_data_at_start == 1 and uptime < 3600000
+        labels:
+          severity: critical
+        annotations:
+          summary: The server {{ $labels.instance }} had corrupt data when it started.
+          runbook: docs/runbooks/corrupt-data.md
+
+      # Under a ZooKeeper leader, a server only counts a mismatch, and keeps running.
       - alert: PaddockDigestMismatch
         expr: >-
           increase(digest_mismatches_count[1h]) > 0

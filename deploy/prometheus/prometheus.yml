@@ -12,4 +12,4 @@ scrape_configs:
     static_configs:
       # One entry for each ensemble, with the metricsPort of all its servers and a name of its own.
       - targets: [zk1.example.com:7000, zk2.example.com:7000, zk3.example.com:7000]
-        labels: {ensemble: main}
+        labels: {paddock_ensemble: main}

@@ -83,6 +83,8 @@ class RenderingTest(unittest.TestCase):
             self.assertEqual([name for name, pod in pods.items() if selects(selector, pod["metadata"])], ["server"])
         monitored = objects["ServiceMonitor/one-paddock"]["spec"]["selector"]["matchLabels"]
         self.assertEqual([name for name in objects if selects(monitored, objects[name]["metadata"])], ["Service/one-paddock"])
+        (endpoint,) = objects["ServiceMonitor/one-paddock"]["spec"]["endpoints"]
+        self.assertIn({"action": "replace", "replacement": "one-paddock", "targetLabel": "paddock_ensemble"}, endpoint["relabelings"])
 
     def test_wrong_values_are_refused_by_name(self):
         for values, message in (

@@ -100,7 +100,7 @@ class Stack:
         targets = json.dumps([f"{HOST}:{port}" for port in main_ports])
         text, replaced = re.subn(r"targets: \[.*]", f"targets: {targets}", config.read_text())
         expect(replaced, 1)
-        other = f"      - {{targets: ['{HOST}:{other_port}'], labels: {{ensemble: other}}}}\n"
+        other = f"      - {{targets: ['{HOST}:{other_port}'], labels: {{paddock_ensemble: other}}}}\n"
         config.write_text(text.replace("15s", "2s") + other)
         self.spawn(
             "prometheus",
@@ -121,7 +121,7 @@ class Stack:
 
     def quorum_alerts(self):
         alerts = self.api("alerts")["alerts"]
-        return [(a["labels"]["ensemble"], a["state"]) for a in alerts if a["labels"]["alertname"] == "PaddockNoQuorum"]
+        return [(a["labels"]["paddock_ensemble"], a["state"]) for a in alerts if a["labels"]["alertname"] == "PaddockNoQuorum"]
 
     def close(self):
         for process in reversed(self.processes):
@@ -146,7 +146,7 @@ def check_dashboard(stack, dashboard, shell):
 
     eventually(all_have_numbers)
     for expression in expressions:
-        expect({series["metric"].get("ensemble") for series in stack.query(expression)}, {"main"})
+        expect({series["metric"].get("paddock_ensemble") for series in stack.query(expression)}, {"main"})
     print(f"All {len(expressions)} dashboard queries return numbers, for the chosen ensemble only.")
 
     choices = {}
@@ -188,7 +188,7 @@ def check(stack):
 
     stop(processes[2])
     # Three evaluations, so that the quorum rule has seen the last server down too.
-    eventually(lambda: expect(stack.values('max_over_time(paddock:up{ensemble="main"}[6s])'), [0, 0, 0]))
+    eventually(lambda: expect(stack.values('max_over_time(paddock:up{paddock_ensemble="main"}[6s])'), [0, 0, 0]))
     expect(stack.quorum_alerts(), [("main", "firing")])
     print("All three are stopped: the quorum alert still fires, and not for the other ensemble.")
 

@@ -27,6 +27,10 @@ tests:
       - {series: 'looking_count{job="p", instance="ok"}', values: 0+0.3x70}
       - {series: 'digest_mismatches_count{job="p", instance="bad"}', values: 0+1x70}
       - {series: 'digest_mismatches_count{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'corrupt_data_at_start{job="p", instance="bad"}', values: 1+0x70}
+      - {series: 'uptime{job="p", instance="bad"}', values: 0+30000x70}
+      - {series: 'corrupt_data_at_start{job="p", instance="ok"}', values: 1+0x70}
+      - {series: 'uptime{job="p", instance="ok"}', values: 3600000+60000x70}
       - {series: 'updatelatency_count{job="p", instance="bad"}', values: 0+1x70}
       - {series: 'updatelatency_count{job="p", instance="ok"}', values: 0+1x70}
       - {series: 'updatelatency_sum{job="p", instance="bad"}', values: 0+101x70}
@@ -111,13 +115,14 @@ tests:
       - {series: 'outstanding_requests{job="other", instance="x"}', values: 999+0x70}
       - {series: 'server_ready{job="other", instance="x"}', values: 0+0x70}
       - {series: 'looking_count{job="other", instance="x"}', values: 0+9x70}
-      - {series: 'up{job="other", instance="y"}', values: 0+0x70}
+      - {series: 'up{job="other", ensemble="main", instance="y"}', values: 0+0x70}
     promql_expr_test:
       # Only the alerts without a waiting time fire at once.
       - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockWatchesRefused", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockTreeFull", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockClientAtSpaceLimit", instance="bad"}', value: 1}
@@ -130,6 +135,7 @@ tests:
           - {labels: '{alertname="PaddockServerNotReady", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockRepeatedElections", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockDigestMismatch", instance="bad"}', value: 1}
+          - {labels: '{alertname="PaddockCorruptData", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowWrites", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowReads", instance="bad"}', value: 1}
           - {labels: '{alertname="PaddockSlowFsync", instance="bad"}', value: 1}
@@ -160,22 +166,22 @@ tests:
     interval: 1m
     input_series:
       # One of three stops, and the leader stays.
-      - {series: 'up{job="p", ensemble="one", instance="a1"}', values: 1+0x130}
-      - {series: 'leader_uptime{job="p", ensemble="one", instance="a1"}', values: 1+0x130}
-      - {series: 'up{job="p", ensemble="one", instance="a2"}', values: 1+0x130}
-      - {series: 'lag{job="p", ensemble="one", instance="a2"}', values: 1+0x130}
-      - {series: 'up{job="p", ensemble="one", instance="a3"}', values: 1+0x4 0+0x125}
-      - {series: 'lag{job="p", ensemble="one", instance="a3"}', values: 1+0x4 stale}
+      - {series: 'up{job="p", paddock_ensemble="one", instance="a1"}', values: 1+0x130}
+      - {series: 'leader_uptime{job="p", paddock_ensemble="one", instance="a1"}', values: 1+0x130}
+      - {series: 'up{job="p", paddock_ensemble="one", instance="a2"}', values: 1+0x130}
+      - {series: 'lag{job="p", paddock_ensemble="one", instance="a2"}', values: 1+0x130}
+      - {series: 'up{job="p", paddock_ensemble="one", instance="a3"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", paddock_ensemble="one", instance="a3"}', values: 1+0x4 stale}
       # Two of three stop. The third runs without a role.
-      - {series: 'up{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
-      - {series: 'leader_uptime{job="p", ensemble="two", instance="b1"}', values: 1+0x4 stale}
-      - {series: 'znode_count{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
-      - {series: 'quorum_size{job="p", ensemble="two", instance="b1"}', values: 1+0x130}
-      - {series: 'up{job="p", ensemble="two", instance="b2"}', values: 1+0x4 0+0x125}
-      - {series: 'lag{job="p", ensemble="two", instance="b2"}', values: 1+0x4 stale}
-      - {series: 'up{job="p", ensemble="two", instance="b3"}', values: 1+0x4 0+0x125}
-      - {series: 'lag{job="p", ensemble="two", instance="b3"}', values: 1+0x4 stale}
-      # All three stop. The targets have no ensemble label.
+      - {series: 'up{job="p", paddock_ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'leader_uptime{job="p", paddock_ensemble="two", instance="b1"}', values: 1+0x4 stale}
+      - {series: 'znode_count{job="p", paddock_ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'quorum_size{job="p", paddock_ensemble="two", instance="b1"}', values: 1+0x130}
+      - {series: 'up{job="p", paddock_ensemble="two", instance="b2"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", paddock_ensemble="two", instance="b2"}', values: 1+0x4 stale}
+      - {series: 'up{job="p", paddock_ensemble="two", instance="b3"}', values: 1+0x4 0+0x125}
+      - {series: 'lag{job="p", paddock_ensemble="two", instance="b3"}', values: 1+0x4 stale}
+      # All three stop. The targets have no label paddock_ensemble.
       - {series: 'up{job="three", instance="c1"}', values: 1+0x4 0+0x125}
       - {series: 'tree_limit_bytes{job="three", instance="c1"}', values: 1+0x4 stale}
       - {series: 'leader_uptime{job="three", instance="c1"}', values: 1+0x4 stale}
@@ -186,7 +192,7 @@ tests:
       - {series: 'tree_limit_bytes{job="three", instance="c3"}', values: 1+0x4 stale}
       - {series: 'lag{job="three", instance="c3"}', values: 1+0x4 stale}
       # No server has ever answered.
-      - {series: 'up{job="p", ensemble="never", instance="d1"}', values: 0+0x130}
+      - {series: 'up{job="p", paddock_ensemble="never", instance="d1"}', values: 0+0x130}
       # The pods are deleted, so their targets disappear.
       - {series: 'up{job="k", namespace="deleted", instance="pod-0"}', values: 1+0x4 stale}
       - {series: 'tree_limit_bytes{job="k", namespace="deleted", instance="pod-0"}', values: 1+0x4 stale}
@@ -196,32 +202,32 @@ tests:
       - {series: 'tree_limit_bytes{job="k", namespace="running", instance="pod-0"}', values: 1+0x130}
       - {series: 'leader_uptime{job="k", namespace="running", instance="pod-0"}', values: 1+0x4 stale 1+0x124}
       # Only the leader cannot be scraped.
-      - {series: 'up{job="p", ensemble="hidden", instance="e1"}', values: 1+0x4 0+0x125}
-      - {series: 'leader_uptime{job="p", ensemble="hidden", instance="e1"}', values: 1+0x4 stale}
-      - {series: 'up{job="p", ensemble="hidden", instance="e2"}', values: 1+0x130}
-      - {series: 'lag{job="p", ensemble="hidden", instance="e2"}', values: 1+0x130}
+      - {series: 'up{job="p", paddock_ensemble="hidden", instance="e1"}', values: 1+0x4 0+0x125}
+      - {series: 'leader_uptime{job="p", paddock_ensemble="hidden", instance="e1"}', values: 1+0x4 stale}
+      - {series: 'up{job="p", paddock_ensemble="hidden", instance="e2"}', values: 1+0x130}
+      - {series: 'lag{job="p", paddock_ensemble="hidden", instance="e2"}', values: 1+0x130}
       # A standalone server.
       - {series: 'up{job="standalone", instance="f1"}', values: 1+0x130}
       - {series: 'tree_limit_bytes{job="standalone", instance="f1"}', values: 1+0x130}
       - {series: 'znode_count{job="standalone", instance="f1"}', values: 1+0x130}
     promql_expr_test:
-      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+      - expr: count by (job, namespace, paddock_ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
         eval_time: 5m
         exp_samples:
-          - {labels: '{job="p", ensemble="never"}', value: 1}
-      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+          - {labels: '{job="p", paddock_ensemble="never"}', value: 1}
+      - expr: count by (job, namespace, paddock_ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
         eval_time: 6m
         exp_samples:
-          - {labels: '{job="p", ensemble="never"}', value: 1}
-          - {labels: '{job="p", ensemble="two"}', value: 1}
+          - {labels: '{job="p", paddock_ensemble="never"}', value: 1}
+          - {labels: '{job="p", paddock_ensemble="two"}', value: 1}
           - {labels: '{job="three"}', value: 1}
           - {labels: '{job="k", namespace="deleted"}', value: 1}
       # An ensemble without targets is forgotten after an hour. The others are not.
-      - expr: count by (job, namespace, ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
+      - expr: count by (job, namespace, paddock_ensemble) (ALERTS{alertstate="firing", alertname="PaddockNoQuorum"})
         eval_time: 125m
         exp_samples:
-          - {labels: '{job="p", ensemble="never"}', value: 1}
-          - {labels: '{job="p", ensemble="two"}', value: 1}
+          - {labels: '{job="p", paddock_ensemble="never"}', value: 1}
+          - {labels: '{job="p", paddock_ensemble="two"}', value: 1}
           - {labels: '{job="three"}', value: 1}
       - expr: count by (instance) (ALERTS{alertstate="firing", alertname="PaddockServerDown"})
         eval_time: 9m
@@ -242,12 +248,12 @@ tests:
   - name: the quorum alert names the ensemble
     interval: 1m
     input_series:
-      - {series: 'up{job="p", namespace="shop", ensemble="main", instance="a"}', values: 0+0x5}
+      - {series: 'up{job="p", namespace="shop", paddock_ensemble="main", instance="a"}', values: 0+0x5}
     alert_rule_test:
       - alertname: PaddockNoQuorum
         eval_time: 2m
         exp_alerts:
-          - exp_labels: {job: p, namespace: shop, ensemble: main, severity: critical}
+          - exp_labels: {job: p, namespace: shop, paddock_ensemble: main, severity: critical}
             exp_annotations:
               summary: The ensemble main in shop has no quorum, or none of its servers can be scraped.
               runbook: docs/runbooks/no-quorum.md

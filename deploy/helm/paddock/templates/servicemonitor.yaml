@@ -16,7 +16,9 @@ spec:
     - port: metrics
       path: /metrics
       interval: {{ quote .Values.serviceMonitor.interval }}
-      # A pod's address changes with each restart. Its name does not.
       relabelings:
+        # The alert rules recognize the servers by this label, even if none has ever answered.
+        - {action: replace, replacement: {{ quote $name }}, targetLabel: paddock_ensemble}
+        # A pod's address changes with each restart. Its name does not.
         - {action: replace, sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance}
 {{- end }}

@@ -172,6 +172,7 @@ public enum Metric {
     DROPPED_LOG_LINES(Kind.GAUGE),
     DROPPED_AUDIT_LINES(Kind.GAUGE),
     AUTH_PROVIDER_ERRORS(Kind.GAUGE),
+    CORRUPT_DATA_AT_START(Kind.GAUGE),
     LOG_BUSY_SHARE(Kind.ROLE_GAUGE),
     /** How long commits waited for readers while the replica continued its steps. */
     APPLY_DEFERRED_TIME_MS(Kind.SUMMARY),

@@ -52,9 +52,11 @@ class QuarantineTest {
                     .contains("Its files are now in");
             assertThat(files(data.resolve("quarantine-1"), "log.")).isNotEmpty();
             assertThat(data.resolve("paddock.quarantine")).doesNotExist();
+            assertThat(ensemble.server(follower).ask("mntr")).contains("zk_corrupt_data_at_start\t1\n");
             ensemble.server(follower).kill();
             ensemble.server(follower).begin();
             ensemble.awaitServing(follower, LIMIT);
+            assertThat(ensemble.server(follower).ask("mntr")).contains("zk_corrupt_data_at_start\t0\n");
         }
     }
 

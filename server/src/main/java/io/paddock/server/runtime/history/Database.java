@@ -82,7 +82,7 @@ public final class Database {
         try {
             lock = disk.isPrivate() ? DirectoryLock.needless() : DirectoryLock.acquire(directories);
             long startNanos = System.nanoTime();
-            recovered = new DatabaseLoader(config, disk, directories).load(snapshots);
+            recovered = new DatabaseLoader(config, disk, directories, metrics).load(snapshots);
             StartMetrics.record(metrics.newCounters(), recovered, System.nanoTime() - startNanos);
         } catch (UnusableDirectory e) {
             throw new UnusableDirectory(e.getMessage() + fullDisk.adviceIfFull());

@@ -2,6 +2,8 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
@@ -25,7 +27,10 @@ final class DatabaseLoader {
     /** Null for a server that is alone. */
     private final Ensemble ensemble;
 
-    DatabaseLoader(ServerConfig config, Disk disk, DataDirs directories) {
+    private final Metrics metrics;
+
+    DatabaseLoader(ServerConfig config, Disk disk, DataDirs directories, Metrics metrics) {
+        this.metrics = metrics;
         this.config = config;
         this.disk = disk;
         this.directories = directories;
@@ -53,8 +58,12 @@ final class DatabaseLoader {
         boolean othersRestore = ensemble != null && ensemble.decidesWithout(config.serverId());
         try {
             boolean votes = ensemble != null && ensemble.isVoter(config.serverId());
-            return new MemberRecovery(disk, directories.snapshots(), directories.logs(), options, othersRestore, votes)
-                    .run();
+            MemberRecovery recovery = new MemberRecovery(
+                    disk, directories.snapshots(), directories.logs(), options, othersRestore, votes);
+            RecoveredState recovered = recovery.run();
+            int corrupt = recovery.foundCorruptData() ? 1 : 0;
+            metrics.gauge(Metric.CORRUPT_DATA_AT_START, () -> corrupt);
+            return recovered;
         } catch (IOException e) {
             throw new StorageFailure(
                     "Cannot load the data in " + directories.snapshots() + " and " + directories.logs()

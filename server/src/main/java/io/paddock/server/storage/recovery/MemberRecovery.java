@@ -30,6 +30,7 @@ public final class MemberRecovery {
     private final Quarantine quarantine;
     private final boolean othersRestore;
     private final boolean votes;
+    private boolean foundCorruptData;
 
     /**
      * @param othersRestore whether the other members are a quorum without this one
@@ -66,6 +67,7 @@ public final class MemberRecovery {
                             + " Continuing with the data on disk. If this happens again, test the machine's RAM.",
                     reason.strip());
             quarantine.lift();
+            foundCorruptData = true;
             return proven;
         }
         if (reason == null) {
@@ -84,6 +86,7 @@ public final class MemberRecovery {
             quarantine.declareUnproven(reason); // What is restored from now on would prove nothing of the time before.
         }
         List<Path> folders = quarantine.setAside();
+        foundCorruptData = !folders.isEmpty();
         LOG.error(
                 "This server's data is corrupt or incomplete and has been quarantined: {}.\n"
                         + "  {}. This server rejoins without voting, syncs a full snapshot from the leader, and"
@@ -96,6 +99,11 @@ public final class MemberRecovery {
                 folders.isEmpty() ? "Its files were moved aside earlier" : "Its files are now in " + folders,
                 quarantine.marker());
         return recovery().lost();
+    }
+
+    /** After {@link #run}: whether it has quarantined files, or found that the previous process had diverged from the leader. */
+    public boolean foundCorruptData() {
+        return foundCorruptData;
     }
 
     /** A server that begins as one that may have lost its data is marked, until it has got everything. */
