@@ -25,7 +25,7 @@ import java.util.Set;
 /**
  * A key store or trust store as it was configured. Reads its files anew each time it is asked.
  *
- * <p>The location may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS Secret.
+ * <p>A key store may be a directory with the PEM files {@code tls.key} and {@code tls.crt}, as Kubernetes mounts a TLS Secret.
  *
  * @param prefix of its keys: {@code ssl.keyStore.}
  * @param typeName as the operator wrote it; empty if the file's name says it
@@ -96,6 +96,14 @@ public record StoreFile(String prefix, Path location, String typeName, Path pass
 
     /** The certificates of those who are trusted: of every entry, as Java's own trust store has it. */
     Set<TrustAnchor> openTrusted() throws TlsProblem {
+        // Reading the directory would trust the certificate in tls.crt instead of the CA.
+        if (Files.isDirectory(location)) {
+            throw new TlsProblem(
+                    prefix + "location",
+                    location + " is a directory, which can only be a key store",
+                    "a file with the trusted CAs, such as " + location.resolve("ca.crt") + " with " + prefix
+                            + "type=PEM");
+        }
         Set<TrustAnchor> trusted = new HashSet<>();
         open(this::certificates).forEach(certificate -> trusted.add(new TrustAnchor(certificate, null)));
         if (trusted.isEmpty()) {

@@ -91,6 +91,20 @@ class StoresTest {
     }
 
     @Test
+    void aDirectoryIsRefusedAsATrustStore() throws Exception {
+        X509Bundle identity = authority.issue(new CertificateBuilder().subject("CN=me"));
+        Path secret = Files.createDirectory(folder.resolve("secret"));
+        Files.writeString(secret.resolve("tls.key"), identity.getPrivateKeyPEM());
+        Files.writeString(secret.resolve("tls.crt"), identity.getCertificatePEM());
+        useKeyStore(secret);
+        keys.put("ssl.trustStore.location", secret.toString());
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .contains(secret + " is a directory", secret.resolve("ca.crt") + " with ssl.trustStore.type=PEM");
+    }
+
+    @Test
     void encryptedKeysAreRead() throws Exception {
         X509Bundle identity =
                 authority.issue(new CertificateBuilder().subject("CN=me").rsa2048());
