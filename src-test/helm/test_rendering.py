@@ -32,6 +32,14 @@ def selects(selector, metadata):
     return selector.items() <= metadata["labels"].items()
 
 
+def upgrade(live, values):
+    """Without a cluster lookup finds nothing, so a copy of the chart takes the live StatefulSet from its values."""
+    chart = shutil.copytree(CHART, Path(tempfile.mkdtemp()) / "paddock")
+    template = chart / "templates/statefulset.yaml"
+    template.write_text(template.read_text().replace('lookup "apps/v1" "StatefulSet" .Release.Namespace $name', ".Values.global"))
+    return render({**values, "global": live}, chart=chart)
+
+
 class RenderingTest(unittest.TestCase):
     def test_lint_passes(self):
         for values in ({}, EVERYTHING):
@@ -108,15 +116,35 @@ class RenderingTest(unittest.TestCase):
             with self.subTest(values), self.assertRaisesRegex(Refused, message):
                 render(values)
 
-    def test_unsafe_scaling_is_refused(self):
-        # Without a cluster lookup finds nothing, so a copy of the chart takes the live StatefulSet from its values.
-        chart = shutil.copytree(CHART, Path(tempfile.mkdtemp()) / "paddock")
-        template = chart / "templates/statefulset.yaml"
-        template.write_text(template.read_text().replace('lookup "apps/v1" "StatefulSet" .Release.Namespace $name', ".Values.global"))
+    def test_backups_can_be_suspended_and_their_jobs_selected(self):
+        for suspend in (False, True):
+            spec = render({"backup": {"claimName": "backups", "suspend": suspend}})["CronJob/paddock-backup"]["spec"]
+            self.assertEqual(spec.get("suspend", False), suspend)
+            self.assertTrue(selects({"app": "paddock-backup"}, spec["jobTemplate"]["metadata"]))
 
+    def test_replacing_the_only_client_port_is_refused(self):
+        plaintext = {}
+        both = {"tls": {"secretName": "tls", "plaintextClients": True}}
+        tls = {"tls": {"secretName": "tls"}}
+
+        def change(old, new, replicas=3):
+            live = render(old)["StatefulSet/paddock"]
+            live["spec"]["replicas"] = replicas
+            return upgrade(live, new)
+
+        for old, new in ((plaintext, both), (both, tls), (tls, tls), (tls, both), (both, plaintext)):
+            self.assertEqual(change(old, new), render(new))
+        self.assertEqual(change(plaintext, tls, replicas=0), render(tls))
+        self.assertEqual(upgrade(released_manifest()["StatefulSet/paddock"], plaintext), render(plaintext))
+        for old, new in ((plaintext, tls), (tls, plaintext)):
+            with self.subTest(new), self.assertRaisesRegex(Refused, "tls.plaintextClients"):
+                change(old, new)
+
+    def test_unsafe_scaling_is_refused(self):
         def scale(old, new, revision="a"):
-            live = {"spec": {"replicas": old}, "status": {"currentRevision": "a", "updateRevision": revision}}
-            return render({"replicas": new, "global": live}, chart=chart)["StatefulSet/paddock"]["spec"]["replicas"]
+            live = render()["StatefulSet/paddock"] | {"status": {"currentRevision": "a", "updateRevision": revision}}
+            live["spec"]["replicas"] = old
+            return upgrade(live, {"replicas": new})["StatefulSet/paddock"]["spec"]["replicas"]
 
         self.assertEqual([scale(3, 4), scale(5, 4), scale(0, 3), scale(3, 3, "b")], [4, 4, 3, 3])
         for change, message in (((3, 5), "one per"), ((5, 3), "one per"), ((1, 2), "standalone"), ((4, 5, "b"), "has finished")):

@@ -51,6 +51,8 @@ backup:
   # An existing PersistentVolumeClaim for the backups. Setting it creates the CronJob.
   claimName: ""
   schedule: "*/10 * * * *"
+  # Takes no backups. Set it while a new ensemble waits for a restore from the same volume.
+  suspend: false
   # The number of full backups to keep, with their increments.
   keep: 14
   # The ordinal of the pod whose data is copied.

@@ -101,3 +101,19 @@ the first install and in "helm template".
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* Refuses to replace the only client port of running servers. The Services would drop it at once, before any pod has the new one. */}}
+{{- define "paddock.checkClientPorts" -}}
+{{- if dig "spec" "replicas" 0 .live | int }}
+{{- $new := include "paddock.clientPorts" .root | fromYaml }}
+{{- $kept := false }}
+{{- range .live.spec.template.spec.containers }}
+{{- range .ports }}
+{{- if hasKey $new (.name | default "") }}{{ $kept = true }}{{ end }}
+{{- end }}
+{{- end }}
+{{- if not $kept }}
+{{- fail "This upgrade would close the port that all clients use. Open both ports first with tls.plaintextClients, and change tls.quorum by one step per upgrade; see TLS in docs/deploy/kubernetes.md. To accept downtime instead, first stop all servers with kubectl scale." }}
+{{- end }}
+{{- end }}
+{{- end }}

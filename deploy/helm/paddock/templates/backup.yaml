@@ -35,8 +35,16 @@ metadata:
     {{- include "paddock.labels" . | nindent 4 }}
 spec:
   schedule: {{ quote $backup.schedule }}
+  {{- /* Absent otherwise, so that an upgrade does not undo or conflict with "kubectl patch". */}}
+  {{- if $backup.suspend }}
+  suspend: true
+  {{- end }}
   concurrencyPolicy: Forbid
   jobTemplate:
+    metadata:
+      labels:
+        app: {{ $name }}-backup
+        {{- include "paddock.labels" . | nindent 8 }}
     spec:
       backoffLimit: 2
       activeDeadlineSeconds: {{ int $backup.deadlineSeconds }}

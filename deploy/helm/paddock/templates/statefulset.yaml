@@ -1,5 +1,7 @@
 {{- $name := include "paddock.name" . }}
-{{- include "paddock.checkScaling" (dict "replicas" .Values.replicas "live" (lookup "apps/v1" "StatefulSet" .Release.Namespace $name)) -}}
+{{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- include "paddock.checkScaling" (dict "replicas" .Values.replicas "live" $live) }}
+{{- include "paddock.checkClientPorts" (dict "root" . "live" $live) -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
