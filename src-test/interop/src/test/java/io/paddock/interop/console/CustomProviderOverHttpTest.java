@@ -91,7 +91,7 @@ class CustomProviderOverHttpTest {
             assertThat(page.ask("children", "path", "/").get("code").asText()).isEqualTo("NO_AUTH");
             assertThat(page.change("login", "late", "scheme", "scripted").toString())
                     .contains("scripted:late");
-            assertThat(page.ask("children", "path", "/").has("rows")).isTrue();
+            assertThat(page.ask("children", "path", "/").has("names")).isTrue();
         }
     }
 }
