@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,8 @@ import java.util.Map;
  * znode, parents first. Used once.
  */
 final class SubtreeExport implements NodeVisitor {
+
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private final byte[] root;
     private final Map<Long, List<Acl>> acls;
@@ -41,8 +44,7 @@ final class SubtreeExport implements NodeVisitor {
         }
         try (TreeCapture capture = tree.capture();
                 OutputStream buffered = new BufferedOutputStream(out)) {
-            buffered.write(
-                    ExportLines.header(path.isRoot() ? "/" : path.toString()).getBytes(StandardCharsets.UTF_8));
+            buffered.write(encode(ExportLines.header(path.isRoot() ? "/" : path.toString())));
             byte[] root = path.isRoot() ? new byte[0] : path.utf8();
             SubtreeExport export = new SubtreeExport(root, capture.acls(), buffered);
             capture.forEach(export);
@@ -70,11 +72,25 @@ final class SubtreeExport implements NodeVisitor {
                         EphemeralOwner.isSession(stat.ephemeralOwner())),
                 aclId == -1 ? Acl.OPEN : acls.get(aclId));
         try {
-            out.write(line.getBytes(StandardCharsets.UTF_8));
+            out.write(encode(line));
             count++;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Unlike the shell, this tool escapes characters outside the BMP. Scripts may compare its files with those of earlier releases. */
+    private static byte[] encode(String line) {
+        StringBuilder escaped = new StringBuilder(line.length());
+        for (int i = 0; i < line.length(); i++) {
+            char c = line.charAt(i);
+            if (Character.isSurrogate(c)) {
+                escaped.append("\\u").append(HEX.toHexDigits(c));
+            } else {
+                escaped.append(c);
+            }
+        }
+        return escaped.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private boolean isBelowRoot(byte[] path, int length) {

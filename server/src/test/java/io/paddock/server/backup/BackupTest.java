@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.common.Acl;
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.FileDisk;
@@ -13,6 +15,7 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -427,6 +430,16 @@ class BackupTest {
                         .err())
                 .isEqualTo("There was no znode /nix at that moment.\n");
         assertThat(folder.resolve("more.part")).doesNotExist();
+    }
+
+    @Test
+    void anExportEscapesOnlyCharactersOutsideTheBmp() throws IOException {
+        byte[] data = "é 😀".getBytes(StandardCharsets.UTF_8);
+        server.add(new Txn.Create(OpCode.CREATE, Path.of("/text"), data, Acl.OPEN, false, -1, 0));
+        take();
+        java.nio.file.Path file = folder.resolve("text.jsonl");
+        call(target, "", "export", backups, "/text", file);
+        assertThat(Files.readString(file)).contains("\"data\":\"é \\uD83D\\uDE00\"");
     }
 
     @ParameterizedTest
