@@ -9,8 +9,10 @@ import io.paddock.common.protocol.ServerReply.AclReply;
 import io.paddock.common.protocol.ServerReply.DataReply;
 import io.paddock.server.admin.console.SubtreeWalk.Znode;
 import io.paddock.server.export.ExportLines;
+import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Sends the lines of an export file, and a line {@code {"unreadable":path}} for each znode that the ACL hides. The browser sorts the lines and
@@ -18,8 +20,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Export implements LineStream.Source {
 
-    /** Small, because the size of an ACL is unknown until it is read. */
-    private static final int BATCH_ZNODES = 32;
+    /** Small, because the size of an ACL is unknown until it is read, and can reach {@code jute.maxbuffer}. */
+    private static final int BATCH_ZNODES = 8;
+
+    /** A piece ends with the line that reaches this length. */
+    private static final int PIECE_CHARS = 64 << 10;
 
     /** Belongs to the server. As in the shell, an export of the root leaves it out. */
     private static final Path RESERVED = Path.of("/zookeeper");
@@ -27,6 +32,10 @@ final class Export implements LineStream.Source {
     private final Requests tree;
     private final Path root;
     private final SubtreeWalk walk;
+
+    /** Each line is formatted only when it is sent, because JSON can be six times as long as its content. */
+    private final ArrayDeque<Supplier<String>> unsent = new ArrayDeque<>();
+
     private boolean started;
 
     Export(Requests tree, Path root) {
@@ -37,28 +46,41 @@ final class Export implements LineStream.Source {
 
     @Override
     public boolean hasNext() {
-        return walk.hasNext();
+        return !unsent.isEmpty() || walk.hasNext();
     }
 
     @Override
     public CompletableFuture<String> next() {
-        String header = started ? "" : ExportLines.header(root.toString());
-        started = true;
+        if (!unsent.isEmpty()) {
+            return CompletableFuture.completedFuture(takePiece());
+        }
         return walk.next(BATCH_ZNODES)
                 .thenCompose(
                         znodes -> Requests.all(znodes.stream().map(this::read).toList()))
-                .thenApply(lines -> header + String.join("", lines));
+                .thenApply(lines -> {
+                    unsent.addAll(lines);
+                    return takePiece();
+                });
     }
 
-    private CompletableFuture<String> read(Znode znode) {
+    private String takePiece() {
+        StringBuilder piece = new StringBuilder(started ? "" : ExportLines.header(root.toString()));
+        started = true;
+        while (!unsent.isEmpty() && piece.length() < PIECE_CHARS) {
+            piece.append(unsent.remove().get());
+        }
+        return piece.toString();
+    }
+
+    private CompletableFuture<Supplier<String>> read(Znode znode) {
         Path path = znode.path();
         if (znode.stat() == null) {
-            return CompletableFuture.completedFuture(unreadable(path));
+            return CompletableFuture.completedFuture(() -> unreadable(path));
         }
         CompletableFuture<ServerReply> data = tree.ask(new GetData(path, false));
-        return data.thenCombine(
-                        tree.ask(new GetAcl(path)), (content, acl) -> line(path, (DataReply) content, (AclReply) acl))
-                .exceptionally(failure -> SubtreeWalk.isDenied(failure) ? unreadable(path) : "");
+        CompletableFuture<Supplier<String>> found = data.thenCombine(
+                tree.ask(new GetAcl(path)), (content, acl) -> () -> line(path, (DataReply) content, (AclReply) acl));
+        return found.exceptionally(failure -> SubtreeWalk.isDenied(failure) ? () -> unreadable(path) : () -> "");
     }
 
     private String line(Path path, DataReply data, AclReply acl) {

@@ -51,6 +51,9 @@ final class ImportBatch {
     private final Requests tree;
     private final boolean overwrite;
 
+    /** ACLs are read one at a time, because each can be as long as {@code jute.maxbuffer}. */
+    private CompletableFuture<?> lastAclRead = CompletableFuture.completedFuture(null);
+
     ImportBatch(Requests tree, boolean overwrite) {
         this.tree = tree;
         this.overwrite = overwrite;
@@ -100,8 +103,10 @@ final class ImportBatch {
                         ? tree.ask(new GetData(wanted.path(), false))
                                 .thenApply(reply -> Arrays.equals(((DataReply) reply).data(), wanted.data()))
                         : CompletableFuture.completedFuture(false);
-        CompletableFuture<Boolean> sameAcl = tree.ask(new GetAcl(wanted.path()))
+        CompletableFuture<Boolean> sameAcl = lastAclRead
+                .thenCompose(previous -> tree.ask(new GetAcl(wanted.path())))
                 .thenApply(reply -> ((AclReply) reply).acl().equals(wanted.acl()));
+        lastAclRead = sameAcl.exceptionally(failure -> false);
         return sameData.thenCombine(sameAcl, (data, acl) -> () -> update(wanted, existing, data, acl));
     }
 
