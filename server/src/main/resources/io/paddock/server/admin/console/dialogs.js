@@ -128,6 +128,12 @@ export async function askDelete(path) {
         form.querySelector('[type=submit]').textContent = order();
         throw new Error('More znodes were created after this dialog opened. Nothing was deleted.');
       }
+      // The parent of an unlisted znode cannot be deleted, so the deletion would stop halfway.
+      const unlisted = (await ask('descendants', { path })).count + 1 - all.length;
+      if (unlisted > 0) {
+        throw new Error(`The console could not list ${counted(unlisted, 'znode', 'znodes')}. Either an ACL denies reading, or another client is`
+          + ' creating znodes here. Nothing was deleted.');
+      }
       const bytesMax = (await ask('limits')).bodyBytesMax / 2;
       for (let from = 0; from < all.length && !signal.aborted;) {
         const batch = all.slice(from, from + DELETE_BATCH);

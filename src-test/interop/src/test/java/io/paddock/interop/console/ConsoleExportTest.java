@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The server's side of search, download, export and import. {@link ConsoleInBrowserTest} covers the page's side. */
 class ConsoleExportTest {
 
-    private static final List<Acl> CLOSED = List.of(new Acl(Acl.ALL, new AuthId("ip", "192.0.2.1")));
+    static final List<Acl> CLOSED = List.of(new Acl(Acl.ALL, new AuthId("ip", "192.0.2.1")));
 
     private static ConsoleServer server;
     private static Client connection;

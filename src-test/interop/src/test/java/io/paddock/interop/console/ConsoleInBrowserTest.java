@@ -2,6 +2,8 @@ package io.paddock.interop.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -227,6 +230,31 @@ class ConsoleInBrowserTest {
         go("/catalogue");
 
         browser.sees("document.querySelector('.json').textContent.slice(-20)", "\"end\": []");
+    }
+
+    @Test
+    void aDeleteThatCannotListAllDescendantsDeletesNothing() throws Exception {
+        try (Client owner = Client.open(server.connectString())) {
+            for (String path : List.of("/partly", "/partly/closed", "/partly/closed/hidden")) {
+                owner.blocking().create(NewNode.persistent(path));
+            }
+            owner.blocking().setAcl("/partly/closed", ConsoleExportTest.CLOSED, -1);
+            server.createAll(
+                    "/partly", IntStream.range(0, 600).mapToObj(i -> "n" + i).toList(), 600);
+            go("/partly");
+            browser.sees(DETAILS, "601 children");
+            browser.logIn();
+            browser.click("button.danger", "Delete");
+            browser.click("dialog button", "Delete 603 znodes");
+            browser.sees("String(document.querySelector('dialog .problem').textContent !== '')", "true");
+            String message = browser.value(DIALOG);
+            browser.press("Escape");
+            go("/");
+
+            assertThat(owner.blocking().exists("/partly").orElseThrow().numChildren())
+                    .isEqualTo(601);
+            assertThat(message).contains("could not list 1 znode", "Nothing was deleted.");
+        }
     }
 
     @Test
