@@ -9,7 +9,6 @@ import io.paddock.client.RefusedException;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
 import io.paddock.client.compound.ChildReads;
-import io.paddock.client.compound.Extensions;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatchMode;
@@ -48,9 +47,6 @@ public final class TreeCache implements AutoCloseable {
 
     private static final int BATCH_MAX = 128;
     private static final int ROUNDS_MAX = 16;
-
-    /** The stats and names of more children do not fit into the default {@code replyBytesMax}, even without data. */
-    private static final int ONE_RESPONSE_CHILDREN_MAX = 200_000;
 
     private final Client client;
     private final String root;
@@ -340,20 +336,17 @@ public final class TreeCache implements AutoCloseable {
         return changes;
     }
 
-    /** The children of a znode: with their data, or only their names. */
-    private record Listing(Map<String, NodeData> read, List<String> unread) {}
-
     /**
-     * Reads the whole subtree into a table of its own: children with their data if the server can, else their names in pages and their data in
-     * batches. The order of the reads does not matter, because the watch reports every change since before the first read.
+     * Reads the whole subtree into a table of its own: the data in batches, and the children in pages. The order of the reads does not matter,
+     * because the watch reports every change since before the first read.
      */
     private final class Load {
 
         private ImmutableTreeMap<NodeData> loaded = ImmutableTreeMap.empty();
         private final Set<String> left = new LinkedHashSet<>(List.of(root));
 
-        /** The znodes whose children are not listed yet, with the number of children. */
-        private final Map<String, Integer> parents = new LinkedHashMap<>();
+        /** Znodes whose children are not listed yet. */
+        private final Set<String> parents = new LinkedHashSet<>();
 
         private long loadZxid = -1;
 
@@ -362,7 +355,7 @@ public final class TreeCache implements AutoCloseable {
             boolean listing;
             synchronized (TreeCache.this) {
                 listing = left.isEmpty();
-                batch = listing ? parents.keySet().stream().limit(BATCH_MAX).toList() : takeBatch(left);
+                batch = takeBatch(listing ? parents : left);
             }
             if (listing) {
                 list(batch);
@@ -382,8 +375,10 @@ public final class TreeCache implements AutoCloseable {
                 } else {
                     loadZxid = Math.max(loadZxid, result.zxid());
                     data.forEach((path, part) -> {
-                        if (result.refusalOf(part) == null) {
-                            add(path, result.of(part));
+                        loaded = with(loaded, path, part, result);
+                        if (result.refusalOf(part) == null
+                                && result.of(part).stat().numChildren() > 0) {
+                            parents.add(path);
                         }
                     });
                 }
@@ -392,44 +387,27 @@ public final class TreeCache implements AutoCloseable {
         }
 
         private void list(List<String> batch) {
-            Map<String, CompletableFuture<Listing>> lists = new LinkedHashMap<>();
-            batch.forEach(path -> lists.put(path, listing(path, parents.remove(path))));
+            Map<String, CompletableFuture<List<String>>> lists = new LinkedHashMap<>();
+            batch.forEach(path -> lists.put(path, names(path)));
             CompletableFuture.allOf(lists.values().toArray(CompletableFuture<?>[]::new))
                     .whenComplete((done, failure) -> {
                         if (failure != null) {
                             end(Retry.cause(failure));
-                            left.addAll(batch);
+                            parents.addAll(batch);
                         } else {
-                            lists.forEach((path, listing) -> {
-                                listing.join().read().forEach((name, node) -> add(Znodes.join(path, name), node));
-                                listing.join().unread().forEach(name -> left.add(Znodes.join(path, name)));
-                            });
+                            lists.forEach(
+                                    (path, names) -> names.join().forEach(name -> left.add(Znodes.join(path, name))));
                         }
                         finishOrGoOn();
                     });
         }
 
         /** A retry starts at the first page, because the next server may offer no paging. A deleted or unreadable znode has no children. */
-        private CompletableFuture<Listing> listing(String path, int children) {
-            Extensions extensions = children <= ONE_RESPONSE_CHILDREN_MAX ? Extensions.of(client) : Extensions.NONE;
-            return Retry.acrossSessions(
-                            client,
-                            () -> extensions
-                                    .tryReadChildren(path, true)
-                                    .thenCompose(read -> read.isPresent()
-                                            ? CompletableFuture.completedFuture(new Listing(read.get(), List.of()))
-                                            : ChildReads.names(client, path)
-                                                    .thenApply(names -> new Listing(Map.of(), names))))
+        private CompletableFuture<List<String>> names(String path) {
+            return Retry.acrossSessions(client, () -> ChildReads.names(client, path))
                     .exceptionallyCompose(failure -> Retry.cause(failure) instanceof RefusedException
-                            ? CompletableFuture.completedFuture(new Listing(Map.of(), List.of()))
+                            ? CompletableFuture.completedFuture(List.of())
                             : CompletableFuture.failedFuture(failure));
-        }
-
-        private void add(String path, NodeData node) {
-            loaded = loaded.with(path, node);
-            if (node.stat().numChildren() > 0) {
-                parents.put(path, node.stat().numChildren());
-            }
         }
 
         private void finishOrGoOn() {

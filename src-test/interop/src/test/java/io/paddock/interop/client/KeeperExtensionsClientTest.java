@@ -92,14 +92,6 @@ class KeeperExtensionsClientTest {
             assertThat(result.of(present).text()).isEqualTo("v7");
 
             requests.clear();
-            try (TreeCache cache = TreeCache.follow(zk.async(), "/").ready().get()) {
-                assertThat(requests)
-                        .containsExactly(
-                                OpCode.ADD_WATCH, OpCode.MULTI_READ, OpCode.LIST_WITH_DATA, OpCode.LIST_WITH_DATA);
-                assertThat(cache.snapshot().nodes()).hasSize(3_002).containsEntry("/p/7", children.get("7"));
-            }
-
-            requests.clear();
             zk.deleteRecursive("/p");
             assertThat(requests).containsExactly(OpCode.REMOVE_RECURSIVE);
             assertThatThrownBy(() -> zk.getChildrenData("/p")).isInstanceOf(RefusedException.NoNode.class);
