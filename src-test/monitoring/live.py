@@ -154,7 +154,7 @@ def check_dashboard(stack, dashboard, shell):
         if variable["type"] == "query":
             selector, label = re.fullmatch(r"label_values\((.*), (\w+)\)", variable["query"]).groups()
             choices[label] = len({series["metric"].get(label) for series in stack.query(selector)} - {None})
-    expect(choices, {"job": 1, "namespace": 0, "ensemble": 2, "instance": 3})
+    expect(choices, {"job": 1, "namespace": 0, "paddock_ensemble": 2, "instance": 3})
 
 
 def check(stack):
