@@ -1,12 +1,11 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
-import io.paddock.client.Created;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
+import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Retry;
-import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -71,10 +70,9 @@ public final class PersistentNode implements AutoCloseable {
             throw new IllegalArgumentException("PersistentNode keeps ephemeral znodes, not " + node
                     + "; use NewNode.ephemeral, or create a znode that outlives sessions directly");
         }
-        // The recipe protects a sequential znode and creates container parents by itself.
-        boolean persistentParents = node.parentMode().orElse(null) == CreateMode.PERSISTENT;
+        NewNode template = node.parentMode().isPresent() ? node : node.withContainerParents();
         PersistentNode kept =
-                new PersistentNode(client, persistentParents ? node.plain().withParents() : node.plain());
+                new PersistentNode(client, node.mode().isSequential() ? template.protectedSequential() : template);
         kept.create();
         return kept;
     }
@@ -141,18 +139,13 @@ public final class PersistentNode implements AutoCloseable {
             }
             creationEnded = ended;
         }
-        NewNode wanted = template.data(data());
-        CompletableFuture<Created> creation =
-                template.mode().isSequential() ? Znodes.createMarked(client, wanted) : client.create(wanted);
-        creation.whenComplete((node, failure) -> {
+        Creates.create(client, template.data(data())).whenComplete((node, failure) -> {
             if (failure == null) {
                 path = node.path();
             }
             ended.complete(null);
             if (failure == null || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
                 inspect();
-            } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                Znodes.createParents(client, template.path()).whenComplete((made, problem) -> createAgain(problem));
             } else {
                 createAgain(failure);
             }
