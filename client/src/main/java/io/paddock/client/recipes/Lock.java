@@ -74,7 +74,7 @@ public final class Lock {
 
     /**
      * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends
-     * before. Cancelling the future leaves the queue.
+     * before. Cancelling or completing the future, for example with a timeout, leaves the queue.
      */
     public CompletableFuture<Held> acquireAsync() {
         Claim claim = claims.start(Claim.Request.ASYNC);
@@ -83,10 +83,11 @@ public final class Lock {
             held.completeExceptionally(Retry.cause(failure));
             return null;
         });
-        // The caller can cancel the future or give it a timeout, even at the moment of the grant.
-        held.exceptionally(failure -> {
-            claim.leaveInBackground();
-            return null;
+        // The caller can cancel, fail or complete the future, even at the moment of the grant.
+        claim.then(held.handle((result, failure) -> result != null && result.claim.equals(claim)), delivered -> {
+            if (!delivered) {
+                claim.leaveInBackground();
+            }
         });
         return held;
     }

@@ -1,8 +1,10 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.DidNotHappenException;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -65,8 +67,10 @@ final class Place extends ZnodeClaim {
         super(client, parent, kind.label, data);
         this.kind = kind;
         this.waits = waits;
+        // The create is in flight, so an invalid path must not throw here. The next listing reports it.
         this.earlyList = listsEarly
-                ? client.getChildren(parent)
+                ? CompletableFuture.completedFuture(parent)
+                        .thenCompose(client::getChildren)
                         .handle((children, failure) -> failure == null ? children.names() : List.of())
                 : CompletableFuture.completedFuture(List.of());
     }
@@ -103,6 +107,7 @@ final class Place extends ZnodeClaim {
 
     @Override
     void onCreated() {
+        requireOrdered();
         CompletableFuture<List<String>> early = earlyList;
         earlyList = null; // A long queue must not keep one list for each waiter.
         then(read(() -> early), names -> {
@@ -121,6 +126,18 @@ final class Place extends ZnodeClaim {
             last.forget();
         }
         return super.release();
+    }
+
+    /** After an overflow, the numbers are negative or repeat the highest one. Each new znode would then seem to be the first. */
+    private void requireOrdered() {
+        long number = Long.parseLong(znode().name().substring(PREFIX_LENGTH + kind.label.length()));
+        if (number < 0 || number == Integer.MAX_VALUE) {
+            throw new DidNotHappenException(
+                    ErrorCode.BAD_ARGUMENTS,
+                    OpCode.CREATE2,
+                    parent,
+                    "the znode's sequence counter has overflowed; delete the znode when it has no children");
+        }
     }
 
     private void list() {

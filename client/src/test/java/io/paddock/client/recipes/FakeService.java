@@ -81,6 +81,12 @@ final class FakeService {
         }
     }
 
+    /** Sets the sequence number of the znode's next child. */
+    synchronized void setCounter(String path, int next) {
+        Node node = nodes.get(path);
+        nodes.put(path, new Node(node.data(), node.czxid(), node.mzxid(), node.version(), node.owner(), next));
+    }
+
     synchronized List<String> names(String path) {
         return nodes.containsKey(path) ? children(path).names() : List.of();
     }

@@ -53,6 +53,31 @@ class WaitingTest {
     }
 
     @Test
+    void aWaiterWhoseFutureTheCallerCompletesLeavesTheQueue() throws Exception {
+        Lock.Held held = get(new Lock(two.client(), "/lock").acquireAsync());
+        new Lock(one.client(), "/lock").acquireAsync().complete(null); // As completeOnTimeout does.
+        new Lock(one.client(), "/lock").acquireAsync().complete(held);
+        get(held.releaseAsync());
+        assertThat(service.names("/lock")).isEmpty();
+        assertThat(one.watchers()).isZero();
+    }
+
+    /** Paddock's counter wraps to negative numbers. ZooKeeper's can also repeat its highest number. */
+    @Test
+    void anOverflowOfTheSequenceCounterAdmitsNoSecondHolder() throws Exception {
+        get(one.client().create(NewNode.persistent("/lock")));
+        for (int next : List.of(Integer.MIN_VALUE, -5, Integer.MAX_VALUE)) {
+            service.setCounter("/lock", next);
+            assertThatThrownBy(() -> get(new Lock(one.client(), "/lock").acquireAsync()))
+                    .hasCauseInstanceOf(ClientException.class)
+                    .hasMessageContaining("sequence counter");
+            assertThat(service.names("/lock")).isEmpty();
+        }
+        service.setCounter("/lock", Integer.MAX_VALUE - 1);
+        assertThat(get(new Lock(one.client(), "/lock").acquireAsync()).isHeld()).isTrue();
+    }
+
+    @Test
     void aLimitThatNobodyCanCountIsForEver() throws Exception {
         Duration forEver = ChronoUnit.FOREVER.getDuration();
         Lock.Held held = new Lock(one.client(), "/lock").tryAcquire(forEver).orElseThrow();

@@ -212,6 +212,9 @@ class LocksTest {
         assertThatIllegalArgumentException().isThrownBy(() -> Lock.allOf(List.of(lock, lock)));
         assertThatIllegalArgumentException().isThrownBy(Lock.allOf(List.of(lock, new Lock(client, "b")))::acquire);
         awaitChildren(other, "/a", 0);
+        assertThatIllegalArgumentException().isThrownBy(new Lock(client, "")::acquire);
+        settle(client);
+        assertThat(soon(client.getEphemerals("/"))).isEmpty();
     }
 
     private void deleteZnodeUnder(String parent) throws Exception {
