@@ -26,6 +26,9 @@ final class Export implements LineStream.Source {
     /** A piece ends with the line that reaches this length. */
     private static final int PIECE_CHARS = 64 << 10;
 
+    /** Limits the work between two writes. Only a write notices that the browser has cancelled. */
+    private static final int PIECE_BATCHES = 32;
+
     /** Belongs to the server. As in the shell, an export of the root leaves it out. */
     private static final Path RESERVED = Path.of("/zookeeper");
 
@@ -51,25 +54,25 @@ final class Export implements LineStream.Source {
 
     @Override
     public CompletableFuture<String> next() {
-        if (!unsent.isEmpty()) {
-            return CompletableFuture.completedFuture(takePiece());
+        StringBuilder piece = new StringBuilder(started ? "" : ExportLines.header(root.toString()));
+        started = true;
+        return fill(piece, PIECE_BATCHES);
+    }
+
+    private CompletableFuture<String> fill(StringBuilder piece, int batchesLeft) {
+        while (!unsent.isEmpty() && piece.length() < PIECE_CHARS) {
+            piece.append(unsent.remove().get());
+        }
+        if (piece.length() >= PIECE_CHARS || batchesLeft == 0 || !walk.hasNext()) {
+            return CompletableFuture.completedFuture(piece.toString());
         }
         return walk.next(BATCH_ZNODES)
                 .thenCompose(
                         znodes -> Requests.all(znodes.stream().map(this::read).toList()))
-                .thenApply(lines -> {
+                .thenCompose(lines -> {
                     unsent.addAll(lines);
-                    return takePiece();
+                    return fill(piece, batchesLeft - 1);
                 });
-    }
-
-    private String takePiece() {
-        StringBuilder piece = new StringBuilder(started ? "" : ExportLines.header(root.toString()));
-        started = true;
-        while (!unsent.isEmpty() && piece.length() < PIECE_CHARS) {
-            piece.append(unsent.remove().get());
-        }
-        return piece.toString();
     }
 
     private CompletableFuture<Supplier<String>> read(Znode znode) {
