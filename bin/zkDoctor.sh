@@ -50,27 +50,38 @@ caller_flags=$SERVER_JVMFLAGS
 # shellcheck source=bin/zkEnv.sh
 . "$self" >&2
 use_jars
-# zkEnv.sh has added the default heap, which would override a ZK_SERVER_HEAP in the files that Java reads.
-$source_env || SERVER_JVMFLAGS=$caller_flags
-export SERVER_JVMFLAGS JVMFLAGS ZK_SERVER_HEAP ZOOBINDIR ZOOKEEPER_PREFIX ZOO_LOG_DIR JAVA_HOME
-
-if $live; then
-  flags="$CLIENT_JVMFLAGS $JVMFLAGS"
+# zkEnv.sh has set the default heap. It must not override the files that Java reads.
+if $source_env; then
+  export ZK_SERVER_HEAP
 else
-  # Not the server's flags: they may open a JMX port or overwrite a log. Java's default heap is a quarter of the memory.
-  flags="-Xmn16m ${ZK_DOCTOR_HEAP:+-Xmx${ZK_DOCTOR_HEAP}m}"
-  # Java would also apply these, and print them with any passwords.
-  export SERVER_JAVA_TOOL_OPTIONS=$JAVA_TOOL_OPTIONS SERVER_JDK_JAVA_OPTIONS=$JDK_JAVA_OPTIONS SERVER__JAVA_OPTIONS=$_JAVA_OPTIONS
-  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  SERVER_JVMFLAGS=$caller_flags
 fi
-case "$flags $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in
+export SERVER_JVMFLAGS JVMFLAGS ZOOBINDIR ZOOKEEPER_PREFIX ZOO_LOG_DIR JAVA_HOME
+
+# The server's flags must not apply here: they may take its whole heap, open its JMX port or overwrite its GC log.
+# Java would also print these variables, with any passwords.
+export SERVER_JAVA_TOOL_OPTIONS=$JAVA_TOOL_OPTIONS SERVER_JDK_JAVA_OPTIONS=$JDK_JAVA_OPTIONS SERVER__JAVA_OPTIONS=$_JAVA_OPTIONS
+unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+set -f # The flags are words, not patterns.
+if $live; then
+  flags=$CLIENT_JVMFLAGS
+  for flag in $JVMFLAGS; do
+    case $flag in
+      -Dcom.sun.management.*) ;;
+      -D*) flags="$flags $flag" ;;
+    esac
+  done
+else
+  # Java's default heap is a quarter of the memory.
+  flags="-Xmn16m ${ZK_DOCTOR_HEAP:+-Xmx${ZK_DOCTOR_HEAP}m}"
+fi
+case $flags in
   *-XX:+Use*GC*) ;;
   *) flags="-XX:+UseSerialGC $flags" ;;
 esac
 
 # If memory runs out beside a server, Linux ends this process and not the server.
 { echo 1000 >/proc/self/oom_score_adj; } 2>/dev/null
-set -f # The flags are words, not patterns.
 # shellcheck disable=SC2086
 "$JAVA" -XX:TieredStopAtLevel=1 -XX:-UsePerfData $native_access -Dio.netty.jfr.enabled=false \
   -Dslf4j.internal.verbosity=WARN -Dslf4j.provider=io.paddock.client.cli.NoLog \

@@ -17,9 +17,14 @@ public final class Version {
         return BUILD.getProperty("release");
     }
 
+    /** Returns the 40 hex digits that stand for Paddock. They are the same in every release. */
+    public static String revision() {
+        return BUILD.getProperty("revision");
+    }
+
     /** {@code 3.9.5-<40 hex digits>, built on <date> UTC}. */
     public static String full() {
-        return release() + "-" + BUILD.getProperty("revision") + ", built on " + BUILD.getProperty("built");
+        return release() + "-" + revision() + ", built on " + BUILD.getProperty("built");
     }
 
     /** Prints what {@code zkServer.sh version} shows. */

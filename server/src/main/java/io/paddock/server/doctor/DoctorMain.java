@@ -35,7 +35,7 @@ public final class DoctorMain {
                    zkDoctor.sh [options] <host:port,host:port>        checks a running ensemble
 
               --json                        print JSON instead of text
-              --config <directory>          where java.env is, if not beside zoo.cfg; must come first
+              --config <directory>          where java.env is, if not beside zoo.cfg
               --source-env                  run java.env and zookeeper-env.sh instead of only reading them
               -server <connect string>      the servers, as in zkCli.sh
               -client-configuration <file>  TLS and other client properties, as in zkCli.sh
@@ -93,6 +93,10 @@ public final class DoctorMain {
         }
         if (targets.size() != 1) {
             throw new ParseException("Name one zoo.cfg or one connect string.");
+        }
+        if (line.hasOption("config") && !new File(line.getOptionValue("config")).isDirectory()) {
+            throw new ParseException(
+                    "--config needs a directory, and " + line.getOptionValue("config") + " is not one.");
         }
         String target = targets.get(0);
         // The script applies the same rule. A mistyped file name must not be taken for a host.

@@ -25,12 +25,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Loads the data with the server's recovery, on a {@link ReadOnlyDisk}.
  *
  * <p>A running server appends to the log and purges files meanwhile, which can look like corruption. So a failure counts only if the next attempt
- * fails in the same way.
+ * fails in the same way, and no file was added or removed in between.
  */
 final class DataCheck {
 
@@ -51,7 +52,7 @@ final class DataCheck {
 
     /** Returns null if the data cannot be loaded. */
     DataSize run() {
-        String previous = null;
+        List<Object> previous = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             String problem;
             String remedy;
@@ -70,7 +71,8 @@ final class DataCheck {
                 problem = "Cannot read the data: " + e;
                 remedy = InstallationDoctor.READABLE;
             }
-            if (problem.equals(previous)) {
+            List<Object> failure = List.of(problem, names(directories.snapshots()), names(directories.logs()));
+            if (failure.equals(previous)) {
                 report.add(
                         Severity.BLOCKER,
                         Check.DATA,
@@ -84,7 +86,7 @@ final class DataCheck {
                         "Fix the data and run zkDoctor.sh again.");
                 return null;
             }
-            previous = problem;
+            previous = failure;
         }
         report.skip(
                 Check.DATA,
@@ -92,6 +94,11 @@ final class DataCheck {
                 "The files changed during each of " + ATTEMPTS + " attempts to read them.",
                 "Try again when the server is less busy.");
         return null;
+    }
+
+    private static Set<String> names(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null ? Set.of() : Set.copyOf(List.of(names));
     }
 
     private boolean othersHaveQuorum() {

@@ -1,6 +1,7 @@
 package io.paddock.server.doctor.probe;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.Version;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
@@ -27,6 +28,10 @@ public record Status(Server server, String response, IOException failure) {
 
     public boolean isServing() {
         return !mode().isEmpty();
+    }
+
+    public boolean isPaddock() {
+        return response.contains(Version.revision());
     }
 
     /** Returns the last applied zxid, or -1 if the server is not serving. */

@@ -76,6 +76,7 @@ public final class EnsembleDoctor {
                 Comparator.comparing((RunningServer server) -> lagging.contains(server.address()))
                         .thenComparing(RunningServer::isLeader));
         long treeBytes = 0;
+        long scannedId;
         Ensemble members = serving.stream()
                 .map(RunningServer::members)
                 .filter(Objects::nonNull)
@@ -83,6 +84,8 @@ public final class EnsembleDoctor {
                 .orElse(null);
         try (Client client = settings.open(scanned.address(), TreeScan.responseBytesMax(), report)) {
             members = members == null ? readMembers(client) : members;
+            // The first byte of a session id is the id of the server that created the session.
+            scannedId = client.session().map(session -> session.id() >>> 56).orElse(-1L);
             if (scanZnodes) {
                 treeBytes = scan(client, scanned);
             } else {
@@ -91,7 +94,7 @@ public final class EnsembleDoctor {
         }
         int named = serving.size();
         if (members != null && queried.size() < members.peers().size()) {
-            discover(members);
+            discover(members, scannedId);
         }
         if (serving.size() > named) {
             LagCheck.run(
@@ -156,8 +159,8 @@ public final class EnsembleDoctor {
         }
     }
 
-    /** Queries the members that the connect string omits. */
-    private void discover(Ensemble members) {
+    /** Queries the members that the connect string omits. It may name a member by another address, such as localhost. */
+    private void discover(Ensemble members, long scannedId) {
         boolean tls = probe.tls() != null;
         Set<Integer> ports = target.servers().stream().map(Server::port).collect(Collectors.toSet());
         Map<Server, Boolean> isConfigured = new LinkedHashMap<>();
@@ -165,12 +168,15 @@ public final class EnsembleDoctor {
             Server server = ClientAddresses.of(
                     peer, members, tls, ports.size() == 1 ? ports.iterator().next() : 0);
             if (server != null
+                    && peer.sid() != scannedId
                     && serving.stream()
                             .noneMatch(known -> String.valueOf(peer.sid())
                                     .equals(known.conf().get("serverId")))) {
                 isConfigured.put(server, (tls ? peer.secureClient() : peer.client()) != null);
             }
         }
+        int named = serving.size();
+        boolean namesLeader = serving.stream().anyMatch(RunningServer::isLeader);
         for (Status status : query(List.copyOf(isConfigured.keySet()))) {
             // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
             boolean refused = status.failure() != null && status.failure().getCause() instanceof ConnectException;
@@ -178,6 +184,16 @@ public final class EnsembleDoctor {
                 reportDown(status, Severity.WARNING);
             } else {
                 report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);
+            }
+        }
+        for (RunningServer found : List.copyOf(serving.subList(named, serving.size()))) {
+            if (namesLeader && found.isLeader()) {
+                serving.remove(found);
+                report.skip(
+                        Check.AVAILABILITY,
+                        found.address(),
+                        "This server leads, and so does a server in the connect string. Behind a load balancer, they may be the same server.",
+                        NAME_ALL);
             }
         }
         if (queried.size() < members.peers().size()) {

@@ -34,14 +34,15 @@ record RunningServer(
     static RunningServer query(Status status, Probe probe, Report report) {
         String space = "";
         String quorum = "";
-        try {
-            // ZooKeeper takes an unknown command for a length and logs a warning. So send it only one.
-            quorum = probe.ask(status.server(), "peer");
-            space = quorum.isEmpty() ? "" : probe.ask(status.server(), "used");
-        } catch (IOException unknownToZooKeeper) {
-            // The checks then use mntr and envi.
+        // ZooKeeper takes an unknown command for a length. With a large jute.maxbuffer it would allocate about 2 GB.
+        if (status.isPaddock()) {
+            try {
+                quorum = probe.ask(status.server(), "peer");
+                space = probe.ask(status.server(), "used");
+            } catch (IOException e) {
+                // The checks then use mntr and envi.
+            }
         }
-
         String conf = ask(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
         String metrics =
                 ask(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
@@ -95,7 +96,7 @@ record RunningServer(
     }
 
     boolean isPaddock() {
-        return !quorum.isEmpty();
+        return status.isPaddock();
     }
 
     /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */

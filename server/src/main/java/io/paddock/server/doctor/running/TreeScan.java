@@ -31,7 +31,8 @@ import java.util.concurrent.CompletableFuture;
  * flight, which bounds the load on the server.
  *
  * <p>A multiRead is several times cheaper than single requests, but it has no {@code exists}, and so returns the data as well. After a batch with much
- * data, the scan therefore uses single requests for a while.
+ * data, the scan therefore uses single requests for a while. The server builds each response in its heap, so the scan also checks the size of one child
+ * before it reads a long list of siblings.
  */
 final class TreeScan {
 
@@ -249,7 +250,11 @@ final class TreeScan {
         checks.onChildList(listing.path(), listing.count(), 0);
     }
 
-    private void onPage(Listing listing, ChildPage page) {
+    private void onPage(Listing listing, ChildPage page) throws InterruptedException {
+        if (!page.names().isEmpty()
+                && hasLargeData(child(listing.path(), page.names().get(0)))) {
+            singleBatchesLeft = SINGLE_BATCHES;
+        }
         long bytes = listing.bytes() + listBytes(page.names());
         if (page.next() == null) {
             checks.onChildList(listing.path(), listing.count(), bytes);
@@ -257,6 +262,18 @@ final class TreeScan {
             stack.push(new Listing(listing.path(), listing.count(), page.next(), bytes));
         }
         push(listing.path(), page.names());
+    }
+
+    private boolean hasLargeData(String path) throws InterruptedException {
+        try {
+            return client.blocking()
+                            .await(client.exists(path))
+                            .map(Stat::dataLength)
+                            .orElse(0)
+                    > MEAN_DATA_BYTES_MAX;
+        } catch (ClientException reportedByTheWalk) {
+            return false;
+        }
     }
 
     private void onStat(String path, Stat stat) {

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.server.doctor.DoctorMain;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,11 @@ import java.util.stream.Stream;
 
 /** The result of one run of the doctor. */
 record Diagnosis(int exitCode, String output) {
+
+    /** Repeats a claim about running servers. On a stalled machine the doctor rightly reports a lag, or a server that does not respond. */
+    static void eventually(Eventually.Claim claim) {
+        Eventually.eventually(Duration.ofSeconds(90), claim);
+    }
 
     /** Runs the doctor in this process, with JSON output. */
     static Diagnosis of(Object... arguments) throws InterruptedException {
@@ -60,10 +67,10 @@ record Diagnosis(int exitCode, String output) {
         }
     }
 
-    /** Returns "severity check subject: message" for each finding, without those that depend on this machine's own disk. */
+    /** Returns "severity check subject: message" for each finding, without those that depend on this machine's disk or on the garbage collector. */
     List<String> findings() {
         return entries("findings").stream()
-                .filter(finding -> !finding.matches("warning (disk|fsync) .*"))
+                .filter(finding -> !finding.matches("warning (disk|fsync|heap \\S+ Heap after GC).*"))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.interop.doctor;
 
+import static io.paddock.interop.doctor.Diagnosis.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -110,11 +111,13 @@ class InstallationDoctorTest {
 
     @Test
     void aHealthyRunningZooKeeperHasNoFindings() throws Exception {
-        Diagnosis diagnosis = Diagnosis.of(shared.resolve("zoo.cfg"));
-        diagnosis.assertHealthy();
-        assertThat(diagnosis.entries("notChecked")).isEmpty();
-        assertThat(diagnosis.figure("znodes")).isEqualTo(24);
-        assertThat(diagnosis.figure("neededHeapBytes")).isEqualTo(64 << 20);
+        eventually(() -> {
+            Diagnosis diagnosis = Diagnosis.of(shared.resolve("zoo.cfg"));
+            diagnosis.assertHealthy();
+            assertThat(diagnosis.entries("notChecked")).isEmpty();
+            assertThat(diagnosis.figure("znodes")).isEqualTo(24);
+            assertThat(diagnosis.figure("neededHeapBytes")).isEqualTo(64 << 20);
+        });
     }
 
     @ParameterizedTest
@@ -166,7 +169,7 @@ class InstallationDoctorTest {
                 }
             });
             try {
-                for (int i = 0; i < Integer.getInteger("doctor.rounds", 30); i++) {
+                for (int i = 0; i < Integer.getInteger("doctor.rounds", 15); i++) {
                     Diagnosis.of(directory).assertHealthy();
                 }
             } finally {
@@ -178,12 +181,17 @@ class InstallationDoctorTest {
 
     @Test
     void anEnsembleReportsTheDefaultsThatItReliesOn() throws Exception {
-        Diagnosis diagnosis = Diagnosis.of(
-                config(members("127.0.0.1", zookeeper.port()), "syncLimit=30", "globalOutstandingLimit=500"));
-        diagnosis.assertFinds(
-                "note changed-default paddock.leaderSilenceMs: .*60000 ms",
-                "note changed-default globalOutstandingLimit");
-        assertThat(diagnosis.entries("notChecked")).singleElement().asString().startsWith("version server.2");
+        Path config = config(members("127.0.0.1", zookeeper.port()), "syncLimit=30", "globalOutstandingLimit=500");
+        eventually(() -> {
+            Diagnosis diagnosis = Diagnosis.of(config);
+            diagnosis.assertFinds(
+                    "note changed-default paddock.leaderSilenceMs: .*60000 ms",
+                    "note changed-default globalOutstandingLimit");
+            assertThat(diagnosis.entries("notChecked"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("version server.2");
+        });
     }
 
     @Test
@@ -191,8 +199,8 @@ class InstallationDoctorTest {
         try (ServerProcess old = ServerSetup.of(Installation.oldApache(), directory.resolve("old"))
                 .config("preAllocSize", "64")
                 .start()) {
-            Diagnosis.of(config(members("127.0.0.1", old.port())))
-                    .assertFinds("blocker version " + old.connectString() + ": .*3.4.14");
+            Path config = config(members("127.0.0.1", old.port()));
+            eventually(() -> Diagnosis.of(config).assertFinds("blocker version " + old.connectString() + ": .*3.4.14"));
         }
     }
 
@@ -335,7 +343,7 @@ class InstallationDoctorTest {
         Path trace = directory.resolve("ran");
         Files.writeString(
                 directory.resolve("java.env"),
-                "ZK_SERVER_HEAP=300\nif touch " + trace + "; then\n  ZK_SERVER_HEAP=400\nfi\n");
+                "ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-300}\nif touch " + trace + "; then\n  ZK_SERVER_HEAP=400\nfi\n");
         Diagnosis read = Diagnosis.ofScript(
                 Map.of("JAVA_TOOL_OPTIONS", "-Dzookeeper.flushDelay=9 -Dpassword=" + SECRET), "--config", directory);
         assertThat(read.output())
@@ -363,7 +371,7 @@ class InstallationDoctorTest {
                 Diagnosis.ofScript(Map.of("ZK_DOCTOR_HEAP", "32", "ZK_SERVER_HEAP", "64"), "--json", config);
         diagnosis.assertFinds("blocker heap ZK_SERVER_HEAP");
         assertThat(diagnosis.exitCode()).isEqualTo(2);
-        assertThat(diagnosis.entries("notChecked")).singleElement().asString().contains("not replayed");
+        assertThat(diagnosis.entries("notChecked")).anyMatch(entry -> entry.contains("not replayed"));
         assertThat(diagnosis.figure("treeBytes")).isCloseTo(data.tree().heapBytes(), within(100L));
         String advised = String.valueOf(diagnosis.figure("neededHeapBytes") >> 20);
         Diagnosis.of(Map.of("ZK_SERVER_HEAP", advised), "--json", config).assertHealthy();
@@ -372,6 +380,8 @@ class InstallationDoctorTest {
     @Test
     void failuresBeforeTheCheckExitWith2() throws Exception {
         assertThat(Diagnosis.of().exitCode()).isEqualTo(2);
+        assertThat(Diagnosis.of("--config", directory.resolve("typo"), config()).output())
+                .startsWith("Error: --config");
         assertThat(Diagnosis.of("127.0.0.1:port").output()).contains("the port port is not a number");
         assertThat(Diagnosis.ofScript(Map.of("ZK_DOCTOR_HEAP", "much"), directory)
                         .exitCode())

@@ -25,6 +25,11 @@ public final class ProxiedNetwork implements FragileNetwork {
         return LOOPBACK.line(at, peer, portTo(at, peer, quorumPort), portTo(at, peer, electionPort));
     }
 
+    /** Returns a second port that leads to this loopback port. */
+    public int alias(int port) throws IOException {
+        return portTo(0, 0, port);
+    }
+
     private int portTo(long at, long peer, int port) throws IOException {
         Door door = new Door(at, port);
         Proxy proxy = proxies.get(door);
