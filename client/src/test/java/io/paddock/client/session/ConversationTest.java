@@ -101,7 +101,7 @@ class ConversationTest {
         open("/root");
         Connection paging = server.acceptSession(6000);
         CompletableFuture<ChildPage> first = client.getChildPage("/a");
-        paging.reply(paging.next().xid(), 1, ErrorCode.OK, NOTHING);
+        paging.reply(paging.next().xid(), 1, ErrorCode.OK, new ServerReply.DataReply(new byte[0], stat)::write);
         Request request = paging.next();
         assertThat(request.op()).isEqualTo(OpCode.GET_CHILDREN_PAGE);
         paging.reply(

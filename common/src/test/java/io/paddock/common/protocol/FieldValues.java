@@ -93,7 +93,7 @@ final class FieldValues {
 
     private static boolean isOnWire(Record record, String component) {
         return switch (component) {
-            case "hasReadOnly" -> false;
+            case "hasReadOnly", "keeperDialect" -> false;
             case "readOnly" ->
                 record instanceof ConnectRequest request
                         ? request.hasReadOnly()
