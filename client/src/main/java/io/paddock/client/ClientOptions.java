@@ -40,6 +40,46 @@ public record ClientOptions(
         Function<String, List<Acl>> defaultAcl,
         RetryPolicy retryPolicy) {
 
+    /** Options without a retry policy. */
+    public ClientOptions(
+            ConnectString connectString,
+            Duration sessionTimeout,
+            Duration connectionWait,
+            boolean readOnlyAllowed,
+            boolean renewed,
+            Executor callbackExecutor,
+            List<SessionListener> listeners,
+            List<ClientBuilder.Credential> credentials,
+            SessionInfo resumed,
+            int outstandingMax,
+            int requestBytesMax,
+            int replyBytesMax,
+            ClientLoop loop,
+            ChannelSetup channelSetup,
+            SaslLogin sasl,
+            List<RequestListener> requestListeners,
+            Function<String, List<Acl>> defaultAcl) {
+        this(
+                connectString,
+                sessionTimeout,
+                connectionWait,
+                readOnlyAllowed,
+                renewed,
+                callbackExecutor,
+                listeners,
+                credentials,
+                resumed,
+                outstandingMax,
+                requestBytesMax,
+                replyBytesMax,
+                loop,
+                channelSetup,
+                sasl,
+                requestListeners,
+                defaultAcl,
+                null);
+    }
+
     /** Options without a default ACL and a retry policy. */
     public ClientOptions(
             ConnectString connectString,

@@ -23,7 +23,7 @@ class ClientOptionsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @ParameterizedTest
-    @ValueSource(ints = {14, 16})
+    @ValueSource(ints = {14, 16, 17})
     void aReleasedConstructorOpensAClientThatCreatesOpenZnodes(int parameters) throws IOException {
         try (ScriptedServer server = new ScriptedServer()) {
             Client client = SessionClient.open(options(parameters, ConnectString.parse(server.connectString())));
@@ -40,6 +40,26 @@ class ClientOptionsTest {
     }
 
     private static ClientOptions options(int parameters, ConnectString servers) {
+        if (parameters == 17) {
+            return new ClientOptions(
+                    servers,
+                    TIMEOUT,
+                    TIMEOUT,
+                    false,
+                    false,
+                    null,
+                    List.of(),
+                    List.of(),
+                    null,
+                    10,
+                    1000,
+                    1000,
+                    null,
+                    ChannelSetup.PLAIN,
+                    null,
+                    List.of(),
+                    null);
+        }
         return parameters == 14
                 ? new ClientOptions(
                         servers,
