@@ -9,8 +9,9 @@ import java.util.random.RandomGenerator;
  *
  * <ul>
  *   <li>A request that was not sent waits for a connection until the deadline, instead of {@link ClientBuilder#connectionWait}.
- *   <li>A read is sent again if its response was lost, or if the server throttled it.
- *   <li>A write that the server throttled is sent again, unless a later request has been sent.
+ *   <li>A read is sent again if its response was lost, or if the server throttled it. A {@link ReadBatch} fails at its second loss, because its
+ *       size may be the cause.
+ *   <li>A write, {@code addWatch} or {@code removeWatches} that the server throttled is sent again, unless a later request has been sent.
  *   <li>A write whose response was lost is never sent again. It fails with {@link MayHaveHappenedException}.
  * </ul>
  *

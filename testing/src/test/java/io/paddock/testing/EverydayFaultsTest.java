@@ -31,6 +31,9 @@ class EverydayFaultsTest {
     /** Runs once, before the client's next sync is sent. */
     private final AtomicReference<Runnable> beforeSync = new AtomicReference<>();
 
+    /** Runs once, between the response to the client's next exists and its delivery. */
+    private final AtomicReference<Runnable> afterExists = new AtomicReference<>();
+
     private final Client client = Client.builder(server.connectString())
             .connectionWait(Duration.ofMillis(1))
             .retry(RetryPolicy.within(Duration.ofMinutes(1)))
@@ -40,7 +43,8 @@ class EverydayFaultsTest {
                 if (action != null) {
                     action.run();
                 }
-                return null;
+                Runnable after = operation == OpCode.EXISTS ? afterExists.getAndSet(null) : null;
+                return after == null ? null : failure -> after.run();
             })
             .open();
     private final BlockingClient zk = client.blocking();
@@ -133,6 +137,20 @@ class EverydayFaultsTest {
             other.create(NewNode.ephemeral("/owner")).join();
         });
         assertThatThrownBy(() -> zk.deleteGuaranteed("/owner", 0)).isInstanceOf(DidNotHappenException.class);
+        assertThat(zk.exists("/owner")).isPresent();
+    }
+
+    @Test
+    void aGuaranteedDeleteDoesNotTrustAReadOfAnExpiredSession() throws Exception {
+        long session = zk.create(NewNode.ephemeral("/owner")).stat().ephemeralOwner();
+        afterExists.set(() -> {
+            server.expire(session);
+            other.create(NewNode.ephemeral("/owner")).join();
+            while (client.session().map(info -> info.id() == session).orElse(true)) {
+                Thread.onSpinWait(); // The client reports the new session in a callback, which waits for this one.
+            }
+        });
+        zk.deleteGuaranteed("/owner", 0);
         assertThat(zk.exists("/owner")).isPresent();
     }
 

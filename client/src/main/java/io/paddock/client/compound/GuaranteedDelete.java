@@ -40,7 +40,11 @@ public final class GuaranteedDelete {
     public static CompletableFuture<Void> start(Client client, String path, int version) {
         GuaranteedDelete delete = new GuaranteedDelete(client, path, version);
         Steps<Void> result = delete.result;
-        result.after(Retry.acrossSessions(client, delete::attempt), result::complete, failure -> {
+        CompletableFuture<Void> attempts = Retry.acrossSessions(
+                client,
+                delete::attempt,
+                failure -> Retry.isPassing(failure) || Retry.is(failure, ErrorCode.NOT_READ_ONLY));
+        result.after(attempts, result::complete, failure -> {
             if (Retry.is(failure, ErrorCode.NO_NODE)) {
                 result.complete(null);
             } else {
@@ -51,9 +55,10 @@ public final class GuaranteedDelete {
     }
 
     private CompletableFuture<Void> attempt() {
+        long readIn = Retry.sessionId(client);
         return client.sync(path)
                 .thenCombine(client.exists(path), (synced, found) -> found)
-                .thenCompose(this::deleteIfTarget)
+                .thenCompose(found -> deleteIfTarget(found, readIn))
                 .whenComplete((deleted, failure) -> {
                     if (Retry.cause(failure) instanceof MayHaveHappenedException e && e.operation() == OpCode.DELETE) {
                         lost = e;
@@ -61,7 +66,7 @@ public final class GuaranteedDelete {
                 });
     }
 
-    private CompletableFuture<Void> deleteIfTarget(Optional<Stat> found) {
+    private CompletableFuture<Void> deleteIfTarget(Optional<Stat> found, long readIn) {
         if (result.isCancelled()
                 || found.isEmpty()
                 || (target != null && target.czxid() != found.get().czxid())) {
@@ -77,6 +82,7 @@ public final class GuaranteedDelete {
                             + Long.toHexString(owner));
         }
         target = found.get();
-        return client.delete(path, version);
+        // If the session has expired since the read, a successor may own the path by now.
+        return readIn == Retry.sessionId(client) ? client.delete(path, version) : attempt();
     }
 }

@@ -50,8 +50,14 @@ public final class Retry {
 
     /** Repeats the operation until the client ends, also in a renewed session. */
     public static <T> CompletableFuture<T> acrossSessions(Client client, Supplier<CompletableFuture<T>> operation) {
+        return acrossSessions(client, operation, Retry::isPassing);
+    }
+
+    /** The same, but the caller decides which failures within a session are temporary. */
+    public static <T> CompletableFuture<T> acrossSessions(
+            Client client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> temporary) {
         Predicate<Throwable> passing =
-                failure -> isPassing(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
+                failure -> temporary.test(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
         return new Repetition<>(client, operation, passing, false).start();
     }
 

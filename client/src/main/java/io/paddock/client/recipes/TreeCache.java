@@ -48,6 +48,9 @@ public final class TreeCache implements AutoCloseable {
     private static final int BATCH_MAX = 128;
     private static final int ROUNDS_MAX = 16;
 
+    /** Every server responds to a batch with twice as much data. */
+    private static final int SMALL_BATCH_BYTES = 512 << 10;
+
     private final Client client;
     private final String root;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -248,10 +251,7 @@ public final class TreeCache implements AutoCloseable {
         ReadBatch request = new ReadBatch();
         Map<String, Part<NodeData>> parts = new LinkedHashMap<>();
         batch.forEach(path -> parts.put(path, request.data(path)));
-        Retry.acrossSessions(client, () -> client.read(request)).whenComplete((result, failure) -> {
-            if (failure != null) {
-                onReadFailure(failure, batch.size());
-            }
+        send(request, parts).whenComplete((result, failure) -> {
             synchronized (this) {
                 reading = false;
                 if (failure == null) {
@@ -262,13 +262,43 @@ public final class TreeCache implements AutoCloseable {
                     toRead.addAll(batch);
                 }
             }
-            publishAndGoOn();
+            if (failure == null) {
+                publishAndGoOn();
+            } else {
+                goOn();
+            }
         });
     }
 
-    /** A batch that is too large for a reply is halved; anything else that does not pass is the end. */
+    /** Reads a batch, and adapts the size of the next batch. After a failure the caller reads the znodes again, unless the cache has ended. */
+    private CompletableFuture<ReadBatchResult> send(ReadBatch request, Map<String, Part<NodeData>> parts) {
+        return Retry.acrossSessions(
+                        client,
+                        () -> client.read(request),
+                        failure -> Retry.isPassing(failure) && !Retry.isLoss(failure))
+                .whenComplete((result, failure) -> {
+                    if (failure != null) {
+                        onReadFailure(failure, parts.size());
+                        return;
+                    }
+                    long bytes = parts.values().stream()
+                            .filter(part -> result.refusalOf(part) == null)
+                            .mapToLong(part -> result.of(part).stat().dataLength())
+                            .sum();
+                    synchronized (this) {
+                        if (parts.size() == batchMax && bytes <= SMALL_BATCH_BYTES) {
+                            batchMax = Math.min(BATCH_MAX, 2 * batchMax);
+                        }
+                    }
+                });
+    }
+
+    /**
+     * Halves a batch that may be too large, and ends the cache after any other failure. A server closes the connection if the response is above its
+     * limit, which looks like any other connection loss.
+     */
     private void onReadFailure(Throwable failure, int size) {
-        if (Retry.is(failure, ErrorCode.MARSHALLING_ERROR) && size > 1) {
+        if (Retry.isLoss(failure) || (Retry.is(failure, ErrorCode.MARSHALLING_ERROR) && size > 1)) {
             synchronized (this) {
                 batchMax = Math.max(1, size / 2);
             }
@@ -368,9 +398,8 @@ public final class TreeCache implements AutoCloseable {
             ReadBatch request = new ReadBatch();
             Map<String, Part<NodeData>> data = new LinkedHashMap<>();
             batch.forEach(path -> data.put(path, request.data(path)));
-            Retry.acrossSessions(client, () -> client.read(request)).whenComplete((result, failure) -> {
+            send(request, data).whenComplete((result, failure) -> {
                 if (failure != null) {
-                    onReadFailure(failure, batch.size());
                     left.addAll(batch);
                 } else {
                     loadZxid = Math.max(loadZxid, result.zxid());

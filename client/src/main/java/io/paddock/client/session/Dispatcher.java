@@ -169,11 +169,15 @@ final class Dispatcher {
         if (call.request() instanceof AddWatch add) {
             watches.onAddAnswered(add);
         }
-        boolean repeatable = code == ErrorCode.THROTTLED_OP.code()
-                && (call.op().kind() == OpCode.Kind.READ || call.order == lastSent);
+        boolean repeatable = code == ErrorCode.THROTTLED_OP.code() && (mayRunLate(call.op()) || call.order == lastSent);
         if (!repeatable || !tryRetry(call)) {
             call.settle(code, zxid, body, watches.table());
         }
+    }
+
+    /** A late addWatch or removeWatches could undo a later call. */
+    private static boolean mayRunLate(OpCode op) {
+        return op.kind() == OpCode.Kind.READ && op != OpCode.ADD_WATCH && op != OpCode.REMOVE_WATCHES;
     }
 
     /** Fails or retries the calls that got no response. */
@@ -182,9 +186,11 @@ final class Dispatcher {
         watches.onConnectionLost();
         for (Call<?> call : from.takePending()) {
             waiting.noteLost(call);
+            // A multiRead whose response is too large for the server would close every connection until the deadline.
+            boolean suspect = call.wasLost && call.op() == OpCode.MULTI_READ;
             call.wasLost = true;
             boolean isRead = call.op().kind() == OpCode.Kind.READ || call.op() == OpCode.SYNC;
-            if (error != ErrorCode.CONNECTION_LOSS || !isRead || !tryRetry(call)) {
+            if (error != ErrorCode.CONNECTION_LOSS || !isRead || suspect || !tryRetry(call)) {
                 call.settleUnknown(error, why);
             }
         }

@@ -8,13 +8,18 @@ import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
+import io.paddock.client.ReadBatch;
 import io.paddock.client.RefusedException;
 import io.paddock.client.RetryPolicy;
 import io.paddock.client.session.ScriptedServer.Connection;
 import io.paddock.client.session.ScriptedServer.Request;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.WatchType;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -98,6 +103,55 @@ class RetryPolicyTest {
             respond(connection, "/2", ErrorCode.OK);
             assertFails(overtaken, RefusedException.class, ErrorCode.THROTTLED_OP);
             assertThat(last.get()).isNull();
+        }
+    }
+
+    @Test
+    void aThrottledChangeOfWatchesDoesNotOvertakeALaterRequest() throws Exception {
+        try (Connection connection = connect(PATIENT)) {
+            var added = client.addWatch("/w", AddWatchMode.PERSISTENT, event -> {});
+            var removed = client.removeWatches("/w", WatchType.ANY);
+            var last = client.exists("/w", event -> {});
+            for (Request request : List.of(connection.next(), connection.next(), connection.next())) {
+                connection.reply(request.xid(), 1, ErrorCode.THROTTLED_OP, body -> {});
+            }
+            Request repeated = connection.next();
+            assertThat(repeated.op()).isEqualTo(OpCode.EXISTS);
+            connection.reply(repeated.xid(), 1, ErrorCode.NO_NODE, body -> {});
+            assertFails(added, RefusedException.class, ErrorCode.THROTTLED_OP);
+            assertFails(removed, RefusedException.class, ErrorCode.THROTTLED_OP);
+            assertThat(last.get()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLostReadBatchIsRepeatedOnlyOnce() throws Exception {
+        Connection first = connect(PATIENT);
+        ReadBatch batch = new ReadBatch();
+        batch.data("/large");
+        var read = client.read(batch);
+        first.next();
+        first.close();
+        try (Connection second = server.acceptSession(SESSION_MS)) {
+            assertThat(second.next().op()).isEqualTo(OpCode.MULTI_READ);
+        }
+        var later = client.exists("/later");
+        try (Connection third = server.acceptSession(SESSION_MS)) {
+            respond(third, "/later", ErrorCode.NO_NODE);
+            assertFails(read, MayHaveHappenedException.class, ErrorCode.CONNECTION_LOSS);
+            assertThat(later.get()).isEmpty();
+        }
+    }
+
+    @Test
+    void aGuaranteedDeleteOutlastsAReadOnlyServer() throws Exception {
+        try (Connection connection = connect(PATIENT)) {
+            var deleted = client.deleteGuaranteed("/n", 0);
+            for (ErrorCode ofSync : List.of(ErrorCode.NOT_READ_ONLY, ErrorCode.OK)) {
+                respond(connection, "/n", ofSync);
+                respond(connection, "/n", ErrorCode.NO_NODE);
+            }
+            assertThat(deleted.get()).isNull();
         }
     }
 
