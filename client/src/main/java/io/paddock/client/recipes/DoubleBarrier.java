@@ -6,6 +6,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
+import io.paddock.client.WatchEvent;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.nio.charset.StandardCharsets;
@@ -153,6 +154,9 @@ public final class DoubleBarrier {
         /** Ends the current wait. Written by callbacks, read by the thread that cancels. */
         private volatile CompletableFuture<Void> waiting = done(null);
 
+        /** The latest watch on {@link #READY}, or null. */
+        private volatile Wakeup readyWatch;
+
         void enter() {
             entered.whenComplete((passed, failure) -> {
                 if (failure != null) {
@@ -262,9 +266,14 @@ public final class DoubleBarrier {
                             : CompletableFuture.failedFuture(failure));
         }
 
+        /** The event alone opens the barrier, because Curator may delete the child before a slow participant has read it. */
         private CompletableFuture<Outcome> checkReady(Watches watches) {
+            if (readyWatch != null && readyWatch.wasWokenBy(WatchEvent.Kind.CREATED)) {
+                return done(Outcome.PASSED);
+            }
             String ready = Znodes.join(path, READY);
             Wakeup wakeup = watches.on(ready);
+            readyWatch = wakeup;
             return inSession(() -> client.exists(ready, wakeup))
                     .thenCompose(running -> running.isPresent()
                             ? done(Outcome.PASSED)

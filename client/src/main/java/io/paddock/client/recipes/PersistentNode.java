@@ -27,6 +27,9 @@ public final class PersistentNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PersistentNode.class);
 
+    /** A pause of 640 ms. */
+    private static final int RESTORE_PAUSE_DOUBLINGS = 6;
+
     private final Client client;
     private final NewNode template;
     private final CompletableFuture<Void> created;
@@ -174,7 +177,7 @@ public final class PersistentNode implements AutoCloseable {
                     refusalsInARow = 0;
                 }
                 created.complete(null);
-                restoreData();
+                restoreData(false);
             }
         });
     }
@@ -211,15 +214,20 @@ public final class PersistentNode implements AutoCloseable {
         return own != null;
     }
 
-    /** Corrects data that another client wrote, or that an update changed while the creation was in flight. */
-    private void restoreData() {
+    /**
+     * Corrects data that another client wrote, or that an update changed while the creation was in flight.
+     *
+     * @param afterFailure whether a failed write has left the znode's state unknown; no event may follow to reveal it
+     */
+    private void restoreData(boolean afterFailure) {
         synchronized (this) {
-            if (closed || writesInFlight > 0 || own == null || Arrays.equals(own.data(), data)) {
+            boolean mayDiffer = own == null ? afterFailure : !Arrays.equals(own.data(), data);
+            if (closed || writesInFlight > 0 || !mayDiffer) {
                 return;
             }
             writesInFlight++;
         }
-        write(false).whenComplete((done, failure) -> {
+        write(true).whenComplete((done, failure) -> {
             warn(failure);
             onWritten(failure);
         });
@@ -230,16 +238,18 @@ public final class PersistentNode implements AutoCloseable {
             writesInFlight--;
         }
         if (failure == null) {
-            restoreData();
+            restoreData(false);
+        } else if (Retry.isPassing(failure) && !client.isEnded()) {
+            Retry.later(RESTORE_PAUSE_DOUBLINGS, () -> restoreData(true));
         }
     }
 
     /** Writes nothing if the znode is missing or belongs to another session: the next creation uses the data. */
-    private CompletableFuture<Void> write(boolean afterConflict) {
+    private CompletableFuture<Void> write(boolean skipIfEqual) {
         return currentState()
                 .thenCompose(found -> {
                     byte[] wanted = data();
-                    if (!observe(found) || isClosed() || (afterConflict && Arrays.equals(found.data(), wanted))) {
+                    if (!observe(found) || isClosed() || (skipIfEqual && Arrays.equals(found.data(), wanted))) {
                         return CompletableFuture.<Void>completedFuture(null);
                     }
                     String target = path;

@@ -38,6 +38,9 @@ public final class Queue {
     /** Whether the last listing showed other takers' tickets. The next take then creates its ticket at once. Guarded by this. */
     private boolean contended;
 
+    /** Whether another taker has won an item since the last listing without other tickets. Guarded by this. */
+    private boolean collided;
+
     /** Items and claims are below this path, which is made when needed. */
     public Queue(Client client, String path) {
         this.client = client;
@@ -97,6 +100,15 @@ public final class Queue {
     synchronized void remember(List<String> oldestFirst, boolean otherTakers) {
         known = new ArrayDeque<>(oldestFirst);
         contended = otherTakers;
+        collided &= otherTakers;
+    }
+
+    synchronized void noteCollision() {
+        collided = true;
+    }
+
+    synchronized boolean hasCollided() {
+        return collided;
     }
 
     /** Returns null if no item is known. */

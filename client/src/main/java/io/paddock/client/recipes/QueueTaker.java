@@ -31,7 +31,8 @@ import java.util.function.Supplier;
  *   <li>A taker that finds a free item and no tickets claims the first free item.
  *   <li>Any other taker creates a ticket, an ephemeral sequential znode. Its rank is the number of older tickets.
  *   <li>The taker of rank r claims free item number r, counted from 0. The claim deletes the ticket in the same transaction, so the other
- *       takers keep their items.
+ *       takers keep their items. Only a collision shows that other takers are alive. Until then a taker claims the first free item, so a
+ *       single consumer gets its items in order beside the ticket of a dead process.
  *   <li>Without such an item, rank 0 watches the items and the claims. Every other taker watches the ticket before its own.
  *   <li>The ticket of a dead process stays until its session expires. So a taker also polls, rarely, and then claims the first free item
  *       whatever its rank. A taker whose predecessor has left ignores its rank too, which keeps the takers behind a dead one working.
@@ -134,9 +135,10 @@ final class QueueTaker {
     }
 
     private void choose(List<String> free, List<String> line, int rank, Trigger trigger) {
+        int reserved = queue.hasCollided() ? rank : 0;
         int index = switch (trigger) {
-            case OWN_STEP -> rank;
-            case WATCH -> Math.min(rank, free.size() - 1);
+            case OWN_STEP -> reserved;
+            case WATCH -> Math.min(reserved, free.size() - 1);
             case POLL -> 0;
         };
         if (index >= 0 && index < free.size()) {
@@ -277,6 +279,7 @@ final class QueueTaker {
     }
 
     private void onCollision() {
+        queue.noteCollision();
         if (ticket == null) {
             lineUp();
         } else {

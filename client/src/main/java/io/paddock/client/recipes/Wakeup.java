@@ -19,6 +19,9 @@ final class Wakeup implements Watcher {
     private final List<String> paths;
     private final AtomicBoolean awake = new AtomicBoolean();
 
+    /** Null until an event wakes the waiter. */
+    private volatile WatchEvent.Kind cause;
+
     /** To be set on these paths. */
     Wakeup(Client client, Runnable then, String... paths) {
         this.client = client;
@@ -29,9 +32,14 @@ final class Wakeup implements Watcher {
     @Override
     public void onEvent(WatchEvent event) {
         if (awake.compareAndSet(false, true)) {
+            cause = event.kind();
             forget();
             then.run();
         }
+    }
+
+    boolean wasWokenBy(WatchEvent.Kind kind) {
+        return cause == kind;
     }
 
     /** Takes it off its paths. To be repeated when a read that was under way has set it meanwhile. */

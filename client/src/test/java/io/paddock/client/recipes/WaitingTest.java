@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.client.ClientException;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
+import io.paddock.client.Transaction;
 import io.paddock.client.recipes.FakeClient.Fate;
+import io.paddock.common.protocol.AddWatchMode;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -282,6 +284,53 @@ class WaitingTest {
         get(queue.put(bytes("job")));
         assertThat(get(second).data()).isEqualTo(bytes("job"));
         assertThat(first).isNotDone();
+    }
+
+    @Test
+    void aConsumerThatRestartsAfterAnIdleCrashGetsItemsInOrder() throws Exception {
+        assertThat(new Queue(one.client(), "/queue").take()).isNotDone();
+        one.freeze();
+        Queue restarted = new Queue(two.client(), "/queue");
+        List<String> jobs = List.of("first", "second", "third");
+        for (String job : jobs) {
+            get(restarted.put(bytes(job)));
+        }
+        for (String job : jobs) {
+            Queue.Item item = get(restarted.take());
+            assertThat(item.data()).asString().isEqualTo(job);
+            get(item.done());
+        }
+    }
+
+    /** Curator deletes "ready" when its leave times out, or when it wakes and finds one other participant. */
+    @Test
+    void aSharedDoubleBarrierOpensEvenIfReadyIsDeletedAtOnce() throws Exception {
+        CompletableFuture<Void> entered = new DoubleBarrier(one.client(), "/double", "a", 2)
+                .curatorLayout()
+                .enter();
+        assertThat(entered).isNotDone();
+        Transaction briefly = new Transaction();
+        briefly.create(NewNode.persistent("/double/ready"));
+        briefly.delete("/double/ready", -1);
+        get(two.client().commit(briefly));
+        assertThat(entered).isCompleted();
+    }
+
+    @Test
+    void aPersistentNodeRestoresItsDataAfterAnOutage() throws Exception {
+        try (PersistentNode node =
+                PersistentNode.keep(one.client(), NewNode.ephemeral("/node").data("ours"))) {
+            get(node.created());
+            one.planNext("setData", Fate.UNCONNECTED);
+            CompletableFuture<Void> restored = new CompletableFuture<>();
+            get(two.client().addWatch("/node", AddWatchMode.PERSISTENT, event -> {
+                if (service.getData("/node").text().equals("ours")) {
+                    restored.complete(null);
+                }
+            }));
+            get(two.client().setData("/node", bytes("theirs"), -1));
+            get(restored);
+        }
     }
 
     @Test
