@@ -116,11 +116,16 @@ public final class Queue {
         return known.peek();
     }
 
+    /** Returns null if no other item is known. */
+    synchronized String oldestKnownExcept(String name) {
+        return known.stream().filter(other -> !other.equals(name)).findFirst().orElse(null);
+    }
+
     synchronized boolean isContended() {
         return contended;
     }
 
-    private synchronized void forget(String name) {
+    synchronized void forget(String name) {
         known.remove(name);
     }
 
@@ -159,8 +164,7 @@ public final class Queue {
          */
         public CompletableFuture<Void> done() {
             Transaction transaction = new Transaction();
-            transaction.delete(claim(), Client.ANY_VERSION);
-            transaction.delete(item(), version);
+            addDeletes(transaction);
             forget(name); // At once, because the caller may take the next item without waiting.
             return client.commit(transaction)
                     .handle((result, failure) -> {
@@ -173,6 +177,27 @@ public final class Queue {
                                 : CompletableFuture.<Void>failedFuture(Retry.cause(failure));
                     })
                     .thenCompose(next -> next);
+        }
+
+        /**
+         * Does {@link #done} and then {@link Queue#take}. A single consumer with a backlog needs one write for both. Fails as either call
+         * does; {@link #release} then frees this item if it is not done. Cancelling the result cancels only the take.
+         */
+        public CompletableFuture<Item> doneAndTake() {
+            return QueueTaker.takeAfter(this, Queue.this, client);
+        }
+
+        void addDeletes(Transaction transaction) {
+            transaction.delete(claim(), Client.ANY_VERSION);
+            transaction.delete(item(), version);
+        }
+
+        String name() {
+            return name;
+        }
+
+        long session() {
+            return session;
         }
 
         /** The answer was lost. While our session lives, nobody else can have taken the item away. */

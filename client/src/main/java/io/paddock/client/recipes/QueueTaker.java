@@ -2,6 +2,7 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.Created;
+import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.Part;
@@ -24,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One call of {@link Queue#take}. The claim transaction alone decides who gets an item. The rules below only keep takers from colliding, so
- * a taker that ignores them, such as one of an earlier release, does no harm.
+ * One call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. The claim transaction alone decides who gets an item. The rules below
+ * only keep takers from colliding, so a taker that ignores them, such as one of an earlier release, does no harm.
  *
  * <ol>
  *   <li>A taker that finds a free item and no tickets claims the first free item.
@@ -78,32 +79,96 @@ final class QueueTaker {
 
     static CompletableFuture<Queue.Item> take(Queue queue, Client client) {
         QueueTaker taker = new QueueTaker(queue, client);
-        taker.taken.whenComplete((item, failure) -> taker.cleanUp());
-        String oldest = queue.oldestKnown();
-        if (oldest != null) {
-            taker.tryOldest(oldest);
-        } else if (queue.isContended()) {
-            taker.lineUp();
+        taker.start();
+        return taker.taken;
+    }
+
+    /** Deletes the previous item in the claim's transaction if the next item is known and free, and else before an ordinary take. */
+    static CompletableFuture<Queue.Item> takeAfter(Queue.Item previous, Queue queue, Client client) {
+        QueueTaker taker = new QueueTaker(queue, client);
+        taker.session = previous.session();
+        String next = queue.oldestKnownExcept(previous.name());
+        if (next == null) {
+            taker.startAfter(previous);
         } else {
-            taker.look(Trigger.OWN_STEP);
+            taker.readIfFree(next).whenComplete((item, failure) -> {
+                if (item == null || taker.taken.isDone()) {
+                    taker.startAfter(previous);
+                } else {
+                    taker.exchange(previous, next, item);
+                }
+            });
         }
         return taker.taken;
     }
 
-    /** Saves a single consumer from listing the whole backlog for each item. */
-    private void tryOldest(String name) {
+    private void start() {
+        taken.whenComplete((item, failure) -> cleanUp());
+        String oldest = queue.oldestKnown();
+        if (oldest != null) {
+            then(readIfFree(oldest), item -> {
+                if (item == null) {
+                    look(Trigger.OWN_STEP);
+                } else {
+                    claim(oldest, item);
+                }
+            });
+        } else if (queue.isContended()) {
+            lineUp();
+        } else {
+            look(Trigger.OWN_STEP);
+        }
+    }
+
+    private void startAfter(Queue.Item previous) {
+        then(previous.done(), done -> start());
+    }
+
+    /**
+     * Saves a single consumer from listing the whole backlog for each item. Completes with null if the item is gone or claimed, or if other
+     * takers have tickets.
+     */
+    private CompletableFuture<NodeData> readIfFree(String name) {
         ReadBatch batch = new ReadBatch();
         Part<NodeData> item = batch.data(queue.item(name));
         Part<NodeData> claim = batch.data(queue.claim(name));
         Part<List<String>> tickets = batch.children(queue.takers());
-        then(read(batch), result -> {
-            if (result.refusalOf(item) == null
-                    && result.refusalOf(claim) != null
-                    && names(result, tickets).isEmpty()) {
-                claim(name, result.of(item));
-            } else {
-                look(Trigger.OWN_STEP);
+        return read(batch)
+                .thenApply(result -> result.refusalOf(item) == null
+                                && result.refusalOf(claim) != null
+                                && names(result, tickets).isEmpty()
+                        ? result.of(item)
+                        : null);
+    }
+
+    /** After a lost response, the new claim shows whether the whole transaction took effect. */
+    private void exchange(Queue.Item previous, String name, NodeData item) {
+        Transaction transaction = new Transaction();
+        addClaim(transaction, name, item);
+        previous.addDeletes(transaction);
+        client.commit(transaction)
+                .thenApply(result -> true)
+                .exceptionallyCompose(failure -> Retry.cause(failure) instanceof MayHaveHappenedException
+                        ? ownsClaim(name, failure)
+                        : CompletableFuture.completedFuture(false))
+                .whenComplete((exchanged, failure) -> {
+                    if (failure != null) {
+                        fail(failure);
+                    } else if (exchanged) {
+                        queue.forget(previous.name());
+                        deliver(name, item, session);
+                    } else {
+                        startAfter(previous);
+                    }
+                });
+    }
+
+    private CompletableFuture<Boolean> ownsClaim(String name, Throwable lost) {
+        return readClaim(name).handle((found, failure) -> {
+            if (failure != null && !Retry.is(failure, ErrorCode.NO_NODE)) {
+                throw Retry.unsettled(lost, failure);
             }
+            return found != null && found.text().equals(mark);
         });
     }
 
@@ -235,9 +300,7 @@ final class QueueTaker {
             return;
         }
         Transaction transaction = new Transaction();
-        Part<Created> claim =
-                transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
-        transaction.setData(queue.item(name), item.data(), item.version());
+        Part<Created> claim = addClaim(transaction, name, item);
         if (ticket != null) {
             transaction.delete(ticket.path(), Client.ANY_VERSION);
         }
@@ -260,22 +323,32 @@ final class QueueTaker {
         });
     }
 
+    private Part<Created> addClaim(Transaction transaction, String name, NodeData item) {
+        Part<Created> claim =
+                transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
+        transaction.setData(queue.item(name), item.data(), item.version());
+        return claim;
+    }
+
+    private CompletableFuture<NodeData> readClaim(String name) {
+        String claim = queue.claim(name);
+        return inSession(() -> Znodes.synced(client, claim, () -> client.getData(claim)));
+    }
+
     /** The response to the claim was lost. */
     private void findClaim(String name, NodeData item, Throwable lost) {
-        String claim = queue.claim(name);
-        inSession(() -> Znodes.synced(client, claim, () -> client.getData(claim)))
-                .whenComplete((found, failure) -> {
-                    if (failure == null && found.text().equals(mark)) {
-                        deliver(name, item, found.stat().ephemeralOwner());
-                    } else if (failure == null) {
-                        onCollision();
-                    } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                        claim(name, item);
-                    } else {
-                        // A claim does not outlive its session.
-                        fail(Retry.is(failure, ErrorCode.SESSION_EXPIRED) ? failure : Retry.unsettled(lost, failure));
-                    }
-                });
+        readClaim(name).whenComplete((found, failure) -> {
+            if (failure == null && found.text().equals(mark)) {
+                deliver(name, item, found.stat().ephemeralOwner());
+            } else if (failure == null) {
+                onCollision();
+            } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                claim(name, item);
+            } else {
+                // A claim does not outlive its session.
+                fail(Retry.is(failure, ErrorCode.SESSION_EXPIRED) ? failure : Retry.unsettled(lost, failure));
+            }
+        });
     }
 
     private void onCollision() {

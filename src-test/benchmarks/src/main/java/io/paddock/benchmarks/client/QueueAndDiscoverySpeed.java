@@ -118,9 +118,10 @@ public final class QueueAndDiscoverySpeed {
         for (boolean backlog : List.of(true, false)) {
             compare(
                     "items/s, " + size + " consumers, " + (backlog ? "backlog" : "stream")
-                            + " (Paddock, DistributedQueue with lockPath, SimpleDistributedQueue)",
+                            + " (Paddock with done and take, with doneAndTake, DistributedQueue with lockPath, SimpleDistributedQueue)",
                     List.of(
-                            () -> itemsPerSecond(paddockQueue(), size, backlog),
+                            () -> itemsPerSecond(paddockQueue(false), size, backlog),
+                            () -> itemsPerSecond(paddockQueue(true), size, backlog),
                             () -> itemsPerSecond(lockingQueue(), size, backlog),
                             () -> itemsPerSecond(simpleQueue(), size, backlog)));
         }
@@ -166,7 +167,7 @@ public final class QueueAndDiscoverySpeed {
         return ITEMS * 1e9 / (System.nanoTime() - startNs);
     }
 
-    private Contender paddockQueue() {
+    private Contender paddockQueue(boolean combined) {
         String path = newPath();
         ExecutorService threads = newThreads();
         return new Contender() {
@@ -174,14 +175,20 @@ public final class QueueAndDiscoverySpeed {
             public void consume(int session) {
                 Queue queue = new Queue(paddock.get(session), path);
                 threads.submit(() -> {
-                    while (true) {
-                        CompletableFuture<Queue.Item> next = queue.take();
-                        try {
-                            next.get().done().get();
-                        } finally {
-                            next.cancel(false);
+                    CompletableFuture<Queue.Item> next = queue.take();
+                    try {
+                        while (true) {
+                            Queue.Item item = next.get();
+                            if (combined) {
+                                next = item.doneAndTake();
+                            } else {
+                                item.done().get();
+                                next = queue.take();
+                            }
+                            progress.release();
                         }
-                        progress.release();
+                    } finally {
+                        next.cancel(false);
                     }
                 });
             }

@@ -479,6 +479,25 @@ class RecipesTest extends ClientSuite {
     }
 
     @Test
+    void doneAndTakeKeepsTheOrderAndACancelledCallStillFinishesItsItem() throws Exception {
+        Queue queue = new Queue(one, base + "/queue");
+        for (int i = 0; i < 4; i++) {
+            queue.put(bytes("" + i)).join();
+        }
+        CompletableFuture<Queue.Item> next = queue.take();
+        for (int i = 0; i < 3; i++) {
+            Queue.Item item = next.get(30, TimeUnit.SECONDS);
+            assertThat(text(item.data())).isEqualTo("" + i);
+            next = item.doneAndTake();
+        }
+        if (!next.cancel(false)) {
+            next.join().release().join();
+        }
+        Eventually.eventually(SOON, () -> assertThat(queue.size().join()).isEqualTo(1));
+        assertThat(text(queue.take().get(30, TimeUnit.SECONDS).data())).isEqualTo("3");
+    }
+
+    @Test
     void servicesAreFoundAndChosen() throws Exception {
         ServiceDiscovery registry = new ServiceDiscovery(one, base + "/services");
         ServiceDiscovery.Service service =
