@@ -114,8 +114,8 @@ public final class TreeCache implements AutoCloseable {
         return new TreeCache(client, root).start();
     }
 
-    /** Starts a cache whose listener also gets the first snapshot. */
-    static TreeCache follow(Client client, String root, Listener listener) {
+    /** Starts a cache whose listener also gets the first load, in which every existing znode is new. */
+    public static TreeCache follow(Client client, String root, Listener listener) {
         TreeCache cache = new TreeCache(client, root);
         cache.addListener(listener);
         return cache.start();

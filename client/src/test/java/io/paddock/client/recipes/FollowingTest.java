@@ -43,6 +43,19 @@ class FollowingTest {
     }
 
     @Test
+    void aListenerPassedToFollowGetsTheFirstLoad() throws Exception {
+        get(two.client().create(NewNode.persistent("/node").data("1")));
+        CompletableFuture<List<TreeCache.Change>> first = new CompletableFuture<>();
+
+        TreeCache.follow(one.client(), "/node", (now, changes) -> first.complete(changes));
+
+        assertThat(get(first)).singleElement().satisfies(change -> {
+            assertThat(change.before()).isNull();
+            assertThat(change.after().text()).isEqualTo("1");
+        });
+    }
+
+    @Test
     void whoFollowsNoMoreIsToldWhy() throws Exception {
         TreeCache cache = get(TreeCache.follow(one.client(), "/node").ready());
         ConfigNode config = get(ConfigNode.follow(one.client(), "/node").ready());
