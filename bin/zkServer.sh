@@ -398,6 +398,11 @@ stop_process() {
   echo STOPPED
 }
 
+has_client_stores() {
+  local flags="$CLIENT_JVMFLAGS $JVMFLAGS"
+  [[ $flags == *zookeeper.ssl.trustStore.location=* && $flags == *zookeeper.ssl.keyStore.location=* ]]
+}
+
 # Scripts read the last line, also where both streams are merged. So the details for operators come first.
 status() {
   local output status_mode='' status_details='' status_failure='' pid
@@ -410,7 +415,8 @@ status() {
   else
     status_failure=java status_details=$output$'\n'
   fi
-  if $ssl && [ -n "$status_failure" ]; then
+  # A server that requires a client certificate may just close the connection.
+  if $ssl && [[ $status_failure == tls || $status_details == *" broke: "* ]] && ! has_client_stores; then
     printf '%s\n' "The client port is a TLS port." \
       "To connect, this command needs the trust store, and the key store if" \
       "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \

@@ -127,6 +127,7 @@ class TlsScriptsTest {
         assertThat(backup.err())
                 .contains("not in the trust store", "zookeeper.ssl.trustStore.location", "CLIENT_JVMFLAGS")
                 .doesNotContain("quorum");
+        assertThat(paddock.zkServer("status", member.file().toString()).out()).contains("CLIENT_JVMFLAGS");
 
         assertThatThrownBy(() -> FourLetterWord.ask("localhost", port, "srvr"))
                 .hasMessageContaining("this port requires TLS");

@@ -142,11 +142,9 @@ class ZkServerStatusTest extends WithOneServer {
         Outcome status = status();
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.out())
-                .startsWith("myid could not be determined, will not able to locate clientPort in the server configs.\n"
+                .isEqualTo("myid could not be determined, will not able to locate clientPort in the server configs.\n"
                         + "Client port not found. Looking for secureClientPort in the static config.\n"
-                        + found(server.port(), "127.0.0.1", true))
-                .contains("CLIENT_JVMFLAGS")
-                .endsWith(NOT_RUNNING);
+                        + found(server.port(), "127.0.0.1", true) + NOT_RUNNING);
     }
 
     @Test
