@@ -141,8 +141,8 @@ find_class_path() {
   jars="${LIBPATH[*]}"
   # The jars, in which no configuration is, come first: the archive of their classes is made without any folder, and Java
   # reads it where the class path begins with the one that it was made with.
-  # A folder with only a zoo.cfg gets the logging of the installation.
-  [ "$ZOOCFGDIR" = "$ZOOKEEPER_PREFIX/conf" ] || folders=$folders:$ZOOKEEPER_PREFIX/conf
+  # A folder with only a zoo.cfg gets the logging of the installation. Logback warns if it finds two logback.xml.
+  [ "$ZOOCFGDIR" = "$ZOOKEEPER_PREFIX/conf" ] || [ -f "$ZOOCFGDIR/logback.xml" ] || folders=$folders:$ZOOKEEPER_PREFIX/conf
   CLASSPATH=$jars:$folders${CLASSPATH:+:$CLASSPATH}
 }
 

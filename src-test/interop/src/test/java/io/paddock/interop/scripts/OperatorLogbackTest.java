@@ -28,6 +28,26 @@ class OperatorLogbackTest extends WithOneServer {
     private static final String STATUS_LINE = "|-INFO in ch.qos.logback";
 
     @Test
+    void aLogbackXmlInTheConfigurationDirectoryCausesNoStatusLines() throws IOException {
+        Path conf = server.file().getParent();
+        String shipped = Files.readString(paddock.home().resolve("conf/logback.xml"));
+        Files.writeString(conf.resolve("logback.xml"), shipped.replace("%m%n", "own %m%n"));
+        Files.writeString(server.file(), Files.readString(server.file()) + "admin.enableServer=false\n");
+        assertThat(paddock.zkServer("--config", conf.toString(), "start").exitCode())
+                .isZero();
+        assertThat(Files.readString(paddock.outFile(paddock.home().resolve("logs"))))
+                .contains("own binding to port")
+                .doesNotContain(STATUS_LINE);
+    }
+
+    @Test
+    void aConfigurationDirectoryWithoutLogbackXmlGetsTheDefault() throws IOException {
+        Outcome command = paddock.zkServer("--config", server.file().getParent().toString(), "print-cmd");
+        assertThat(command.out().replace("\\ ", " "))
+                .contains(":" + paddock.home().resolve("conf") + " ");
+    }
+
+    @Test
     void theServerFollowsZooKeepersLoggerNamesAndNoToolPrintsStatusLines() throws IOException {
         Path logback = Files.writeString(server.file().resolveSibling("logback.xml"), LOGBACK);
         Files.writeString(server.file(), Files.readString(server.file()) + "admin.enableServer=false\n");
