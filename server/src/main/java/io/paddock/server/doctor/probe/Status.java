@@ -30,6 +30,10 @@ public record Status(Server server, String response, IOException failure) {
         return !mode().isEmpty();
     }
 
+    public boolean isRunningButNotServing() {
+        return response.contains("not currently serving");
+    }
+
     public boolean isPaddock() {
         return response.contains(Version.revision());
     }
@@ -45,7 +49,7 @@ public record Status(Server server, String response, IOException failure) {
         if (failure != null) {
             return failure.getMessage();
         }
-        return response.contains("not currently serving")
+        return isRunningButNotServing()
                 ? "The server is running but not serving. It is starting, or has no quorum."
                 : "The port did not answer srvr. It may require TLS, be at its connection limit, or belong to another program.";
     }

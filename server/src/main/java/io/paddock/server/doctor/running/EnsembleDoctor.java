@@ -66,7 +66,9 @@ public final class EnsembleDoctor {
                     Check.AVAILABILITY,
                     "all servers",
                     "No server is serving, so nothing else was checked.",
-                    "Check the connect string. For TLS, pass the shell's settings with -client-configuration or CLIENT_JVMFLAGS.");
+                    down.stream().anyMatch(Status::isRunningButNotServing)
+                            ? "Follow docs/runbooks/no-quorum.md, then run zkDoctor.sh again."
+                            : "Check the connect string. For TLS, pass the shell's settings with -client-configuration or CLIENT_JVMFLAGS.");
             return;
         }
         Set<Server> lagging = LagCheck.run(serving, probe, report);
@@ -135,6 +137,15 @@ public final class EnsembleDoctor {
     }
 
     private void reportDown(Status status, Severity severity) {
+        if (status.isRunningButNotServing()) {
+            report.add(
+                    severity,
+                    Check.AVAILABILITY,
+                    status.server(),
+                    status.problem(),
+                    "If the server does not serve soon, follow docs/runbooks/no-quorum.md.");
+            return;
+        }
         // The probe's advice on TLS is for another program's arguments.
         boolean needsTls = probe.tls() == null && status.problem().contains("requires TLS");
         report.add(
@@ -180,7 +191,7 @@ public final class EnsembleDoctor {
         for (Status status : query(List.copyOf(isConfigured.keySet()))) {
             // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
             boolean refused = status.failure() != null && status.failure().getCause() instanceof ConnectException;
-            if (status.response().contains("not currently serving") || (refused && isConfigured.get(status.server()))) {
+            if (status.isRunningButNotServing() || (refused && isConfigured.get(status.server()))) {
                 reportDown(status, Severity.WARNING);
             } else {
                 report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);

@@ -256,6 +256,24 @@ class EnsembleDoctorTest {
     }
 
     @Test
+    void aRunningServerWithoutQuorumLeadsToTheRunbook() throws Exception {
+        List<Integer> ports = FreePorts.some(5);
+        Files.writeString(directory.resolve("myid"), "1");
+        Configuration member = new Configuration()
+                .dataDir(directory)
+                .set("initLimit", "10")
+                .set("syncLimit", "5")
+                .set("admin.enableServer", "false")
+                .set("server.1", "127.0.0.1:" + ports.get(0) + ":" + ports.get(1) + ";127.0.0.1:" + ports.get(2))
+                .set("server.2", "127.0.0.1:" + ports.get(3) + ":" + ports.get(4));
+        try (EmbeddedServer server = EmbeddedServer.start(member)) {
+            eventually(() -> assertThat(Diagnosis.of(server.connectString()).output())
+                    .contains("running but not serving", "docs/runbooks/no-quorum.md")
+                    .doesNotContain("Start the server", "connect string", "-client-configuration"));
+        }
+    }
+
+    @Test
     void aFullDiskIsABlocker() throws Exception {
         Configuration full = new Configuration()
                 .dataDir(directory)
