@@ -228,7 +228,7 @@ public final class LiveTls {
         return context.ownCertificates().stream()
                 .map(LiveTls::left)
                 .min(Comparator.naturalOrder())
-                .map(Duration::toDays)
+                .map(left -> Math.floorDiv(left.toSeconds(), Duration.ofDays(1).toSeconds()))
                 .orElse(null);
     }
 

@@ -8,6 +8,7 @@ import io.paddock.client.SessionState;
 import io.paddock.client.Tls;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.tls.LiveTls;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.TestAuthority;
 import java.io.IOException;
@@ -81,6 +82,19 @@ class RenewalTest {
             client.blocking().exists("/");
             assertThat(states).containsOnlyOnce(SessionState.CONNECTED);
         }
+    }
+
+    @Test
+    void theDaysLeftAreNegativeOnTheFirstDayAfterExpiry() throws Exception {
+        Path expired = TestAuthority.in(folder)
+                .keyStore(
+                        "expired.pem",
+                        TestAuthority.localhost("CN=expired")
+                                .notBefore(Instant.now().minus(2, ChronoUnit.DAYS))
+                                .notAfter(Instant.now().minus(1, ChronoUnit.HOURS)));
+        Map<String, String> keys = Map.of("keyStore.location", expired.toString());
+        assertThat(LiveTls.forClients(TlsSettings.read("", keys::get, false)).daysLeft())
+                .isEqualTo(-1);
     }
 
     /** The subject of the certificate that the server shows. */
