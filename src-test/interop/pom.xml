@@ -51,6 +51,13 @@
       <artifactId>zookeeper</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- ZooKeeper's AuthenticationProvider names this API, and newer compilers need it to compile an implementation. -->
+    <dependency>
+      <groupId>javax.servlet</groupId>
+      <artifactId>javax.servlet-api</artifactId>
+      <version>3.1.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Apache's tree and snapshots need these two. -->
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
