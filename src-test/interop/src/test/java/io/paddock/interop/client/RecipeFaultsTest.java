@@ -9,6 +9,7 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
+import io.paddock.client.RefusedException;
 import io.paddock.client.recipes.Balancer;
 import io.paddock.client.recipes.Barrier;
 import io.paddock.client.recipes.Codec;
@@ -36,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -176,9 +178,14 @@ class RecipeFaultsTest extends ClientSuite {
 
     private List<String> children(String path) {
         steady.sync("/").join();
-        return steady.exists(path).join().isEmpty()
-                ? List.of()
-                : steady.getChildren(path).join().names();
+        try {
+            return steady.getChildren(path).join().names();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RefusedException.NoNode) {
+                return List.of(); // The server removes an empty container at any time.
+            }
+            throw e;
+        }
     }
 
     @Test

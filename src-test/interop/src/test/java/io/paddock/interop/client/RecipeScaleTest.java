@@ -209,12 +209,19 @@ class RecipeScaleTest {
 
     /** Results and events arrive in order. So if no request was made during a sync, the recipes have nothing left to do. */
     private void awaitIdle() {
-        long before;
-        do {
-            before = requests.get();
+        boolean idle = false;
+        while (!idle) {
             syncs++;
-            client.sync("/").join();
-        } while (requests.get() > before + 1);
+            // On the recipes' thread, so that the sync cannot overtake a request that is counted but not yet queued.
+            idle = CompletableFuture.supplyAsync(this::isIdleDuringSync, callbacks)
+                    .thenCompose(result -> result)
+                    .join();
+        }
+    }
+
+    private CompletableFuture<Boolean> isIdleDuringSync() {
+        long before = requests.get();
+        return client.sync("/").thenApply(done -> requests.get() == before + 1);
     }
 
     private long allocatedBytes() {

@@ -15,6 +15,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.OpCode;
 import io.paddock.testing.PaddockTest;
 import io.paddock.testing.TestServer;
+import io.paddock.testsupport.Eventually;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +92,7 @@ class LeaderSelectorTest {
         server.breakConnections();
         soon(first.interrupted());
         awaitChildren(other, "/e", 2);
-        settle(other);
+        Eventually.eventually(Participant.SOON, () -> settle(other)); // Its connection may break only now.
         assertThat(turns).isEmpty();
         first.end().complete(null);
         next("b").end().complete(null);

@@ -121,14 +121,16 @@ class ZkEnsembleScriptTest {
     }
 
     private Outcome ensemble(String... arguments) throws IOException {
-        return paddock.run(Map.of(), paddock.script("zkEnsemble.sh"), arguments);
+        // A busy machine can stop a process for longer than the default leader timeout.
+        String flags = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dpaddock.leaderSilenceMs=10000";
+        return paddock.run(Map.of("SERVER_JVMFLAGS", flags), paddock.script("zkEnsemble.sh"), arguments);
     }
 
-    /** Not among the ports that the system gives to connections. */
+    /** Not among the ports that the system gives to connections, nor among those of FreePorts, which a parallel test may take. */
     private static int freeRange() throws IOException {
         Random random = new Random();
         while (true) {
-            int first = 11_000 + random.nextInt(20_000);
+            int first = 9_000 + random.nextInt(1_900);
             boolean free = true;
             for (int port = first; port < first + PORTS && free; port++) {
                 free = isFree(port);
