@@ -12,6 +12,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.KeeperFeature;
+import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RemoveRecursive;
@@ -121,6 +122,7 @@ class KeeperEnsembleTest {
         Path audited = Path.of("/audited");
         Create ensure = new Create(OpCode.CREATE_IF_NOT_EXISTS, audited, null, Acl.OPEN, 0, 0);
         call(client, ensure);
+        call(client, new ListRecursive(audited, 1));
         call(client, new Multi(List.of(ensure, new CheckVersion(audited, 0), new RemoveRecursive(audited, 1))));
         eventually(
                 LIMIT,
@@ -128,6 +130,11 @@ class KeeperEnsembleTest {
                         .satisfiesExactly(
                                 line -> assertThat(line).contains("operation=create"),
                                 line -> assertThat(line).contains("operation=deleteRecursive")));
+        eventually(
+                LIMIT,
+                () -> assertThat(ensemble.server(1).ask("mntr"))
+                        .containsPattern("zk_cnt_audited_write_per_namespace\\s+2\n")
+                        .containsPattern("zk_cnt_audited_read_per_namespace\\s+1\n"));
     }
 
     private static void expectDisconnect(TestEnsemble ensemble, boolean discovers, ClientRequest tooLong)
