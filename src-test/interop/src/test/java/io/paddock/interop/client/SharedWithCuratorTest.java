@@ -111,7 +111,11 @@ class SharedWithCuratorTest {
             case CONNECTION_LOSS -> server.breakConnections();
             case CURATOR_EXPIRES ->
                 server.expire(curator.getZookeeperClient().getZooKeeper().getSessionId());
-            case PADDOCK_EXPIRES -> server.expire(client.session().orElseThrow().id());
+            case PADDOCK_EXPIRES -> {
+                long expired = client.session().orElseThrow().id();
+                server.expire(expired);
+                eventually(SOON, () -> assertThat(client.session()).get().matches(now -> now.id() != expired));
+            }
         }
         reconnected.await();
         eventually(SOON, () -> client.blocking().sync("/"));

@@ -111,7 +111,11 @@ class CuratorMixTest {
                         .withCauseInstanceOf(DidNotHappenException.class);
                 pair.holder().finish();
             } else {
-                assertThat(pair.waiter().holding).as(pair.path()).isNotDone();
+                // Curator's acquire(2) still counts the lease of its expired session, so it may return with only the
+                // one that is free.
+                if (pair.recipe() != Recipe.SEMAPHORE) {
+                    assertThat(pair.waiter().holding).as(pair.path()).isNotDone();
+                }
                 pair.holder().finish();
                 pair.waiter().finish();
             }
