@@ -4,7 +4,7 @@
  *
  * <p>All of them repeat what can be repeated, find out what became of what cannot (a create carries a mark by which it is
  * found again), and end with the session where their promise ends with it. Names and layout of locks and elections are
- * those of Curator's recipes, so that both can take part.
+ * those of Curator's recipes, so that both can take part. Counters, double barriers and service discovery have Curator's layout as an option.
  *
  * <p>Listeners run on the client's callback executor and must not block on the client. <b>Uses:</b> {@code client} (its
  * words only), {@code compound}, {@code common}.

@@ -8,7 +8,7 @@
  *
  * <p>Everything here is an immutable value and may be used by any thread; byte arrays and lists are not copied, so nobody
  * may change them after handing them over. Records that hold a byte array compare it by identity. <b>Uses:</b> {@code
- * common}, {@code common.wire}. <b>Rules:</b> client protocol, sections 1 to 3.
+ * common}, {@code common.wire}. <b>Rules:</b> client protocol, sections 1 to 3, and the page on ClickHouse Keeper's extensions.
  *
  * <p><b>Internal.</b> Any release may change this package. Only {@link AddWatchMode} and {@link WatchType} are public API.
  */

@@ -1,2 +1,2 @@
-/** The settings that keep clients from exhausting a server's memory and disk. */
+/** The settings that keep clients from exhausting a server's memory and disk, and those of ClickHouse Keeper's extensions. */
 package io.paddock.server.config.limits;
