@@ -47,7 +47,15 @@ final class Attachment {
 
     /** Whether a marker of a newer connection was applied. A connection's own marker is applied before its token is known. */
     boolean isFenced() {
-        return token != SessionMarker.NO_TOKEN && lastMarker > token;
+        return isFencedBy(lastMarker);
+    }
+
+    boolean isFencedBy(long marker) {
+        return token != SessionMarker.NO_TOKEN && marker > token;
+    }
+
+    long lastMarker() {
+        return lastMarker;
     }
 
     /** The client was active at that time, and a leader with a quorum knows it. */

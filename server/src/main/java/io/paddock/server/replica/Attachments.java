@@ -53,6 +53,7 @@ final class Attachments {
         Attachment former = bySession.put(sessionId, attachment);
         if (former != null) {
             former.revoke(); // Its event loop closes it when the new connection opens.
+            attachment.onMarker(former.lastMarker());
         }
         return attachment;
     }
@@ -115,6 +116,12 @@ final class Attachments {
             attachment.onMarker(zxid);
             closeIfFenced(attachment);
         }
+    }
+
+    /** The zxid of the session's last marker since it has been attached here, or 0. It also fences connections that were replaced here. */
+    long lastMarker(long sessionId) {
+        Attachment attachment = of(sessionId);
+        return attachment == null ? 0 : attachment.lastMarker();
     }
 
     private void closeIfFenced(Attachment attachment) {

@@ -7,6 +7,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.TxnShape;
 import io.paddock.server.txn.WriteRequest;
 import java.util.List;
 
@@ -62,9 +63,14 @@ final class PendingRequest implements WriteRequest.Origin {
         return request.type() == OpCode.CREATE_SESSION;
     }
 
-    /** After the marker of a newer connection, a transaction with this xid may be the result of that connection's write. */
-    boolean isFenced() {
-        return attachment != null && attachment.isFenced();
+    /**
+     * Whether a transaction for which {@link #isResultOf} holds may be the result of another connection's write with the same xid.
+     *
+     * @param lastMarker the zxid of the session's last marker that this server has applied
+     */
+    boolean mayBeOfAnotherConnection(Txn txn, long lastMarker) {
+        return (attachment != null && attachment.isFencedBy(lastMarker))
+                || (!fenced && !TxnShape.fits(request.body(), txn));
     }
 
     boolean isAttached() {

@@ -629,7 +629,7 @@ public final class Replica {
         check.onApplied(txn, tree.digest());
         publish(txn);
         if (pending != null) {
-            answer(pending, txn.zxid(), pending.outcome(txn.txn(), outcome), readsBefore);
+            answer(pending, txn, outcome, readsBefore);
         }
         if (txn.header().type() == OpCode.CLOSE_SESSION) {
             for (Change change : stream.changesSince(changesBefore)) {
@@ -651,7 +651,7 @@ public final class Replica {
         }
     }
 
-    private void answer(PendingRequest pending, long zxid, Outcome outcome, List<DeferredRead.Result> readsBefore) {
+    private void answer(PendingRequest pending, LoggedTxn txn, Outcome outcome, List<DeferredRead.Result> readsBefore) {
         WriteRequest request = pending.request();
         if (pending.createsSession() && outcome.err() == ErrorCode.QUOTA_EXCEEDED.code()) {
             attachments.turnAway(pending.attachment());
@@ -662,11 +662,14 @@ public final class Replica {
             int timeoutMs = outcome.err() == 0 ? tree.sessions().getOrDefault(request.sessionId(), 0) : 0;
             stream.opened(new SessionOpened(pending.attachment().connection(), request.sessionId(), timeoutMs));
         } else if (request.origin() != null) {
-            boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code() || pending.isFenced();
-            stream.answered(
-                    new Answer(request.origin(), zxid, moved ? null : locals.toClient(request, outcome), readsBefore));
+            // Decided first: the transaction of another connection cannot be read with this request's operations.
+            boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code()
+                    || pending.mayBeOfAnotherConnection(txn.txn(), attachments.lastMarker(request.sessionId()));
+            Outcome own = moved ? null : pending.outcome(txn.txn(), outcome);
+            stream.answered(new Answer(
+                    request.origin(), txn.zxid(), moved ? null : locals.toClient(request, own), readsBefore));
             if (!moved) {
-                listener.carriedOut(request, outcome);
+                listener.carriedOut(request, own);
             }
         }
     }

@@ -6,7 +6,12 @@ import static io.paddock.simulation.ClientStage.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
+import io.paddock.common.protocol.CheckNotExists;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RemoveRecursive;
+import io.paddock.common.protocol.TryRemove;
 import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Revalidation;
 import java.util.List;
@@ -213,6 +218,54 @@ class FencingScenarioTest {
         clients.requireKept(current);
         assertThat(old.isEstablished()).isFalse();
         clients.finish();
+    }
+
+    /** The server used to read the new connection's transaction as one of three operations, and stopped. */
+    @Test
+    void aKeeperMultiIsNotAnsweredFromTheShorterMultiOfANewConnection() {
+        start(3, 0);
+        overtakeAKeeperMulti();
+    }
+
+    /** Only the content of the transaction shows that it belongs to another connection. */
+    @Test
+    void withoutMarkersAKeeperMultiIsNotAnsweredFromAnotherMulti() {
+        stage = ClientStage.stage(3, 0, Variant.USUAL).withoutMarkers();
+        clients = new ClientStage(stage);
+        overtakeAKeeperMulti();
+    }
+
+    private void overtakeAKeeperMulti() {
+        ClientSession old = clients.connect(1);
+        clients.network().cut(1, 3);
+        old.send(new Multi(List.of(new TryRemove(A, 7), new CheckNotExists(A, 7), new RemoveRecursive(A, 10))));
+        stage.pass(20);
+        overtake(old, new Multi(List.of(set(B))));
+    }
+
+    /** Server 1 applies the marker of the third connection while the second one still waits for its session. */
+    @Test
+    void aMarkerAlsoFencesAConnectionThatIsBeingReplaced() {
+        start(3, 0);
+        ClientSession old = clients.connect(1);
+        clients.network().cut(1, 3);
+        old.send(set(A));
+        stage.pass(20);
+        ClientSession second = clients.twinOf(old, 30_000);
+        second.connect(stage.peer(1), 0);
+        stage.pass(20);
+        second.abandon();
+        overtake(old, set(A));
+    }
+
+    /** The write of a new connection at server 2 commits while the old connection's write with that xid is on its way to the leader. */
+    private void overtake(ClientSession old, ClientRequest write) {
+        ClientSession current = clients.twinOf(old, 30_000);
+        clients.reconnect(current, 2);
+        current.send(write);
+        stage.pass(50);
+        clients.requireKept(current);
+        assertThat(old.isEstablished()).isFalse();
     }
 
     private void start(int voters, int observers) {

@@ -156,7 +156,7 @@ final class SimClientPort {
                         LISTING_BYTES,
                         spareReplyBytes),
                 new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT),
-                KeeperOptions.OFF);
+                new KeeperOptions(true, 0, () -> true));
     }
 
     private void submit(SimEventLoop from, List<Submission> batch, long ofTerm) {

@@ -1,0 +1,79 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.Path;
+import io.paddock.common.protocol.CheckVersion;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.Reconfig;
+import io.paddock.common.protocol.RemoveRecursive;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.TryRemove;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Compares a transaction with a request by operations and paths. Two connections of one session can use the same xid, and under a leader without
+ * session markers only the content can tell their transactions apart.
+ */
+public final class TxnShape {
+
+    private TxnShape() {}
+
+    /** Returns false if no leader turns this request into this transaction. The request may be null. */
+    public static boolean fits(ClientRequest request, Txn txn) {
+        if (request == null
+                || request instanceof Reconfig
+                || txn instanceof Txn.Failure
+                || txn instanceof Txn.CloseSession) {
+            return true;
+        }
+        List<ClientRequest> ops = request instanceof Multi multi ? multi.ops() : List.of(request);
+        if (txn instanceof Txn.Multi multi && multi.failed()) {
+            return request instanceof Multi && multi.parts().size() == ops.size();
+        }
+        List<Txn> elements = txn instanceof Txn.Multi multi ? multi.parts() : List.of(txn);
+        int at = 0;
+        for (ClientRequest op : ops) {
+            while (at < elements.size() && deletesDescendant(op, elements.get(at))) {
+                at++;
+            }
+            if (at == elements.size() || op.path() == null || !fitsElement(op, elements.get(at++))) {
+                return false;
+            }
+        }
+        return at == elements.size();
+    }
+
+    private static boolean deletesDescendant(ClientRequest op, Txn element) {
+        return op instanceof RemoveRecursive
+                && op.path() != null
+                && element instanceof Txn.Delete delete
+                && op.path().isPrefixOf(delete.path())
+                && !op.path().equals(delete.path());
+    }
+
+    private static boolean fitsElement(ClientRequest op, Txn element) {
+        Path path = op.path();
+        if (element instanceof Txn.Create create) {
+            return op instanceof Create && startsWith(create.path(), path); // A sequence number may follow.
+        } else if (element instanceof Txn.Delete delete) {
+            return (op instanceof Delete || op instanceof TryRemove || op instanceof RemoveRecursive)
+                    && path.equals(delete.path());
+        } else if (element instanceof Txn.SetData set) {
+            return op instanceof SetData && path.equals(set.path());
+        } else if (element instanceof Txn.SetAcl set) {
+            return op instanceof SetAcl && path.equals(set.path());
+        }
+        return element instanceof Txn.Check check
+                && (op instanceof CheckVersion || op.usesKeeperExtension())
+                && path.equals(check.path());
+    }
+
+    private static boolean startsWith(Path path, Path start) {
+        int length = start.length();
+        return path.length() >= length && Arrays.equals(path.utf8(), 0, length, start.utf8(), 0, length);
+    }
+}
