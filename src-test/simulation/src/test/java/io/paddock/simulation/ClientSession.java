@@ -52,6 +52,9 @@ final class ClientSession {
     private byte[] password = new byte[16];
     private boolean expired;
     private int lastXid;
+    private boolean restartsXids;
+    /** The number of requests with an xid of their own, on all connections. It equals the last xid unless the xids restart. */
+    private int requests;
     /** The highest zxid of any response or event. */
     private long seenZxid;
 
@@ -62,8 +65,8 @@ final class ClientSession {
 
     private boolean established;
     private Write lastWrite;
-    /** The last xid of the earlier connections, until the first response on this connection; otherwise 0. */
-    private int xidBeforeReconnect;
+    /** The {@link #requests} of the earlier connections, until the first response on this connection; otherwise 0. */
+    private int requestsBeforeReconnect;
 
     ClientSession(String name, SimWorld world, Luck luck, int timeoutMs, List<AuthId> identities) {
         this.name = name;
@@ -94,9 +97,14 @@ final class ClientSession {
         return established;
     }
 
+    /** Each connection starts at xid 1 and waits for its connect response, as those of kazoo and of Paddock's client do. */
+    void restartXids() {
+        restartsXids = true;
+    }
+
     /** A client that resumes its session need not wait for the connect response. */
     boolean maySend() {
-        return socket != null && id != 0;
+        return restartsXids ? established : socket != null && id != 0;
     }
 
     int unanswered() {
@@ -116,7 +124,8 @@ final class ClientSession {
         WireOutput out = new WireOutput();
         new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false).write(out);
         socket.write(out.toByteArray());
-        xidBeforeReconnect = lastXid;
+        requestsBeforeReconnect = requests;
+        lastXid = restartsXids ? 0 : lastXid;
         SetWatches setWatches = watches.onReconnect(luck.chance(0.5));
         if (setWatches != null) {
             send(setWatches);
@@ -165,11 +174,15 @@ final class ClientSession {
         int xid = switch (body.op()) {
             case PING -> RequestHeader.PING_XID;
             case SET_WATCHES2 -> RequestHeader.SET_WATCHES_XID;
-            default -> ++lastXid;
+            default -> {
+                requests++;
+                yield ++lastXid;
+            }
         };
         Write write = null;
         if (body.op().kind() == OpCode.Kind.WRITE) {
-            write = history.onSent(id, xid, lastWrite, body, socket.peer().space());
+            write = history.onSent(
+                    id, xid, requests, lastWrite, body, socket.peer().space());
             lastWrite = write;
         }
         Request request = new Request(xid, body, write, world.workload().highestAnswered(), callback);
@@ -244,7 +257,7 @@ final class ClientSession {
         see(zxid, request);
         checkAgainstOtherClients(request, zxid);
         if (request.write != null) {
-            responses.checkWrite(request.body, response, request.write.committed());
+            responses.checkWrite(request.body, response, history.txnOf(request.write, zxid));
             ownWriteZxid = zxid;
             world.workload().answered(zxid);
         } else {
@@ -255,7 +268,7 @@ final class ClientSession {
                 world.workload().reached(RarePath.EVENT_AFTER_RECONNECT);
             }
         } else {
-            watches.onResponse(request.body, zxid, header.err());
+            watches.onResponse(request.body, response);
         }
         request.callback.accept(response);
     }
@@ -298,9 +311,9 @@ final class ClientSession {
                     this + ": " + request + " gets " + Zxid.toHex(zxid) + ", but " + Zxid.toHex(request.floor)
                             + " had been answered before it was sent");
         }
-        if (xidBeforeReconnect != 0) {
-            world.witness().returned(socket.peer(), id, xidBeforeReconnect, zxid);
-            xidBeforeReconnect = 0;
+        if (requestsBeforeReconnect != 0) {
+            world.witness().returned(socket.peer(), id, requestsBeforeReconnect, zxid);
+            requestsBeforeReconnect = 0;
         }
     }
 

@@ -9,6 +9,7 @@ import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.TxnShape;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +42,12 @@ final class CommittedHistory {
         private final Write previous;
 
         private final int xid;
+        /** Counts the requests of the session across its connections. */
+        private final int number;
+
         private LoggedTxn committed;
+        /** Refusals with this write's xid that may also belong to an older connection. */
+        private final List<LoggedTxn> ambiguous = new ArrayList<>();
         /** An older connection of the session has sent a write with the same xid, which the leader must refuse. */
         private boolean reusesXid;
 
@@ -51,9 +57,10 @@ final class CommittedHistory {
 
         private boolean refusedWithoutTxn;
 
-        private Write(Write previous, int xid, ClientRequest body, BooleanSupplier serverHasRefused) {
+        private Write(Write previous, int xid, int number, ClientRequest body, BooleanSupplier serverHasRefused) {
             this.previous = previous;
             this.xid = xid;
+            this.number = number;
             this.body = body;
             this.serverHasRefused = serverHasRefused;
         }
@@ -82,7 +89,10 @@ final class CommittedHistory {
     private final Map<Long, LoggedTxn> proposed = new HashMap<>();
     private final Map<Long, Long> sessionEnds = new HashMap<>();
     private final Map<Long, Broken> forbidden = new HashMap<>();
+    /** The latest write with each xid. */
     private final Map<RequestId, Write> writes = new HashMap<>();
+    /** The write that had the transaction's xid when the transaction was proposed, or null. A later connection may use that xid again. */
+    private final Map<Long, Write> writesByZxid = new HashMap<>();
     /** By path, then by zxid. A null version is a deletion. */
     private final TreeMap<String, TreeMap<Long, Znode>> versions = new TreeMap<>();
 
@@ -100,8 +110,25 @@ final class CommittedHistory {
         return space;
     }
 
-    void onProposed(LoggedTxn txn) {
+    /** A server logs the transaction. Returns its header with the number of its request in place of the xid, because xids may restart. */
+    TxnHeader onProposed(LoggedTxn txn, boolean byLeader) {
+        TxnHeader header = txn.header();
         proposed.put(txn.zxid(), txn);
+        if (byLeader || !writesByZxid.containsKey(txn.zxid())) {
+            writesByZxid.put(txn.zxid(), writes.get(new RequestId(header.sessionId(), header.cxid())));
+        }
+        Write write = writesByZxid.get(txn.zxid());
+        return write == null
+                ? header
+                : new TxnHeader(header.sessionId(), write.number, header.zxid(), header.timeMs(), header.type());
+    }
+
+    /** The transaction that the write's response at that zxid must agree with; null if there is none. */
+    LoggedTxn txnOf(Write write, long zxid) {
+        return write.ambiguous.stream()
+                .filter(txn -> txn.zxid() == zxid)
+                .findFirst()
+                .orElse(write.committed);
     }
 
     /** The transaction with that zxid must never be committed. */
@@ -109,9 +136,9 @@ final class CommittedHistory {
         forbidden.put(zxid, violation);
     }
 
-    Write onSent(long sessionId, int xid, Write previous, ClientRequest body, ServerSpace server) {
+    Write onSent(long sessionId, int xid, int number, Write previous, ClientRequest body, ServerSpace server) {
         long refusals = server.refusals();
-        Write write = new Write(previous, xid, body, () -> server.refusals() > refusals);
+        Write write = new Write(previous, xid, number, body, () -> server.refusals() > refusals);
         write.reusesXid = writes.put(new RequestId(sessionId, xid), write) != null;
         return write;
     }
@@ -136,8 +163,7 @@ final class CommittedHistory {
                 throw forbidden.get(zxid);
             }
             LoggedTxn txn = proposed.remove(zxid);
-            Write write = writes.get(
-                    new RequestId(txn.header().sessionId(), txn.header().cxid()));
+            Write write = writesByZxid.get(zxid);
             checkOrder(txn, write);
             space.onCommitted(txn, write == null ? null : write.body, witness.node(zxid));
             if (errorOf(txn.txn()) == 0) {
@@ -162,12 +188,17 @@ final class CommittedHistory {
         TxnHeader header = txn.header();
         if (write == null || (write.reusesXid && errorOf(txn.txn()) == ErrorCode.SESSION_MOVED.code())) {
             return;
+        } else if (write.reusesXid && errorOf(txn.txn()) == ErrorCode.SESSION_EXPIRED.code()) {
+            write.ambiguous.add(txn);
+            return;
         }
         String which = "write " + write.xid + " of session " + Zxid.toHex(header.sessionId());
         if (write.committed != null) {
             throw new Broken("C2", which + " is committed twice");
         } else if (write.refusedWithoutTxn) {
             throw new Broken("Q4", which + " is committed after its refusal, or after a later write");
+        } else if (!TxnShape.fits(write.body, txn.txn())) {
+            throw new Broken("C2", which + " asks for " + write.body + ", but becomes " + txn.txn());
         }
         write.committed = txn;
         Write previous = write.previous;

@@ -4,11 +4,16 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import io.paddock.common.Zxid;
+import io.paddock.common.protocol.CheckNotExists;
+import io.paddock.common.protocol.CheckStat;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
@@ -37,10 +42,43 @@ final class ResponseChecker {
         }
         expect(request, response, "zxid", Zxid.toHex(txn.zxid()), Zxid.toHex(response.zxid()));
         expect(request, response, "error", CommittedHistory.errorOf(txn.txn()), response.errOfAnyPart());
-        if (response.body() instanceof ServerReply.CreateReply created) {
+        if (KeeperModel.covers(request) && response.errOfAnyPart() != ErrorCode.SESSION_EXPIRED.code()) {
+            checkAgainstModel(txn.header().sessionId(), request, response);
+        } else if (response.body() instanceof ServerReply.CreateReply created) {
             expect(request, response, "path", ((Txn.Create) txn.txn()).path(), created.path());
-        } else if (request instanceof SetData && response.body() instanceof ServerReply.StatReply written) {
+        }
+        if (request instanceof SetData && response.body() instanceof ServerReply.StatReply written) {
             checkStat(request, response, written.stat());
+        }
+    }
+
+    /** Each operation has one result of its own type, and the transaction has changed what the operations change. */
+    private void checkAgainstModel(long sessionId, ClientRequest request, Response response) {
+        List<ClientRequest> ops = KeeperModel.operations(request);
+        List<MultiResult> results = response.body() instanceof ServerReply.MultiReply multi
+                ? multi.results()
+                : List.of(
+                        response.err() == 0
+                                ? new MultiResult(request.op(), response.body())
+                                : MultiResult.failed(response.err()));
+        KeeperModel model = new KeeperModel(history, response.zxid() - 1);
+        expect(
+                request,
+                response,
+                "errors",
+                model.run(sessionId, ops),
+                results.stream().map(MultiResult::err).toList());
+        expect(request, response, "znodes", model.describe(), new KeeperModel(history, response.zxid()).describe());
+        for (int i = 0; i < ops.size() && response.errOfAnyPart() == 0; i++) {
+            expect(
+                    request,
+                    response,
+                    "type of result",
+                    ops.get(i).op(),
+                    results.get(i).op());
+            if (results.get(i).body() instanceof ServerReply.CreateReply created) {
+                expect(request, response, "path", ops.get(i).path(), created.path());
+            }
         }
     }
 
@@ -63,8 +101,94 @@ final class ResponseChecker {
                     "ephemerals",
                     expected,
                     listed.paths().stream().sorted().toList());
+        } else if (request instanceof CheckNotExists || request instanceof CheckStat) {
+            List<Integer> errors = new KeeperModel(history, zxid).run(sessionId, List.of(request));
+            expect(request, response, "error", errors.get(0), response.err());
         } else if (request instanceof GetData || request instanceof Exists || request instanceof GetChildren) {
             checkZnode(request, response);
+        } else if (request instanceof FilteredList
+                || request instanceof ListRecursive
+                || request instanceof GetChildrenPage) {
+            checkZnode(request, response);
+            checkListing(request, response);
+        }
+    }
+
+    private void checkListing(ClientRequest request, Response response) {
+        Listings listings = new Listings(history, response.zxid());
+        if (response.body() instanceof ServerReply.ChildrenPageReply page) {
+            checkStat(request, response, page.stat());
+            expect(
+                    request,
+                    response,
+                    "page",
+                    listings.page((GetChildrenPage) request),
+                    new Listings.Page(page.children(), page.nextCzxid(), page.nextOffset()));
+        } else if (response.body() instanceof ServerReply.Children2Reply listed) {
+            checkFiltered(
+                    (FilteredList) request,
+                    response,
+                    new ServerReply.ChildrenWithDataReply(listed.children(), listed.stat(), List.of(), List.of()));
+        } else if (response.body() instanceof ServerReply.ChildrenWithDataReply listed) {
+            checkFiltered((FilteredList) request, response, listed);
+        } else if (response.body() instanceof ServerReply.DescendantsReply listed) {
+            // The order within a level is free, and so is the choice that a limit makes in the last level.
+            List<Path> all = listings.descendants(request.path());
+            long limit = Integer.toUnsignedLong(((ListRecursive) request).limit());
+            expect(
+                    request,
+                    response,
+                    "levels",
+                    all.stream().limit(limit).map(ResponseChecker::level).toList(),
+                    listed.paths().stream().map(ResponseChecker::level).toList());
+            expect(
+                    request,
+                    response,
+                    "paths",
+                    listed.paths().stream().filter(all::contains).distinct().toList(),
+                    listed.paths());
+        }
+    }
+
+    private static int level(Path path) {
+        return path.isRoot() ? 0 : 1 + level(path.parent());
+    }
+
+    private void checkFiltered(FilteredList list, Response response, ServerReply.ChildrenWithDataReply listed) {
+        List<String> names = listed.children();
+        checkStat(list, response, listed.stat());
+        expect(
+                list,
+                response,
+                "children",
+                new Listings(history, response.zxid()).filtered(list),
+                names.stream().sorted().toList());
+        expect(
+                list,
+                response,
+                "number of stats",
+                list.withStat() ? names.size() : 0,
+                listed.stats().size());
+        expect(
+                list,
+                response,
+                "number of values",
+                list.withData() ? names.size() : 0,
+                listed.data().size());
+        for (int i = 0; i < names.size(); i++) {
+            GetData child = new GetData(list.path().child(names.get(i)), false);
+            if (list.withStat()) {
+                checkStat(child, response, listed.stats().get(i));
+            }
+            if (list.withData()) {
+                byte[] data = history.znode(child.path(), response.zxid()).data();
+                expect(
+                        child,
+                        response,
+                        "data hash",
+                        Arrays.hashCode(data),
+                        Arrays.hashCode(listed.data().get(i)));
+            }
         }
     }
 

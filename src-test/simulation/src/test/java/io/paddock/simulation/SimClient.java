@@ -55,6 +55,9 @@ final class SimClient {
     private final int timeoutMs;
     private final double largeValueChance;
     private final boolean readsBadly;
+    private final boolean restartsXids;
+    /** Null if the client sends only ZooKeeper's operations. */
+    private final ExtensionRequests extensions;
     /** The versions that this client read last, for compare-and-set. */
     private final TreeMap<String, Integer> versions = new TreeMap<>();
 
@@ -79,11 +82,16 @@ final class SimClient {
         this.largeValueChance = largeValueChance;
         this.timeoutMs = (int) luck.between(800, 8_000);
         this.readsBadly = luck.chance(0.4);
+        this.restartsXids = luck.chance(0.5);
+        this.extensions = luck.chance(0.6) ? new ExtensionRequests(luck.fork()) : null;
         newSession();
     }
 
     private void newSession() {
         session = new ClientSession("client " + number, world, luck.fork(), timeoutMs, ClientSession.ANYBODY);
+        if (restartsXids) {
+            session.restartXids();
+        }
         sessionRecorded = false;
         closingSession = false;
         loggedWriteMs = Long.MIN_VALUE;
@@ -196,7 +204,9 @@ final class SimClient {
         }
         int requests = luck.chance(0.15) ? (int) luck.between(2, PIPELINE_MAX) : 1;
         for (int i = 0; i < requests; i++) {
-            if (luck.chance(0.5)) {
+            if (extensions != null && luck.chance(0.35)) {
+                sendExtension();
+            } else if (luck.chance(0.5)) {
                 sendWrite();
             } else {
                 sendRead();
@@ -208,6 +218,15 @@ final class SimClient {
             if (luck.chance(0.5)) {
                 session.disconnect();
             }
+        }
+    }
+
+    /** The check of refusals for space knows only ZooKeeper's writes. */
+    private void sendExtension() {
+        if (!fillsTree && luck.chance(0.6)) {
+            extensions.sendWrite(session);
+        } else {
+            extensions.sendRead(session);
         }
     }
 

@@ -493,8 +493,7 @@ final class SimProcess implements PeerWorld {
             expires(header.sessionId());
             world.workload().requireNotHeld(header.sessionId(), header.zxid());
         }
-        world.witness().carriesOut(header);
-        world.workload().committed().onProposed(proposal.txn());
+        world.witness().carriesOut(world.workload().committed().onProposed(proposal.txn(), leads()));
         if (leads() && clientPort != null) {
             SpaceChecker.Limits limits = new SpaceChecker.Limits(
                     replica.role().capacity(),

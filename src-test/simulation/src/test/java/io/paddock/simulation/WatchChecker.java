@@ -7,9 +7,14 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
+import io.paddock.common.protocol.FilteredList;
 import io.paddock.common.protocol.GetChildren;
+import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.RemoveWatches;
+import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.simulation.CommittedHistory.Event;
@@ -113,7 +118,9 @@ final class WatchChecker {
     }
 
     /** Checks that the events came first, and then registers the watch of the request. */
-    void onResponse(ClientRequest request, long zxid, int err) {
+    void onResponse(ClientRequest request, Response response) {
+        long zxid = response.zxid();
+        int err = response.err();
         requireAllUpTo(zxid, "C6", "gets the response to " + request.op() + " at " + Zxid.toHex(zxid));
         if (request instanceof Exists exists && exists.watch()) {
             (err == 0 ? data : exist).add(exists.path());
@@ -121,6 +128,18 @@ final class WatchChecker {
             data.add(get.path());
         } else if (request instanceof GetChildren get && get.watch() && err == 0) {
             child.add(get.path());
+        } else if (request instanceof FilteredList list && list.watch() && err == 0) {
+            child.add(list.path());
+        } else if (request instanceof GetChildrenPage page && page.watch() && err == 0) {
+            if (((ServerReply.ChildrenPageReply) response.body()).nextCzxid() < 0) {
+                child.add(page.path());
+            }
+        } else if (request instanceof MultiRead multi && multi.keeperDialect()) {
+            List<MultiResult> results = ((ServerReply.MultiReadReply) response.body()).results();
+            for (int i = 0; i < results.size(); i++) {
+                MultiResult result = results.get(i);
+                onResponse(multi.ops().get(i), new Response(zxid, result.err(), result.body()));
+            }
         } else if (request instanceof AddWatch add) {
             (add.mode() == AddWatchMode.PERSISTENT ? persistent : recursive).add(add.path());
         } else if (request instanceof RemoveWatches remove) {
