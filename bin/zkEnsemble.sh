@@ -108,9 +108,10 @@ url() {
   [ -n "$http_port" ] && echo "http://127.0.0.1:$http_port$3" || echo -
 }
 
-# on SERVER ACTION: lets zkServer.sh do that.
+# on SERVER ACTION: lets zkServer.sh do that. A demonstration does not turn off the installation's built-in defaults.
 on() {
-  ZOO_LOG_DIR=$directory/server$1 "$bin/zkServer.sh" --config "$directory/server$1" "$2" 2>/dev/null
+  PADDOCK_SKIP_CONFIG_RECORD=true ZOO_LOG_DIR=$directory/server$1 \
+    "$bin/zkServer.sh" --config "$directory/server$1" "$2" 2>/dev/null
 }
 
 # tell SERVER: its mode and what it knows of the others, in one line; or that it does not serve, and why, and fails.

@@ -13,8 +13,11 @@
 zk_env_options=$-
 set +efu
 
+# True if nobody chose a configuration: then a server may run on its built-in defaults.
+ZOOCFG_IS_DEFAULT=true
+
 if [ "$1" = --config ] && [ $# -gt 1 ]; then
-  ZOOCFGDIR=$2
+  ZOOCFGDIR=$2 ZOOCFG_IS_DEFAULT=false
   shift 2
 fi
 
@@ -54,14 +57,13 @@ text_of() (
   fi | sed -e $'1s/^\xef\xbb\xbf//' -e $'s/\r$//' | tr '\r' '\n'
 )
 
-# True if nobody chose a configuration: then a server may run on its built-in defaults.
-ZOOCFG_IS_DEFAULT=true
 [ -z "$ZOOCFGDIR$ZOOCFG" ] || ZOOCFG_IS_DEFAULT=false
 
 if [ -z "$ZOOCFGDIR" ]; then
   ZOOCFGDIR=$ZOOKEEPER_PREFIX/conf
-  [ -d "$ZOOCFGDIR" ] || ZOOCFGDIR=$ZOOKEEPER_PREFIX/etc/zookeeper
+  [ -d "$ZOOCFGDIR" ] || [ -L "$ZOOCFGDIR" ] || ZOOCFGDIR=$ZOOKEEPER_PREFIX/etc/zookeeper
 fi
+zk_env_config=$ZOOCFGDIR/zoo.cfg
 for zk_env_file in zookeeper-env.sh java.env; do
   zk_env_file=$ZOOCFGDIR/$zk_env_file
   if [ ! -f "$zk_env_file" ]; then
@@ -77,6 +79,7 @@ for zk_env_file in zookeeper-env.sh java.env; do
   case $ZOOCFG in */*) ;; *) ZOOCFG=$ZOOCFGDIR/$ZOOCFG ;; esac
 done
 set +efu # They may have chosen, too.
+[ "$ZOOCFG" = "$zk_env_config" ] || ZOOCFG_IS_DEFAULT=false
 ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}
 
 # Where a server without a configuration keeps its data.
@@ -214,6 +217,12 @@ read_config() {
   take_values cfg "$output"
 }
 
+# True if nobody chose a configuration and there is none. A broken link or an unreadable directory may hide one.
+has_no_config() {
+  $ZOOCFG_IS_DEFAULT && [ ! -e "$ZOOCFG" ] && [ ! -L "$ZOOCFG" ] \
+    && { [ -x "$ZOOCFGDIR" ] || { [ ! -e "$ZOOCFGDIR" ] && [ ! -L "$ZOOCFGDIR" ]; }; }
+}
+
 # Sets data_dir, data_log_dir and config, which is empty for the built-in defaults. Exits on failure.
 find_data() {
   config=$ZOOCFG
@@ -225,7 +234,10 @@ find_data() {
       echo "Error: there is no dataDir in $ZOOCFG" >&2
       exit 1
     fi
-  elif $ZOOCFG_IS_DEFAULT; then
+  elif has_no_config; then
+    # shellcheck source=bin/zkDefaults.sh
+    . "$ZOOBINDIR/zkDefaults.sh"
+    check_defaults >&2 || exit 1
     config=
     data_dir=$ZOO_EMBEDDED_DATADIR
   else

@@ -26,6 +26,7 @@ if [ -f "$ZOOBINDIR/../libexec/zkEnv.sh" ]; then
 else
   . "$ZOOBINDIR/zkEnv.sh"
 fi
+. "$ZOOBINDIR/zkDefaults.sh"
 
 # exec_step STEP ARGUMENT...: replaces the calling shell with the JVM.
 exec_step() {
@@ -112,16 +113,18 @@ join() {
     stage=started
     # In the foreground, so that the pid file exists before a rollback.
     # The server's environment need not hold the password.
-    (unset ZOO_AUTH && "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG") || exit
+    # A rollback may remove the configuration, so it is recorded only after the join.
+    (unset ZOO_AUTH && PADDOCK_SKIP_CONFIG_RECORD=true "$ZOOBINDIR/zkServer.sh" start "$ZOOCFG") || exit
     pid=$(cat "${ZOOPIDFILE:-$cfg_pid_dir/zookeeper_server.pid}")
   fi
   PADDOCK_JOIN_PID=$pid PADDOCK_JOIN_ELAPSED=$SECONDS \
-    join_step vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@"
+    join_step vote "$local" "$ssl" "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" && record_config "$ZOOCFG"
 }
 
 case $1 in
   begin)
     shift
+    [ -e "$ZOOCFG" ] || check_defaults >&2 || exit 1 # It would write a configuration with the defaults.
     ask_ensemble begin "$ZOOCFG" "$ZOO_EMBEDDED_DATADIR" "$@" || exit
     find_server
     if ! is_ours && is_served; then

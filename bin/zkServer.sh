@@ -16,6 +16,8 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 [ -f "$self" ] || self=$ZOOBINDIR/zkEnv.sh
 # shellcheck source=bin/zkEnv.sh
 . "$self"
+# shellcheck source=bin/zkDefaults.sh
+. "$ZOOBINDIR/zkDefaults.sh"
 
 # How long to wait, in seconds, until the server serves; and until it has ended.
 start_wait=${ZOO_START_WAIT:-60}
@@ -71,6 +73,24 @@ find_jmx() {
   fi
 }
 
+# Exits if the action would start a server on the built-in defaults where they must not take effect. A server that already
+# runs on them can still be stopped, and status still asks port 2181.
+guard_defaults() {
+  local text
+  case $action in
+    version) ;;
+    stop | status)
+      text=$(defaults_objection)
+      [ -z "$text" ] || say WARN "Warning: no configuration was given, but $text. Pass --config, or set ZOOCFGDIR."
+      ;;
+    *)
+      text=$(check_defaults) && return
+      say ERROR "$text"
+      fail_action
+      ;;
+  esac
+}
+
 # Sets config, empty for the built-in defaults, and from it data_dir, data_log_dir and pid_file.
 find_config() {
   local pid_dir
@@ -80,7 +100,8 @@ find_config() {
     */*) config=$1 ;;
     *) config=$ZOOCFGDIR/$1 ;;
   esac
-  if [ ! -e "$config" ] && $ZOOCFG_IS_DEFAULT; then
+  if has_no_config; then
+    guard_defaults
     say INFO "Using config: built-in defaults, because there is no $config"
     config=
     data_dir=$ZOO_EMBEDDED_DATADIR
@@ -94,7 +115,7 @@ find_config() {
       exit 1
     fi
     if needs_config_values; then
-      read_config "$config" || fail_without_java
+      read_config "$config" || fail_action
     fi
     data_dir=$cfg_data_dir
     data_log_dir=$cfg_data_log_dir
@@ -128,7 +149,7 @@ jvm_log_folder_may_be_missing() (
   exit 1
 )
 
-fail_without_java() {
+fail_action() {
   case $action in
     start | restart) print_start_result "FAILED TO START" ;;
     stop) echo "Stopping zookeeper ... FAILED" ;;
@@ -450,12 +471,10 @@ action=$1
 find_jmx
 find_config "$2"
 case $action in
-  start | start-foreground | print-cmd)
+  start | start-foreground | restart | print-cmd)
+    record_config "$config"
     demand_directories
     find_command
-    ;;
-  restart)
-    demand_directories
     ;;
 esac
 
@@ -482,7 +501,6 @@ case $action in
     stop
     ;;
   restart)
-    find_command
     stop
     say_where_data_is
     start

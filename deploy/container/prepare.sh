@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the archives of classes when an image is built: a server that runs in it may write nothing beside its jars.
+# Writes the CDS archives and the configuration record when an image is built, because its server cannot write to the installation.
 ZOOBINDIR=$(CDPATH= cd "$(dirname "${BASH_SOURCE[0]}")/../../bin" && pwd -P)
 . "$ZOOBINDIR/zkEnv.sh"
 
@@ -11,3 +11,7 @@ for program in "classes io.paddock.server.runtime.rehearsal.Rehearsal" "shell io
     exit 1
   fi
 done
+
+# A shell in the container that has lost ZOOCFGDIR, as after su, must not start a server on the built-in defaults.
+. "$ZOOBINDIR/zkDefaults.sh"
+record_config "$ZOOCFG"

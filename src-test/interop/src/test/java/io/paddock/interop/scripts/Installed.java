@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  */
 final class Installed implements AutoCloseable {
 
+    /** The file in which an installation lists the configurations that it has run with. */
+    static final String CONFIG_RECORD = "paddock.configured";
+
     private static final int LIMIT_S = 120;
 
     private final Path base;
@@ -45,6 +48,7 @@ final class Installed implements AutoCloseable {
         Path base = folder.toRealPath();
         Path home = base.resolve(name);
         copy(Installation.repository().resolve("server/target/paddock"), home);
+        Files.deleteIfExists(home.resolve(CONFIG_RECORD)); // The build may have been used for benchmarks.
         return new Installed(base, home);
     }
 
