@@ -7,7 +7,7 @@ package io.paddock.common;
 public enum ErrorCode {
     OK(0),
     RUNTIME_INCONSISTENCY(-2),
-    /** Never on the wire: the connection broke, or there was none. */
+    /** The connection broke, or there was none. On the wire only in place of closing the connection of ClickHouse. */
     CONNECTION_LOSS(-4),
     MARSHALLING_ERROR(-5),
     UNIMPLEMENTED(-6),
@@ -33,7 +33,12 @@ public enum ErrorCode {
     RECONFIG_DISABLED(-123),
     SESSION_CLOSED_REQUIRE_SASL_AUTH(-124),
     QUOTA_EXCEEDED(-125),
-    THROTTLED_OP(-127);
+    THROTTLED_OP(-127),
+    /**
+     * What Paddock sends in place of {@link #QUOTA_EXCEEDED} to clients that may not know that code. ZooKeeper never sends it. Paddock's client
+     * reports it as {@link #QUOTA_EXCEEDED}.
+     */
+    API_ERROR(-100);
 
     private static final ErrorCode[] BY_CODE = byCode();
 
@@ -47,6 +52,11 @@ public enum ErrorCode {
     public static ErrorCode of(int code) {
         int index = -code;
         return index >= 0 && index < BY_CODE.length ? BY_CODE[index] : null;
+    }
+
+    /** Returns the code that Paddock's clients report for a code in a response. */
+    public static int reported(int received) {
+        return received == API_ERROR.code ? QUOTA_EXCEEDED.code : received;
     }
 
     public int code() {

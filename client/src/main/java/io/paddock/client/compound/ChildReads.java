@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads all children of a znode, however many responses that takes. */
 public final class ChildReads {
 
-    /** These are separate requests, because a server closes the connection if the response to a multiRead is too large. */
+    /** These are separate requests, because a multiRead fails as a whole if its response is too large. */
     private static final int READS_IN_FLIGHT = 256;
 
     private ChildReads() {}

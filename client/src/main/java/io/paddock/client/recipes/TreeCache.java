@@ -294,11 +294,12 @@ public final class TreeCache implements AutoCloseable {
     }
 
     /**
-     * Halves a batch that may be too large, and ends the cache after any other failure. A server closes the connection if the response is above its
+     * Halves a batch that may be too large, and ends the cache after any other failure. An earlier server closes the connection if the response is above its
      * limit, which looks like any other connection loss.
      */
     private void onReadFailure(Throwable failure, int size) {
-        if (Retry.isLoss(failure) || (Retry.is(failure, ErrorCode.MARSHALLING_ERROR) && size > 1)) {
+        boolean tooLarge = Retry.is(failure, ErrorCode.MARSHALLING_ERROR) || Retry.is(failure, ErrorCode.BAD_ARGUMENTS);
+        if (Retry.isLoss(failure) || (tooLarge && size > 1)) {
             synchronized (this) {
                 batchMax = Math.max(1, size / 2);
             }

@@ -327,7 +327,11 @@ final class Link implements FrameListener {
     private void onReply(WireInput frame) {
         int xid = frame.int32();
         long zxid = frame.int64();
-        int code = frame.int32();
+        int code = ErrorCode.reported(frame.int32());
+        if (code == ErrorCode.CONNECTION_LOSS.code()) {
+            close("the server had no memory for a response"); // The call is retried like any lost read.
+            return;
+        }
         switch (xid) {
             case ReplyHeader.NOTIFICATION_XID -> session.watches().onEvent(WatcherEvent.read(frame), zxid);
             case RequestHeader.PING_XID -> {

@@ -95,7 +95,9 @@ final class TransactionReply implements ReplyReader<TransactionResult> {
                         i,
                         change.op(),
                         change.path(),
-                        parts.stream().map(MultiResult::err).toList());
+                        parts.stream()
+                                .map(part -> ErrorCode.reported(part.err()))
+                                .toList());
             }
         }
     }

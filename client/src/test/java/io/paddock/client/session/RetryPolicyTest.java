@@ -91,6 +91,18 @@ class RetryPolicyTest {
     }
 
     @Test
+    void aReadThatTheServerReportsAsLostIsRepeatedOnANewConnection() throws Exception {
+        try (Connection first = connect(PATIENT)) {
+            var read = client.exists("/1");
+            respond(first, "/1", ErrorCode.CONNECTION_LOSS);
+            try (Connection second = server.acceptSession(SESSION_MS)) {
+                respond(second, "/1", ErrorCode.NO_NODE);
+                assertThat(read.get()).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void aThrottledWriteIsRepeatedOnlyIfNoLaterRequestWasSent() throws Exception {
         try (Connection connection = connect(PATIENT)) {
             var overtaken = client.delete("/1", 0);

@@ -131,7 +131,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
     }
 
     /**
-     * One multiRead response. At the limit the server closes the connection. Every event loop may build such a response at the same time, so the limit falls
+     * One multiRead response. Above the limit the request fails. Every event loop may build such a response at the same time, so the limit falls
      * when there are many loops. It stays above the 1 MB that clients accept by default.
      */
     public int multiReadBytes() {
@@ -148,7 +148,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return heapBytes / 32;
     }
 
-    /** One list of children beside a tree of that size. The list is built on the heap and then copied. At the limit the server closes the connection. */
+    /** One list of children beside a tree of that size. The list is built on the heap and then copied. Above the limit the request fails. */
     public int responseBytes(long usedTreeBytes) {
         long ofHeap = Math.max(heapBytes / 16, (heapBytes - usedTreeBytes) / 4);
         return (int) Math.min(1024 * MIB, Math.min(ofHeap, directBytes / 2));

@@ -41,6 +41,13 @@ public final class DeferredRead {
         return expectedBytes;
     }
 
+    /** Returns the result of a request that the replica has not looked up. It has this error if it needs the tree. */
+    public Result missed(long zxid, ErrorCode err) {
+        return request == null
+                ? new Result(this, zxid, ErrorCode.OK, null, 0)
+                : new Result(this, zxid, err, new byte[0], 0);
+    }
+
     /** The event loop responds now, so the replica need not look the request up. */
     public void claim() {
         claimed = true;

@@ -18,6 +18,7 @@ import io.paddock.server.tree.ChildCursor;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 
@@ -63,6 +64,23 @@ final class KeeperReads {
         return path.equals(KeeperFeature.FLAGS_PATH)
                 ? KeeperFeature.flags(options.leaderAcceptsWrites().getAsBoolean())
                 : API_VERSION;
+    }
+
+    /**
+     * A tree that was copied from Keeper has the discovery paths as znodes. Returns what such a znode may announce: the features that both it and
+     * this server offer, in as many bytes as it has. Returns data of another form unchanged, because that belongs to an application.
+     */
+    byte[] limitStoredDiscovery(Path path, byte[] stored) {
+        byte[] offered = discoveryData(path);
+        if (path.equals(KeeperFeature.API_VERSION_PATH)) {
+            boolean isVersion = stored.length == 1 && stored[0] >= '0' && stored[0] <= '9';
+            return isVersion ? new byte[] {(byte) Math.min(stored[0], offered == null ? '0' : offered[0])} : stored;
+        }
+        byte[] flags = offered == null ? new byte[stored.length] : Arrays.copyOf(offered, stored.length);
+        for (int i = 0; i < flags.length; i++) {
+            flags[i] &= stored[i];
+        }
+        return flags;
     }
 
     /** Call after each request. */

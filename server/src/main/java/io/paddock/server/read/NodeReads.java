@@ -16,6 +16,7 @@ import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.KeeperFeature;
 import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.MultiRead;
@@ -47,6 +48,9 @@ public final class NodeReads {
 
     /** A longer multiRead counts one step for each part, because counting exactly would take long itself. */
     private static final int COUNTED_PARTS_MAX = 1_000;
+
+    /** Keeper's flags take 2 or 3 bytes. Longer data at a discovery path belongs to an application. */
+    private static final int DISCOVERY_BYTES_MAX = 8;
 
     private static final byte[] NO_DATA = {};
 
@@ -225,6 +229,8 @@ public final class NodeReads {
         if (err == ErrorCode.OK) {
             if (tree.dataLength(node) > bytesMax) {
                 return null;
+            } else if (isStoredDiscovery(path, tree.dataLength(node))) {
+                out.buffer(keeper.limitStoredDiscovery(path, tree.data(node)));
             } else if (largeData != null && tree.dataLength(node) >= BY_REFERENCE_BYTES_MIN) {
                 out.int32(tree.dataLength(node));
                 largeData.accept(tree.lendData(node));
@@ -239,6 +245,10 @@ public final class NodeReads {
             }
         }
         return err;
+    }
+
+    private static boolean isStoredDiscovery(Path path, int dataLength) {
+        return dataLength > 0 && dataLength <= DISCOVERY_BYTES_MAX && KeeperFeature.isDiscoveryPath(path);
     }
 
     /** For a path that the server answers without a znode. */

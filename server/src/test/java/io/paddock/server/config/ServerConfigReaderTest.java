@@ -103,7 +103,7 @@ class ServerConfigReaderTest {
             maxCnxns=-5                       | WARN  | maxCnxns is negative; no limit is set
             largeRequestThreshold=0           | WARN  | largeRequestThreshold must be positive or -1; no request counts as large
             nio.sessionlessCnxnTimeout=-1     | WARN  | sessionlessCnxnTimeout must be positive; the default 10000 is used
-            spaceLimitError=-8                | WARN  | This error is not supported; using QuotaExceeded
+            spaceLimitError=-8                | WARN  | This error is not supported; using APIError
             clientport=2182                   | WARN  | Unknown key; did you mean clientPort?
             autopurge.purgeinterval=1         | WARN  | Unknown key; did you mean autopurge.purgeInterval?
             snapCuont=7                       | WARN  | Unknown key; did you mean snapCount?

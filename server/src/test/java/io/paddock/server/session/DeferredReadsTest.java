@@ -6,6 +6,7 @@ import static io.paddock.server.session.Client.setData;
 import static io.paddock.server.session.Client.watchData;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
@@ -24,6 +25,7 @@ import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
 import io.paddock.common.protocol.WhoAmI;
+import io.paddock.server.flow.SharedPool;
 import io.paddock.server.replica.Answer;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.ClientWrite;
@@ -150,6 +152,45 @@ class DeferredReadsTest {
         assertThat(client.taken()).containsExactly("1:OK");
         assertThat(client.closed).isTrue();
         assertThat(bench.shard.flow().outstanding()).isZero();
+    }
+
+    @Test
+    void clickHouseGetsAnErrorInsteadBecauseItWouldLoseItsSession() {
+        assertThat(client.error(getData("/keeper/feature_flags"))).isEqualTo(ErrorCode.NO_NODE);
+        client.ok(Client.create("/a"));
+        bystander.send(setData("/a", "x".repeat(LONG_BYTES)));
+        bystander.endBurst();
+        client.send(1, setData("/", "before"));
+        client.send(2, new MultiRead(Collections.nCopies(10, getData("/a"))));
+        client.send(3, new WhoAmI());
+        client.send(4, watchData("/"));
+        client.send(5, setData("/", "behind"));
+        bench.settle();
+
+        List<Client.Frame> frames = client.takenFrames();
+        assertThat(frames)
+                .map(Client.Frame::toString)
+                .containsExactly("1:OK", "2:CONNECTION_LOSS", "3:OK", "4:CONNECTION_LOSS", "5:OK");
+        assertThat(frames).map(frame -> frame.header().zxid()).isSorted();
+        assertThat(client.closed).isFalse();
+        assertThat(bench.shard.flow().outstanding()).isZero();
+    }
+
+    @Test
+    void aMultiReadThatIsAboveItsLimitFromTheStartFailsAlsoBetweenWrites() {
+        ShardBench roomy = new ShardBench(new ShardSettings()
+                .mode(ServingMode.ENSEMBLE)
+                .multiReadBytesMax(3 * LONG_BYTES)
+                .spareDeferredBytes(new SharedPool(20 * LONG_BYTES)));
+        Client reader = roomy.connected();
+        reader.ok(Client.create("/a"));
+        reader.ok(setData("/a", "x".repeat(LONG_BYTES)));
+        reader.send(1, setData("/", "before"));
+        reader.send(2, new MultiRead(Collections.nCopies(10, getData("/a"))));
+        reader.send(3, setData("/", "behind"));
+        roomy.settle();
+
+        assertThat(reader.taken()).containsExactly("1:OK", "2:MARSHALLING_ERROR", "3:OK");
     }
 
     @Test

@@ -104,6 +104,14 @@ class DeletesOnlyTest {
     }
 
     @Test
+    void clickHouseIsRefusedWithAnErrorThatItKnows() {
+        deletesOnly = true;
+        assertThat(client.error(Client.getData("/keeper/feature_flags"))).isEqualTo(NO_NODE);
+
+        assertThat(client.error(Client.create("/a"))).isEqualTo(ErrorCode.API_ERROR);
+    }
+
+    @Test
     void aRefusalHasTheConfiguredError() {
         deletesOnly = true;
         Client older = new ShardBench(settings.spaceError(BAD_ARGUMENTS)).connected();

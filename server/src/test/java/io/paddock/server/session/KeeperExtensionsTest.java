@@ -42,6 +42,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class KeeperExtensionsTest {
 
@@ -91,12 +93,43 @@ class KeeperExtensionsTest {
                 .isEqualTo("2");
         client.ok(new Exists(KeeperFeature.FLAGS_PATH, false));
         assertThat(client.error(getData("/keeper"))).isEqualTo(ErrorCode.NO_NODE);
+    }
 
-        client.ok(Client.create("/keeper"));
-        client.ok(Client.create("/keeper/feature_flags"));
-        assertThat(((DataReply) client.ok(getData("/keeper/feature_flags")).body()).data())
-                .asString(UTF_8)
-                .isEqualTo("data");
+    @ParameterizedTest
+    @CsvSource({
+        "true,  /keeper/feature_flags, ffffff, fff000",
+        "true,  /keeper/feature_flags, c0, c0",
+        "true,  /keeper/feature_flags, '', ''",
+        "false, /keeper/feature_flags, fff8, 0000",
+        "true,  /keeper/api_version, 33, 32",
+        "true,  /keeper/api_version, 31, 31",
+        "false, /keeper/api_version, 32, 30",
+        // An application's own data.
+        "false, /keeper/feature_flags, 7b2261223a747275657d, 7b2261223a747275657d",
+        "false, /keeper/api_version, 7631, 7631"
+    })
+    void aStoredDiscoveryZnodeAnnouncesOnlyWhatTheServerOffers(
+            boolean extensions, String path, String stored, String announced) {
+        Client reader = extensions ? client : new ShardBench().connected();
+        reader.ok(Client.create("/keeper"));
+        reader.ok(Client.create(path));
+        reader.ok(new SetData(Path.of(path), HexFormat.of().parseHex(stored), -1));
+
+        DataReply reply = (DataReply) reader.ok(getData(path)).body();
+        assertThat(HexFormat.of().formatHex(reply.data())).isEqualTo(announced);
+        assertThat(reply.stat().dataLength()).isEqualTo(reply.data().length);
+        assertThat(reply.stat().version()).isOne();
+    }
+
+    @Test
+    void aMultiReadAboveItsLimitFailsWithoutSettingWatchesAndTheConnectionStays() {
+        client.ok(getData("/keeper/feature_flags"));
+        client.ok(setData("/a", "x".repeat(1_000_000)));
+
+        assertThat(client.error(new MultiRead(Collections.nCopies(6, watchData("/a")))))
+                .isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(bench.shard.watches().watchCount()).isZero();
+        client.ok(new MultiRead(Collections.nCopies(4, getData("/a"))));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.paddock.server.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.MultiRead;
@@ -206,7 +207,7 @@ class LongRepliesTest {
     }
 
     @Test
-    void aHugeListOfChildrenIsBuiltInOneArrayAndOneAboveTheLimitClosesItsConnection() {
+    void aHugeListOfChildrenIsBuiltInOneArrayAndOneAboveTheLimitFails() {
         ShardBench limited = new ShardBench(new ShardSettings().responseBytesMax(3_500_000));
         Client client = limited.connected();
         client.ok(Client.create("/p"));
@@ -218,12 +219,10 @@ class LongRepliesTest {
         assertThat(client.lastSentFrom.length).isBetween(3_000_000, 3_001_000);
 
         client.ok(Client.create("/p/" + "x".repeat(600_000)));
-        Client inMultiRead = limited.connected();
-        inMultiRead.send(new MultiRead(List.of(list)));
-        client.send(list);
-        limited.settle();
-        assertThat(client.connection.isDisconnected()).isTrue();
-        assertThat(inMultiRead.connection.isDisconnected()).isTrue();
+        assertThat(client.error(new MultiRead(List.of(list)))).isEqualTo(ErrorCode.MARSHALLING_ERROR);
+        assertThat(client.error(new GetChildren(Path.of("/p"), true))).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(limited.shard.watches().watchCount()).isZero();
+        client.ok(Client.getData("/p"));
     }
 
     private Client reader(String path, int bytes) {

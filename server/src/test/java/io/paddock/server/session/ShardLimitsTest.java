@@ -147,7 +147,7 @@ class ShardLimitsTest {
     }
 
     @Test
-    void aMultiReadThatAsksForTooMuchEndsItsConnection() {
+    void aMultiReadThatAsksForTooMuchFailsAndItsConnectionStays() {
         ShardBench server = ShardBench.delivering(limits().multiReadBytesMax(1_000));
         Client client = server.connected();
         ClientRequest part = new GetData(Path.ROOT, false);
@@ -155,8 +155,8 @@ class ShardLimitsTest {
         assertThat(client.takeXids()).containsExactly(1);
         client.send(2, new MultiRead(Collections.nCopies(20, part)));
         client.call(3, part);
-        assertThat(client.taken()).isEmpty();
-        assertThat(client.closed).isTrue();
+        assertThat(client.taken()).containsExactly("2:MARSHALLING_ERROR", "3:OK");
+        assertThat(client.closed).isFalse();
     }
 
     @Test

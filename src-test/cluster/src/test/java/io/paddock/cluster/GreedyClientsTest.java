@@ -67,7 +67,7 @@ class GreedyClientsTest {
                 err = client.call(Op.CREATE, Requests.create("/" + i, new byte[100_000], 0))
                         .err();
             }
-            assertThat(err).isEqualTo(ErrorCode.QUOTA_EXCEEDED.code());
+            assertThat(err).isEqualTo(ErrorCode.API_ERROR.code());
         }
     }
 

@@ -73,7 +73,7 @@ final class LeakingClient implements AutoCloseable {
             if (err == 0 || err == ErrorCode.NO_NODE.code()) {
                 succeeded++;
             } else if (op == Op.SET_DATA || err != refusalOfLongCloseSession()) {
-                assertThat(err).isEqualTo(op == Op.SET_DATA ? 0 : ErrorCode.QUOTA_EXCEEDED.code());
+                assertThat(err).isEqualTo(op == Op.SET_DATA ? 0 : ErrorCode.API_ERROR.code());
             }
         }
         return succeeded;

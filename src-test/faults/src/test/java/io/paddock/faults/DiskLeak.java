@@ -17,7 +17,7 @@ import java.util.function.IntFunction;
 /** A client that fills a disk with pipelined writes, beside another client that holds a lock. */
 final class DiskLeak implements AutoCloseable {
 
-    static final int REFUSED = ErrorCode.QUOTA_EXCEEDED.code();
+    static final int REFUSED = ErrorCode.API_ERROR.code();
 
     /** The servers must allow it. No test takes that long, so the lock holder needs no heartbeats. */
     static final int SESSION_TIMEOUT_MS = 200_000;

@@ -118,7 +118,7 @@ final class TreeClient implements Requests {
         if (header.err() == 0) {
             call.reply.complete(ServerReply.read(call.op, in));
         } else {
-            call.reply.completeExceptionally(Refusal.of(ErrorCode.of(header.err())));
+            call.reply.completeExceptionally(Refusal.of(ErrorCode.of(ErrorCode.reported(header.err()))));
         }
     }
 

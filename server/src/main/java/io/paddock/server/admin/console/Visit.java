@@ -262,7 +262,7 @@ final class Visit implements TreeClient.Listener {
         return tree.ask(new Multi(deletions)).thenApply(reply -> {
             for (MultiResult result : ((ServerReply.MultiReply) reply).results()) {
                 if (result.err() != 0) {
-                    throw Refusal.of(ErrorCode.of(result.err()));
+                    throw Refusal.of(ErrorCode.of(ErrorCode.reported(result.err())));
                 }
             }
             return Map.of("deleted", paths.size());

@@ -150,7 +150,7 @@ public final class Keys {
     public static final Key MAX_WATCHES = property(Form.LONG, "maxWatchesPerSession", "0");
     public static final Key MAX_ADDRESS_RATE = property(Form.LONG, "maxRequestsPerSecondPerAddress", "0");
     public static final Key MAX_IDENTITY_RATE = property(Form.LONG, "maxRequestsPerSecondPerIdentity", "0");
-    public static final Key SPACE_LIMIT_ERROR = property(Form.TEXT, "spaceLimitError", "QuotaExceeded");
+    public static final Key SPACE_LIMIT_ERROR = property(Form.TEXT, "spaceLimitError", "APIError");
 
     public static final Key MAX_CNXNS = property(Form.INT, "maxCnxns", "0");
     public static final Key OUTSTANDING_LIMIT = property(Form.INT, "globalOutstandingLimit", "1000");

@@ -29,18 +29,20 @@ public record SpaceConfig(
                 limit(settings, Keys.DISK_RESERVE));
     }
 
-    /** Clients before ZooKeeper 3.7 and kazoo 2.10 do not know QuotaExceeded, and kazoo loses its session over it. */
+    /** The default is an error that every client knows (decision 0033). Several clients crash or hang on QuotaExceeded. */
     private static ErrorCode error(Settings settings) {
         String name = settings.text(Keys.SPACE_LIMIT_ERROR);
         if (name.equalsIgnoreCase("BadArguments")) {
             return ErrorCode.BAD_ARGUMENTS;
-        } else if (!name.equalsIgnoreCase("QuotaExceeded")) {
+        } else if (name.equalsIgnoreCase("QuotaExceeded")) {
+            return ErrorCode.QUOTA_EXCEEDED;
+        } else if (!name.equalsIgnoreCase("APIError")) {
             settings.warn(
                     settings.find(Keys.SPACE_LIMIT_ERROR),
-                    "This error is not supported; using QuotaExceeded",
-                    "QuotaExceeded or BadArguments");
+                    "This error is not supported; using APIError",
+                    "APIError, QuotaExceeded or BadArguments");
         }
-        return ErrorCode.QUOTA_EXCEEDED;
+        return ErrorCode.API_ERROR;
     }
 
     static long limit(Settings settings, Key key) {

@@ -187,14 +187,14 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void replyRefused(int bytes) {
-        longReplies.warn("Closed a connection whose multiRead or getChildren response would take about " + bytes
+        longReplies.warn("Refused a multiRead or getChildren whose response would take about " + bytes
                 + " bytes. Read less in one request, or give the server a larger heap.");
     }
 
     @Override
     public void overtakenReadRefused() {
         longReplies.warn(
-                "Closed a connection: a znode grew while many reads of it were queued, and the responses would grow beyond their share of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
+                "Closed a connection, or failed reads of ClickHouse: a znode grew while many reads of it were queued, and the responses would grow beyond their share of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
     }
 
     @Override

@@ -23,7 +23,11 @@ final class SpaceMessages {
 
     /** @param error what a refused request fails with */
     SpaceMessages(ErrorCode error) {
-        this.error = error == ErrorCode.BAD_ARGUMENTS ? "BadArguments" : "QuotaExceeded";
+        this.error = switch (error) {
+            case BAD_ARGUMENTS -> "BadArguments";
+            case QUOTA_EXCEEDED -> "QuotaExceeded";
+            default -> "APIError (QuotaExceeded in Paddock's client)";
+        };
     }
 
     String aboveLimitAtStart(SpaceUsage usage, long heapBytes) {

@@ -1,6 +1,7 @@
 package io.paddock.server.session.connection;
 
 import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.flow.WriteBatcher;
 import io.paddock.server.replica.ClientConnection;
@@ -45,6 +46,7 @@ public final class Connection {
     private boolean activityUnreported;
 
     private boolean sessionEnded;
+    private boolean clickHouse;
 
     /** The connection is in its shard's ready queue. */
     private boolean ready;
@@ -135,6 +137,20 @@ public final class Connection {
 
     public boolean hasSessionEnded() {
         return sessionEnded;
+    }
+
+    /** The client has read one of Keeper's discovery paths. ClickHouse does so first on every connection. */
+    public void markAsClickHouse() {
+        clickHouse = true;
+    }
+
+    public boolean isClickHouse() {
+        return clickHouse;
+    }
+
+    /** Returns the code to send for this error. ClickHouse crashes on QuotaExceeded. */
+    public int errorCode(int err) {
+        return clickHouse && err == ErrorCode.QUOTA_EXCEEDED.code() ? ErrorCode.API_ERROR.code() : err;
     }
 
     public void onActive(long nowMs) {

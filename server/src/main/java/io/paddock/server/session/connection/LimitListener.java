@@ -76,13 +76,13 @@ public interface LimitListener {
     default void replyOverFrameLimit(OpCode type, Path path, int bytes) {}
 
     /**
-     * A multiRead asks for more than this server can hold; its connection is closed.
+     * A multiRead or a list of children is larger than this server can hold, and fails.
      *
      * @param bytes an estimate of the whole response
      */
     default void replyRefused(int bytes) {}
 
-    /** A connection ends, because replies have become long while their reads were deferred, and too many. */
+    /** Too many responses have grown while their reads were deferred. The connection closes, or the reads fail. */
     default void overtakenReadRefused() {}
 
     /** These connections end, because their events come faster than their loop can send them. The collection is only lent. */

@@ -41,7 +41,7 @@ public final class Replies {
     }
 
     /** The body of the reply to a write that succeeded: all that its outcome has, but create answers no stat. */
-    public static void written(WireOutput out, OpCode type, ClientRequest request, Outcome outcome) {
+    public static void written(WireOutput out, Connection to, OpCode type, ClientRequest request, Outcome outcome) {
         if (type == OpCode.CREATE_IF_NOT_EXISTS) {
             out.path(request.path());
             return;
@@ -59,24 +59,25 @@ public final class Replies {
             List<ClientRequest> ops =
                     request instanceof Multi multi && multi.usesKeeperExtension() ? multi.ops() : null;
             for (int i = 0; i < outcome.parts().size(); i++) {
-                part(out, ops == null ? null : ops.get(i), outcome.parts().get(i));
+                part(out, to, ops == null ? null : ops.get(i), outcome.parts().get(i));
             }
             MultiHeader.CLOSING.write(out);
         }
     }
 
     /** @param op needed only for Keeper's operations, whose transactions have other types */
-    private static void part(WireOutput out, ClientRequest op, Outcome part) {
+    private static void part(WireOutput out, Connection to, ClientRequest op, Outcome part) {
         if (part.type() == OpCode.ERROR) {
             // The code stands twice, and err 0 is what parts before the failing one have.
-            multiHeader(out, OpCode.ERROR, part.err());
-            out.int32(part.err());
+            int err = to.errorCode(part.err());
+            multiHeader(out, OpCode.ERROR, err);
+            out.int32(err);
             return;
         }
         OpCode type = op != null && op.usesKeeperExtension() ? op.op() : part.type();
         boolean asCreate2 = type == OpCode.CREATE_CONTAINER || type == OpCode.CREATE_TTL;
         multiHeader(out, asCreate2 ? OpCode.CREATE2 : type, 0);
-        written(out, type, op, part);
+        written(out, to, type, op, part);
     }
 
     private static void multiHeader(WireOutput out, OpCode type, int err) {

@@ -49,6 +49,7 @@ public final class DeferredReads {
     private final WorkBudget work;
     private final SharedPool spareBytes;
     private final LimitListener listener;
+    private final int multiReadBytesMax;
     private final int loopBytesMax;
     private final Set<DeferredRead> borrowing = new HashSet<>();
     private long loopBytes;
@@ -60,6 +61,7 @@ public final class DeferredReads {
         this.work = work;
         this.spareBytes = limits.spareDeferredBytes();
         this.listener = listener;
+        this.multiReadBytesMax = limits.multiReadBytesMax();
         this.loopBytesMax = Math.min(LOOP_BYTES_MAX, limits.multiReadBytesMax() / PARTS_OF_GROWTH);
     }
 
@@ -82,6 +84,9 @@ public final class DeferredReads {
         }
         work.addSteps(steps - 1L);
         int bytes = (int) Math.min(Integer.MAX_VALUE, expectedBytes(read, steps));
+        if (read.body() instanceof MultiRead && bytes > multiReadBytesMax) {
+            return false; // It may be too large, and only the event loop responds with that error.
+        }
         boolean fits = (long) connection.requests().deferredBytes() + bytes <= CONNECTION_BYTES_MAX
                 && loopBytes + ifLarge(bytes) <= loopBytesMax;
         if (!fits && !tryBorrow(bytes)) {

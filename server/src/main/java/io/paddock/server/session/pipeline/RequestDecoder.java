@@ -93,9 +93,13 @@ public final class RequestDecoder {
 
     /** A client that asks for Keeper's features expects Keeper's multiRead from then on. Without the extensions, a batch that uses them is malformed. */
     private ClientRequest inDialect(Connection connection, ClientRequest body) {
+        boolean discovers = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
+        if (discovers) {
+            connection.markAsClickHouse();
+        }
         if (!keeper.enabled()) {
             return (body instanceof Multi || body instanceof MultiRead) && body.usesKeeperExtension() ? null : body;
-        } else if (body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path())) {
+        } else if (discovers) {
             connection.requests().useKeeperDialect(keeper.multiReadRequestBytesMax());
         } else if (body instanceof MultiRead multi && connection.requests().usesKeeperDialect()) {
             return new MultiRead(multi.ops(), true);

@@ -263,7 +263,7 @@ public final class RequestOrder {
         if (result == Responder.Result.NO_MEMORY) {
             waitForMemory(connection);
             return false;
-        } else if (result == Responder.Result.TOO_LARGE) {
+        } else if (result == Responder.Result.WATCHES_REFUSED) {
             close.accept(connection);
             return false;
         }
@@ -319,12 +319,29 @@ public final class RequestOrder {
             if (answer.outcome() != null) {
                 listener.overtakenReadRefused();
             }
-            close.accept(connection); // The read has missed its place in the history.
+            if (answer.outcome() != null && connection.isClickHouse()) {
+                failMissedReads(requestOf(origin), overtaken, answer.zxid());
+            } else {
+                close.accept(connection); // The read has missed its place in the history.
+            }
         }
         // The batch stays in memory until the slowest loop has passed it, and no limit counts these reads any more.
         overtaken.clear();
         if (!answer.readsBefore().isEmpty()) {
             answer.readsBefore().clear();
+        }
+    }
+
+    /**
+     * ClickHouse loses its session with its connection, but retries after ConnectionLoss. Other clients need the real event: after this error
+     * Curator waits for a reconnect.
+     */
+    private void failMissedReads(Request write, List<DeferredRead> overtaken, long zxid) {
+        long zxidBefore = write.type() == OpCode.SYNC ? zxid : zxid - 1;
+        for (DeferredRead read : overtaken) {
+            if (!read.isClaimed() && !write.connection().isDisconnected()) {
+                respondToDeferred(write.connection(), read.missed(zxidBefore, ErrorCode.CONNECTION_LOSS));
+            }
         }
     }
 

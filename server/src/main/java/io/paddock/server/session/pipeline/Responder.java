@@ -39,7 +39,8 @@ public final class Responder {
         RESPONDED,
         /** Other event loops are building huge responses. */
         NO_MEMORY,
-        TOO_LARGE
+        /** There is no memory for the watches of a setWatches, so the connection must be closed. */
+        WATCHES_REFUSED
     }
 
     private final Tree tree;
@@ -87,13 +88,16 @@ public final class Responder {
     void write(Request write) {
         Answer answer = write.answer();
         WireOutput out = outbox.of(write.connection()).buffer();
-        int start =
-                Replies.begin(out, write.xid(), answer.zxid(), answer.outcome().err());
+        int start = Replies.begin(
+                out,
+                write.xid(),
+                answer.zxid(),
+                write.connection().errorCode(answer.outcome().err()));
         if (answer.outcome().err() == 0) {
             if (write.body() instanceof Sync sync) {
                 out.path(sync.path());
             } else {
-                Replies.written(out, write.type(), write.body(), answer.outcome());
+                Replies.written(out, write.connection(), write.type(), write.body(), answer.outcome());
             }
             frameLimit.onWritten(write);
         }
@@ -114,7 +118,7 @@ public final class Responder {
                 && read.body() instanceof SetWatches set
                 && !watches.allowsRestore(read.connection(), set)) {
             refuseRestore(read, set, output.buffer());
-            return Result.TOO_LARGE;
+            return Result.WATCHES_REFUSED;
         }
         long before = output.length();
         Result result = respond(read, output, null, flow.memory().loopBufferBytes())
@@ -142,7 +146,16 @@ public final class Responder {
             }
         }
         listener.replyRefused((int) Math.min(Integer.MAX_VALUE, expectedBytes));
-        return Result.TOO_LARGE;
+        read.decide(tooLarge(read.body()), Request.ZXID_OF_TREE, false);
+        respond(read, output, null, 0);
+        return Result.RESPONDED;
+    }
+
+    /** Paddock's TreeCache, also that of earlier releases, splits its multiRead after MarshallingError. ClickHouse would repeat the same request. */
+    private static ErrorCode tooLarge(ClientRequest read) {
+        return read instanceof MultiRead multi && !multi.keeperDialect()
+                ? ErrorCode.MARSHALLING_ERROR
+                : ErrorCode.BAD_ARGUMENTS;
     }
 
     /** Responds to a deferred read with what the replica has found. Needs no tree. */
@@ -172,7 +185,7 @@ public final class Responder {
             return false;
         } else if (err != ErrorCode.OK) {
             output.dropReferencesAfter(start);
-            Replies.fail(out, start, err.code());
+            Replies.fail(out, start, request.connection().errorCode(err.code()));
         } else if (set != null && set.changesSince() >= 0) {
             out.int32(replayedAll ? 1 : 0);
         }
@@ -194,7 +207,7 @@ public final class Responder {
      * zxid back. Otherwise the next server would not report the changes that the remaining watches have missed.
      */
     private static void refuseRestore(Request request, SetWatches set, WireOutput out) {
-        Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), ErrorCode.QUOTA_EXCEEDED.code()));
+        Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), ErrorCode.API_ERROR.code()));
         request.connection().link().lingerOnClose();
     }
 

@@ -11,7 +11,7 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.zookeeper.KeeperException.QuotaExceededException;
+import org.apache.zookeeper.KeeperException.APIErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
@@ -43,10 +43,10 @@ class MixedSpaceLimitTest {
 
                 Op second = Op.create("/second", LARGE, OPEN_ACL_UNSAFE, PERSISTENT);
                 assertThatThrownBy(() -> zk.create("/second", LARGE, OPEN_ACL_UNSAFE, PERSISTENT))
-                        .isInstanceOf(QuotaExceededException.class);
-                assertThatThrownBy(() -> zk.setData("/lock", LARGE, -1)).isInstanceOf(QuotaExceededException.class);
+                        .isInstanceOf(APIErrorException.class);
+                assertThatThrownBy(() -> zk.setData("/lock", LARGE, -1)).isInstanceOf(APIErrorException.class);
                 assertThatThrownBy(() -> zk.multi(List.of(Op.delete("/lock", -1), second)))
-                        .isInstanceOf(QuotaExceededException.class);
+                        .isInstanceOf(APIErrorException.class);
                 zk.multi(List.of(second, Op.delete("/first", -1)));
 
                 client.syncAndExpectNoDisconnect();
