@@ -1,6 +1,8 @@
 package io.paddock.client;
 
+import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
@@ -13,25 +15,35 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** Implements {@link Client#namespace}: passes each call to another client, and translates the paths in both directions. Thread-safe. */
-final class NamespaceView implements Client, Extensions {
+final class NamespaceView implements Client, Extensions, RecipeSupport {
 
     private final Client client;
     private final Namespace namespace;
 
     /** True once a server has responded to the create of the namespace's znode. */
-    private volatile boolean created;
+    private final AtomicBoolean created;
 
     NamespaceView(Client client, Namespace namespace) {
+        this(client, namespace, new AtomicBoolean());
+    }
+
+    private NamespaceView(Client client, Namespace namespace, AtomicBoolean created) {
+        this.created = created;
         this.client = client;
         this.namespace = namespace;
     }
 
     @Override
     public CompletableFuture<Created> create(NewNode node) {
+        if (node.isProtected()) {
+            return Creates.create(this, node); // The future that the caller may abandon must be the one that cleans up.
+        }
         NewNode outer = namespace.outer(node);
         if (outer.path().equals(namespace.root())) {
             outer = outer.withParents();
@@ -44,7 +56,7 @@ final class NamespaceView implements Client, Extensions {
     /** The caller's request follows without waiting, and so keeps its place in the order. It also reports any problem. */
     @SuppressWarnings("FutureReturnValueIgnored")
     private void createNamespace() {
-        if (created || namespace.root().isEmpty()) {
+        if (created.get() || namespace.root().isEmpty()) {
             return;
         }
         String root = namespace.root();
@@ -58,7 +70,7 @@ final class NamespaceView implements Client, Extensions {
             if (failure == null
                     || failure instanceof RefusedException.NodeExists
                     || failure instanceof RefusedException.NoAuth) {
-                created = true;
+                created.set(true);
             }
         });
     }
@@ -91,13 +103,17 @@ final class NamespaceView implements Client, Extensions {
 
     @Override
     public CompletableFuture<Void> delete(String path, int version) {
-        created &= !path.equals("/");
+        if (path.equals("/")) {
+            created.set(false);
+        }
         return inner(client.delete(namespace.outer(path), version));
     }
 
     @Override
     public CompletableFuture<Void> deleteRecursive(String path) {
-        created &= !path.equals("/");
+        if (path.equals("/")) {
+            created.set(false);
+        }
         return inner(client.deleteRecursive(namespace.outer(path)));
     }
 
@@ -237,6 +253,26 @@ final class NamespaceView implements Client, Extensions {
     @Override
     public void forgetWatcher(String path, Watcher watcher) {
         client.forgetWatcher(namespace.outer(path), namespace.outer(watcher));
+    }
+
+    @Override
+    public Client steps() {
+        return new NamespaceView(RecipeSupport.of(client).steps(), namespace, created);
+    }
+
+    @Override
+    public void callBack(Runnable task) {
+        RecipeSupport.of(client).callBack(task);
+    }
+
+    @Override
+    public ConcurrentMap<String, Object> shared() {
+        return RecipeSupport.of(client).shared();
+    }
+
+    @Override
+    public boolean fits(Transaction transaction) {
+        return RecipeSupport.of(client).fits(namespace.outer(transaction));
     }
 
     @Override

@@ -10,8 +10,6 @@ import io.paddock.common.OpCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -64,8 +62,7 @@ public final class Retry {
     /** Runs the task on another thread, after a pause that grows with the attempts from 10 ms to 10 s. */
     public static void later(int attempts, Runnable task) {
         long pauseMs = PAUSE_MS_MIN << Math.min(attempts, PAUSE_DOUBLINGS_MAX);
-        CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
-                .execute(task);
+        Timers.after(pauseMs, task);
     }
 
     /** Whether the response was lost with the connection. The session may still be alive. */

@@ -37,6 +37,9 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
     /** Given when it is sent. */
     int xid;
 
+    /** When it was last sent: ms of the session's clock. */
+    long sentMs;
+
     /** When it stops waiting for a connection: ms of the session's clock. */
     long waitUntilMs;
 

@@ -26,28 +26,25 @@ final class CallbackQueue {
     /** A task that has delivered so many makes room for others on the executor. */
     private static final int TURN = 1024;
 
-    /** From so many waiting on, the client stops reading from the server. */
-    private static final int WAITING_MAX = 16_384;
-
     /** Without a delivery for so long, what waits is stuck. */
     static final long STUCK_MS = 2_000;
 
     private final Executor executor;
     private final Executor fallback;
-    private final Runnable onRelief;
+
+    /** The queue of the recipes' own steps, which is published together with this queue. Null if this is that queue. */
+    private final CallbackQueue steps;
 
     /** Added since the last publication. */
     private List<Delivery> burst = new ArrayList<>();
 
     private final Object lock = new Object();
 
-    /** Published and not yet taken; guarded by the lock, like the two below. */
+    /** Published and not yet taken; guarded by the lock, like the field below. */
     private List<Delivery> published = new ArrayList<>();
 
     /** What delivers, or will; null while there is nothing to deliver. */
     private Turn current;
-
-    private boolean reliefWanted;
 
     /** Written by the turn that delivers, read by whoever asks about itself. */
     private volatile Thread delivering;
@@ -65,14 +62,11 @@ final class CallbackQueue {
 
     private long seenMs;
 
-    /**
-     * The fallback delivers when the executor refuses to. The last argument is run, on any thread, when there is room again
-     * after {@link #isFull} was true.
-     */
-    CallbackQueue(Executor executor, Executor fallback, Runnable onRelief) {
+    /** The fallback delivers when the executor refuses to. */
+    CallbackQueue(Executor executor, Executor fallback, CallbackQueue steps) {
         this.executor = executor;
         this.fallback = fallback;
-        this.onRelief = onRelief;
+        this.steps = steps;
     }
 
     void add(Delivery delivery) {
@@ -81,6 +75,9 @@ final class CallbackQueue {
 
     /** Makes what was added visible to the delivering task. */
     void publish() {
+        if (steps != null) {
+            steps.publish();
+        }
         wakeInTurn();
         if (burst.isEmpty()) {
             return;
@@ -115,15 +112,6 @@ final class CallbackQueue {
             burst.get(woken++).deliver();
         }
         burst.subList(0, woken).clear();
-    }
-
-    /** True if the application is far behind; the relief is run when it has caught up. */
-    boolean isFull() {
-        synchronized (lock) {
-            boolean full = published.size() >= WAITING_MAX;
-            reliefWanted |= full;
-            return full;
-        }
     }
 
     boolean isDelivering() {
@@ -205,7 +193,7 @@ final class CallbackQueue {
     private boolean takeMore() {
         taken.clear();
         takenPosition = 0;
-        boolean relief;
+
         synchronized (lock) {
             if (published.isEmpty()) {
                 delivering = null; // Before anybody can begin the next turn: the mark is theirs then.
@@ -215,11 +203,6 @@ final class CallbackQueue {
             List<Delivery> swap = taken;
             taken = published;
             published = swap;
-            relief = reliefWanted;
-            reliefWanted = false;
-        }
-        if (relief) {
-            onRelief.run();
         }
         return true;
     }

@@ -40,7 +40,7 @@ record CreateRequests(Chroot chroot, Function<String, List<Acl>> defaultAcl) {
             if (acl != null && !acl.isEmpty()) {
                 return List.copyOf(acl);
             }
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             DidNotHappenException failure = invalidAcl(node, "failed: " + e);
             failure.initCause(e);
             throw failure;

@@ -141,7 +141,7 @@ final class EventStream implements Flow.Subscription {
     private void hand(WatchEvent event) {
         try {
             subscriber.onNext(event);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             LOG.warn("A subscriber of the events of {} failed; its stream ends.", path, e);
             fail(e);
         }

@@ -59,6 +59,9 @@ final class Link implements FrameListener {
     private final ArrayDeque<Call<?>> pending = new ArrayDeque<>();
     private final ArrayDeque<Call<?>> pendingAuths = new ArrayDeque<>();
 
+    /** When each unanswered heartbeat was sent: ms of the session's clock. */
+    private final ArrayDeque<Long> pingsSentMs = new ArrayDeque<>();
+
     private Phase phase = Phase.CONNECTING;
     private boolean hasAsked;
     private FrameChannel channel;
@@ -151,6 +154,7 @@ final class Link implements FrameListener {
         } else {
             lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
             call.xid = lastXid;
+            call.sentMs = Session.nowMs();
             encode(
                     lastXid,
                     call.request() instanceof GetChildrenPage page && !features.offers(page.op())
@@ -218,23 +222,16 @@ final class Link implements FrameListener {
             }
             case OPEN, DRAINING -> {
                 channel.onTick();
-                if (!channel.isReading()) {
-                    lastHeardMs = nowMs; // It is us who do not listen.
-                }
+
                 if (nowMs - lastHeardMs > timeoutMs * 2 / 3) {
                     close("no response or heartbeat for " + (nowMs - lastHeardMs) + " ms");
                 } else if (nowMs - lastSentMs >= Math.min(timeoutMs / 3, Session.PING_MS_MAX)) {
+                    pingsSentMs.add(nowMs);
                     encode(RequestHeader.PING_XID, new Ping());
                     flush();
                 }
             }
             case CLOSED -> {}
-        }
-    }
-
-    void setReading(boolean reading) {
-        if (phase == Phase.OPEN || phase == Phase.DRAINING) {
-            channel.setReading(reading);
         }
     }
 
@@ -266,8 +263,9 @@ final class Link implements FrameListener {
             if (phase == Phase.HANDSHAKE) {
                 ConnectResponse response = ConnectResponse.read(frame);
                 phase = Phase.OPEN;
-                session.onConnectResponse(this, response);
+                session.onConnectResponse(this, response, lastSentMs);
             } else if (phase == Phase.LOGIN) {
+                session.onConfirmed(lastSentMs);
                 frame.int32();
                 frame.int64();
                 login.onReply(
@@ -335,7 +333,9 @@ final class Link implements FrameListener {
         switch (xid) {
             case ReplyHeader.NOTIFICATION_XID -> session.watches().onEvent(WatcherEvent.read(frame), zxid);
             case RequestHeader.PING_XID -> {
-                // That it came is all that it says.
+                if (!pingsSentMs.isEmpty()) {
+                    session.onConfirmed(pingsSentMs.remove());
+                }
             }
             case RequestHeader.AUTH_XID -> onAuthReply(code, frame);
             case RequestHeader.SET_WATCHES_XID ->
@@ -353,6 +353,7 @@ final class Link implements FrameListener {
             throw new MalformedRecord("a reply with xid " + xid + " came where "
                     + (call == null ? "none" : "xid " + call.xid) + " was expected");
         }
+        session.onConfirmed(call.sentMs);
         return pending.remove();
     }
 
@@ -407,7 +408,7 @@ final class Link implements FrameListener {
     @Override
     public void onBurstEnd() {
         lastHeardMs = Session.nowMs(); // Also the beginning of a long frame is a sign of life.
-        session.onBurstEnd(this);
+        session.onBurstEnd();
     }
 
     @Override

@@ -25,9 +25,13 @@ final class RequestEnd {
     /** Shows the listeners that the request begins. */
     RequestEnd(List<RequestListener> listeners, OpCode op, String path) {
         for (RequestListener listener : listeners) {
-            Consumer<Throwable> ending = listener.onRequest(op, path);
-            if (ending != null) {
-                waiting.push(ending);
+            try {
+                Consumer<Throwable> ending = listener.onRequest(op, path);
+                if (ending != null) {
+                    waiting.push(ending);
+                }
+            } catch (Throwable e) { // The caller may be a step of a recipe, which must go on.
+                LOG.warn("A request listener threw an exception; the client continues.", e);
             }
         }
     }

@@ -42,6 +42,10 @@ final class Session {
     private final ClientLoop loop;
     private final Chroot chroot;
     private final CallbackQueue callbacks;
+
+    /** Delivers to the recipes, which must not wait for the application's callbacks. */
+    private final CallbackQueue steps;
+
     private final Connector connector;
     private final SessionWatches watches;
     private final Dispatcher dispatcher;
@@ -55,6 +59,9 @@ final class Session {
 
     /** Written by the I/O thread, read by any. */
     private volatile SessionState state = SessionState.CONNECTING;
+
+    /** Until when the session is known to be alive: ms of the session's clock. Written by the I/O thread, read by any. */
+    private volatile long confirmedUntilMs;
 
     private final SessionIdentity identity;
     private final Silence silence;
@@ -78,11 +85,12 @@ final class Session {
         boolean loopIsShared = options.loop() == null;
         this.loop = loopIsShared ? SharedLoop.acquire() : options.loop();
         this.chroot = new Chroot(options.connectString().chroot());
+        this.steps = new CallbackQueue(loop.recipePool(), loop.recipePool(), null);
         this.callbacks = new CallbackQueue(
                 options.callbackExecutor() == null ? loop.workerPool() : options.callbackExecutor(),
                 loop.workerPool(),
-                () -> execute(this::resumeReading));
-        this.watches = new SessionWatches(chroot, callbacks);
+                steps);
+        this.watches = new SessionWatches(chroot, callbacks, steps);
         this.listeners = new CopyOnWriteArrayList<>(options.listeners());
         this.identity = new SessionIdentity(options);
         this.silence = new Silence(identity);
@@ -90,7 +98,7 @@ final class Session {
         this.connectionWaiters = new ConnectionWaiters(callbacks);
         this.connector = new Connector(this, options, identity);
         this.dispatcher = new Dispatcher(options, loop.executor(), callbacks, watches);
-        this.end = new SessionEnd(loop, loopIsShared, callbacks, this::endWithLoop);
+        this.end = new SessionEnd(loop, loopIsShared, callbacks, steps, this::endWithLoop);
     }
 
     /** Starts to connect. Called by the thread that created the session. */
@@ -125,6 +133,23 @@ final class Session {
 
     SessionState state() {
         return state;
+    }
+
+    CallbackQueue steps() {
+        return steps;
+    }
+
+    /** Runs the task as a callback, after those that are waiting. */
+    void callBack(Runnable task) {
+        execute(() -> {
+            callbacks.add(task::run);
+            callbacks.publish();
+        });
+    }
+
+    /** Whether a server has confirmed the session recently. The caller reads the clock, so this holds even if the I/O thread is blocked. */
+    boolean isConfirmed() {
+        return nowMs() - confirmedUntilMs <= 0;
     }
 
     SessionInfo info() {
@@ -277,6 +302,17 @@ final class Session {
         }
     }
 
+    /**
+     * A server has responded to a request that was sent at that time. The time of the response proves nothing, because the response may have
+     * waited in a buffer while this process was paused.
+     */
+    void onConfirmed(long sentMs) {
+        long untilMs = sentMs + identity.timeoutMs() * 2L / 3;
+        if (untilMs - confirmedUntilMs > 0) {
+            confirmedUntilMs = untilMs;
+        }
+    }
+
     void onZxid(long zxid) {
         identity.onZxid(zxid);
     }
@@ -306,7 +342,7 @@ final class Session {
         return identity.connectRequest(watches.lastZxid());
     }
 
-    void onConnectResponse(Link from, ConnectResponse response) {
+    void onConnectResponse(Link from, ConnectResponse response, long requestSentMs) {
         if (response.isRefusal()) {
             if (identity.isResumable()) {
                 expire("the server " + from.server() + " does not know it any more");
@@ -316,6 +352,8 @@ final class Session {
             return;
         }
         identity.onConnected(response, from.address());
+        confirmedUntilMs = requestSentMs;
+        onConfirmed(requestSentMs);
         if (options.sasl() == null) {
             onReady(from, response);
         } else {
@@ -340,17 +378,8 @@ final class Session {
         dispatcher.pump();
     }
 
-    void onBurstEnd(Link from) {
+    void onBurstEnd() {
         callbacks.publish();
-        if (callbacks.isFull()) {
-            from.setReading(false);
-        }
-    }
-
-    private void resumeReading() {
-        if (connector.link() != null) {
-            connector.link().setReading(true);
-        }
     }
 
     void onClosed(Link from, boolean wasOpen, String why) {
@@ -510,7 +539,7 @@ final class Session {
                 options.connectString().servers(),
                 abandoned ? "is left to its timeout" : "has ended: " + last);
         acceptAll(); // Calls that came after the end fail now.
-        callbacks.add(end::leave);
+        steps.add(() -> callBack(end::leave)); // After the callbacks with which the recipes report the end.
         callbacks.publish();
         end.watch();
     }
@@ -563,7 +592,8 @@ final class Session {
     private void setState(SessionState next) {
         state = next;
         for (SessionListener listener : listeners) {
-            callbacks.add(() -> listener.onSession(next));
+            CallbackQueue queue = listener instanceof RecipeListener ? steps : callbacks;
+            queue.add(() -> listener.onSession(next));
         }
     }
 

@@ -25,6 +25,7 @@ import io.paddock.client.WatchEvent;
 import io.paddock.client.Watcher;
 import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Extensions;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.client.watch.PersistentWatch;
 import io.paddock.client.watch.WatchTable;
@@ -63,6 +64,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,9 +73,12 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * The client that works with a session at a server: turns the application's words into requests, and replies into results.
  *
+ * <p>Each session has two instances: the application's, and the {@linkplain RecipeSupport#steps view for the recipes' steps}. They differ in the queue
+ * that delivers to them, and each counts its own outstanding requests.
+ *
  * <p>Usable by any thread.
  */
-public final class SessionClient implements Client, Extensions {
+public final class SessionClient implements Client, Extensions, RecipeSupport {
 
     private final Session session;
     private final Chroot chroot;
@@ -81,7 +87,10 @@ public final class SessionClient implements Client, Extensions {
     private final List<RequestListener> requestListeners;
     private final AtomicInteger outstanding = new AtomicInteger();
     private final Runnable onDelivered = outstanding::decrementAndGet;
-    private final AtomicReference<CompletableFuture<Void>> closing = new AtomicReference<>();
+    private final AtomicReference<CompletableFuture<Void>> closing;
+    private final ConcurrentMap<String, Object> shared;
+    private final CallbackQueue queue;
+    private final SessionClient steps;
 
     private SessionClient(ClientOptions options) {
         session = new Session(options);
@@ -89,6 +98,22 @@ public final class SessionClient implements Client, Extensions {
         creates = new CreateRequests(chroot, options.defaultAcl());
         outstandingMax = options.outstandingMax();
         requestListeners = options.requestListeners();
+        closing = new AtomicReference<>();
+        shared = new ConcurrentHashMap<>();
+        queue = session.callbacks();
+        steps = new SessionClient(this);
+    }
+
+    private SessionClient(SessionClient application) {
+        session = application.session;
+        chroot = application.chroot;
+        creates = application.creates;
+        outstandingMax = application.outstandingMax;
+        requestListeners = application.requestListeners;
+        closing = application.closing;
+        shared = application.shared;
+        queue = session.steps();
+        steps = this;
     }
 
     /** A client that begins to connect now. */
@@ -130,13 +155,13 @@ public final class SessionClient implements Client, Extensions {
     @Override
     public CompletableFuture<Optional<Stat>> exists(String path, Watcher watcher) {
         String serverPath = chroot.toServer(path);
-        Objects.requireNonNull(watcher, "watcher");
+        Watcher marked = marked(watcher);
         return submit(call(OpCode.EXISTS, path, new Exists(Path.of(serverPath), true), Replies.EXISTS)
                 .watching((code, table) -> {
                     if (code == 0) {
-                        table.add(OneShot.DATA, serverPath, watcher);
+                        table.add(OneShot.DATA, serverPath, marked);
                     } else if (code == ErrorCode.NO_NODE.code()) {
-                        table.add(OneShot.EXIST, serverPath, watcher);
+                        table.add(OneShot.EXIST, serverPath, marked);
                     }
                 }));
     }
@@ -289,7 +314,8 @@ public final class SessionClient implements Client, Extensions {
     public CompletableFuture<Watch> addWatch(String path, AddWatchMode mode, Watcher watcher) {
         Objects.requireNonNull(watcher, "watcher");
         String serverPath = chroot.toServer(path);
-        PersistentWatch behind = new PersistentWatch(serverPath, mode, watcher);
+        PersistentWatch behind = new PersistentWatch(
+                serverPath, mode, isSteps() ? marked(watcher) : new EventBacklog.Subscriber(path, watcher));
         AddWatch request = new AddWatch(Path.of(serverPath), mode);
         Watch watch = new Watch() {
             @Override
@@ -355,12 +381,13 @@ public final class SessionClient implements Client, Extensions {
 
     @Override
     public void forgetWatcher(String path, Watcher watcher) {
-        session.forgetWatcher(chroot.toServer(path), Objects.requireNonNull(watcher, "watcher"));
+        session.forgetWatcher(chroot.toServer(path), marked(watcher));
     }
 
     @Override
     public SessionState state() {
-        return session.state();
+        SessionState state = session.state();
+        return isSteps() && state.isConnected() && !session.isConfirmed() ? SessionState.CONNECTING : state;
     }
 
     @Override
@@ -385,14 +412,15 @@ public final class SessionClient implements Client, Extensions {
 
     @Override
     public void addListener(SessionListener listener) {
-        if (!session.listeners().contains(listener)) {
-            session.listeners().add(Objects.requireNonNull(listener));
+        SessionListener marked = markedListener(Objects.requireNonNull(listener));
+        if (!session.listeners().contains(marked)) {
+            session.listeners().add(marked);
         }
     }
 
     @Override
     public void removeListener(SessionListener listener) {
-        session.listeners().remove(listener);
+        session.listeners().remove(markedListener(listener));
     }
 
     @Override
@@ -419,7 +447,41 @@ public final class SessionClient implements Client, Extensions {
 
     @Override
     public boolean isCallbackThread() {
-        return session.callbacks().isDelivering();
+        return session.callbacks().isDelivering() || session.steps().isDelivering();
+    }
+
+    @Override
+    public Client steps() {
+        return steps;
+    }
+
+    @Override
+    public void callBack(Runnable task) {
+        session.callBack(task);
+    }
+
+    @Override
+    public ConcurrentMap<String, Object> shared() {
+        return shared;
+    }
+
+    @Override
+    public boolean fits(Transaction transaction) {
+        ClientRequest request = new TransactionReply(transaction, chroot, creates).request();
+        return RequestSize.over(request, session.options().requestBytesMax()) == 0;
+    }
+
+    private boolean isSteps() {
+        return queue.equals(session.steps());
+    }
+
+    private Watcher marked(Watcher watcher) {
+        Objects.requireNonNull(watcher, "watcher");
+        return isSteps() ? new RecipeWatcher(watcher) : watcher;
+    }
+
+    private SessionListener markedListener(SessionListener listener) {
+        return isSteps() ? new RecipeListener(listener) : listener;
     }
 
     @Override
@@ -469,17 +531,17 @@ public final class SessionClient implements Client, Extensions {
         return Path.of(chroot.toServer(path));
     }
 
-    private static Call.WatchHook oneShot(OneShot kind, String serverPath, Watcher watcher) {
-        Objects.requireNonNull(watcher, "watcher");
+    private Call.WatchHook oneShot(OneShot kind, String serverPath, Watcher watcher) {
+        Watcher marked = marked(watcher);
         return (int code, WatchTable table) -> {
             if (code == 0) {
-                table.add(kind, serverPath, watcher);
+                table.add(kind, serverPath, marked);
             }
         };
     }
 
     private <T> Call<T> call(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {
-        return new Call<>(session.callbacks(), op, path, request, reader, onDelivered);
+        return new Call<>(queue, op, path, request, reader, onDelivered);
     }
 
     <T> Call<T> submit(OpCode op, String path, ClientRequest request, ReplyReader<T> reader) {

@@ -22,16 +22,23 @@ final class SessionEnd {
     private final ClientLoop loop;
     private final boolean loopIsShared;
     private final CallbackQueue callbacks;
+    private final CallbackQueue steps;
     private final Runnable onLoopClosed;
 
     /** Complete when nobody is to wait any longer. Used by any thread. */
     private final CompletableFuture<Void> left = new CompletableFuture<>();
 
     /** @param onLoopClosed ends the session, as its loop is closed before it */
-    SessionEnd(ClientLoop loop, boolean loopIsShared, CallbackQueue callbacks, Runnable onLoopClosed) {
+    SessionEnd(
+            ClientLoop loop,
+            boolean loopIsShared,
+            CallbackQueue callbacks,
+            CallbackQueue steps,
+            Runnable onLoopClosed) {
         this.loop = loop;
         this.loopIsShared = loopIsShared;
         this.callbacks = callbacks;
+        this.steps = steps;
         this.onLoopClosed = onLoopClosed;
     }
 
@@ -68,7 +75,7 @@ final class SessionEnd {
     void watch() {
         if (left.isDone()) {
             loop.remove(onLoopClosed);
-        } else if (callbacks.isStuck(Session.nowMs()) && !callbacks.rescue()) {
+        } else if (steps.isStuck(Session.nowMs()) || (callbacks.isStuck(Session.nowMs()) && !callbacks.rescue())) {
             LOG.warn("An application callback has not returned; closing the client without waiting for it.");
             leave();
             loop.remove(onLoopClosed);

@@ -28,6 +28,8 @@ final class SessionWatches {
     private final WatchTable table = new WatchTable();
     private final Chroot chroot;
     private final CallbackQueue callbacks;
+    private final CallbackQueue steps;
+    private final EventBacklog backlog;
 
     /** addWatch requests without a reply yet: a watch on the same path must not be removed meanwhile. */
     private final Map<AddWatch, Integer> addsUnderWay = new HashMap<>();
@@ -36,9 +38,11 @@ final class SessionWatches {
     /** What was sent to set watches again and is not answered. */
     private final ArrayDeque<SetWatches> resets = new ArrayDeque<>();
 
-    SessionWatches(Chroot chroot, CallbackQueue callbacks) {
+    SessionWatches(Chroot chroot, CallbackQueue callbacks, CallbackQueue steps) {
         this.chroot = chroot;
         this.callbacks = callbacks;
+        this.steps = steps;
+        this.backlog = new EventBacklog(callbacks);
     }
 
     WatchTable table() {
@@ -141,7 +145,12 @@ final class SessionWatches {
     }
 
     private void tell(Watcher watcher, WatchEvent event) {
-        callbacks.add(() -> watcher.onEvent(event));
+        if (watcher instanceof EventBacklog.Subscriber subscriber) {
+            backlog.add(subscriber, event);
+        } else {
+            CallbackQueue queue = watcher instanceof RecipeWatcher ? steps : callbacks;
+            queue.add(() -> watcher.onEvent(event));
+        }
     }
 
     private static Kind kind(WatchEventType type) {

@@ -29,7 +29,7 @@ final class CallbackPool implements Executor {
     private final AtomicBoolean watched = new AtomicBoolean();
     private volatile boolean timerEnds;
 
-    CallbackPool(int threadsMin, ScheduledExecutorService timer) {
+    CallbackPool(String name, int threadsMin, ScheduledExecutorService timer) {
         this.threadsMin = threadsMin;
         this.timer = timer;
         pool = new ThreadPoolExecutor(
@@ -38,7 +38,7 @@ final class CallbackPool implements Executor {
                 ClientLoop.IDLE_S,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                new DaemonThreads("paddock-client-callback"));
+                new DaemonThreads(name));
         pool.allowCoreThreadTimeOut(true);
     }
 

@@ -23,6 +23,7 @@ public final class ClientLoop implements AutoCloseable {
 
     private final IoThread thread;
     private final CallbackPool workers;
+    private final CallbackPool recipeWorkers;
 
     /** Apart from the callbacks: those may block, and a lost connection must be replaced all the same. */
     private final Executor connecting = pool("paddock-client-resolve", 2);
@@ -36,7 +37,9 @@ public final class ClientLoop implements AutoCloseable {
 
     private ClientLoop(IoThread thread) {
         this.thread = thread;
-        this.workers = new CallbackPool(Math.max(4, Runtime.getRuntime().availableProcessors()), thread.executor());
+        int threadsMin = Math.max(4, Runtime.getRuntime().availableProcessors());
+        this.workers = new CallbackPool("paddock-client-callback", threadsMin, thread.executor());
+        this.recipeWorkers = new CallbackPool("paddock-client-recipe", threadsMin, thread.executor());
         this.resolver = new Resolver(connecting, !isLight());
     }
 
@@ -82,6 +85,11 @@ public final class ClientLoop implements AutoCloseable {
         return workers;
     }
 
+    /** Runs the recipes' own steps, and none of the application's callbacks. Internal: any release may change this method. */
+    public Executor recipePool() {
+        return recipeWorkers;
+    }
+
     public Resolver resolver() {
         return resolver;
     }
@@ -124,6 +132,7 @@ public final class ClientLoop implements AutoCloseable {
             executor().execute(() -> {
                 closed = true;
                 workers.onTimerEnds();
+                recipeWorkers.onTimerEnds();
                 List.copyOf(users).forEach(Runnable::run);
             });
         } catch (RejectedExecutionException e) {

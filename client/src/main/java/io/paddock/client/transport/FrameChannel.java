@@ -83,15 +83,6 @@ public final class FrameChannel {
         return pipe.isWritable();
     }
 
-    /** Stops or resumes reading from the socket. */
-    public void setReading(boolean reading) {
-        pipe.setReading(reading);
-    }
-
-    public boolean isReading() {
-        return pipe.isReading();
-    }
-
     public InetSocketAddress remoteAddress() {
         return pipe.remoteAddress();
     }

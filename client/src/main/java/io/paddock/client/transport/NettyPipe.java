@@ -71,16 +71,6 @@ final class NettyPipe extends ChannelInboundHandlerAdapter implements Pipe {
     }
 
     @Override
-    public void setReading(boolean reading) {
-        channel.config().setAutoRead(reading);
-    }
-
-    @Override
-    public boolean isReading() {
-        return channel.config().isAutoRead();
-    }
-
-    @Override
     public InetSocketAddress remoteAddress() {
         return (InetSocketAddress) channel.remoteAddress();
     }

@@ -14,10 +14,6 @@ interface Pipe {
 
     boolean isWritable();
 
-    void setReading(boolean reading);
-
-    boolean isReading();
-
     InetSocketAddress remoteAddress();
 
     void close();

@@ -32,8 +32,6 @@ final class SocketPipe implements Pipe {
     /** Lets the reader fill its one buffer again. */
     private final Semaphore nextRead = new Semaphore(0);
 
-    private boolean reading = true;
-    private boolean readerWaits;
     private long unsentBytes;
     private boolean writable = true;
 
@@ -68,22 +66,7 @@ final class SocketPipe implements Pipe {
     private void onRead(ByteBuffer arrived) {
         frames.onBytes(arrived);
         frames.onBurstEnd();
-        readerWaits = true;
-        setReading(reading);
-    }
-
-    @Override
-    public void setReading(boolean wanted) {
-        reading = wanted;
-        if (reading && readerWaits) {
-            readerWaits = false;
-            nextRead.release();
-        }
-    }
-
-    @Override
-    public boolean isReading() {
-        return reading;
+        nextRead.release();
     }
 
     @Override

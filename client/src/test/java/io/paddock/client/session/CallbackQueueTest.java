@@ -17,8 +17,8 @@ class CallbackQueueTest {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final ArrayDeque<Runnable> fallbackTasks = new ArrayDeque<>();
     private final List<Integer> delivered = new ArrayList<>();
-    private final AtomicInteger reliefs = new AtomicInteger();
-    private final CallbackQueue queue = new CallbackQueue(tasks::add, fallbackTasks::add, reliefs::incrementAndGet);
+
+    private final CallbackQueue queue = new CallbackQueue(tasks::add, fallbackTasks::add, null);
 
     private void add(int from, int to) {
         for (int i = from; i < to; i++) {
@@ -98,14 +98,13 @@ class CallbackQueueTest {
     }
 
     @Test
-    void whoIsToldThatItIsFullIsToldOfTheRelief() {
-        assertThat(queue.isFull()).isFalse();
-        add(0, 20_000);
-        queue.publish();
-        assertThat(queue.isFull()).isTrue();
+    void theStepsOfRecipesDoNotWaitForCallbacks() {
+        CallbackQueue callbacks = new CallbackQueue(neverRuns -> {}, neverRuns -> {}, queue);
+        callbacks.add(() -> delivered.add(-1));
+        add(0, 2);
+        callbacks.publish();
         tasks.remove().run();
-        assertThat(reliefs).hasValue(1);
-        assertThat(queue.isFull()).isFalse();
+        assertThat(delivered).containsExactly(0, 1);
     }
 
     @Test
@@ -167,7 +166,7 @@ class CallbackQueueTest {
                     throw new IllegalStateException("no");
                 },
                 fallbackTasks::add,
-                () -> {});
+                null);
         refused.add(() -> delivered.add(1));
         refused.publish();
         fallbackTasks.remove().run();
@@ -191,7 +190,7 @@ class CallbackQueueTest {
         ExecutorService pool = Executors.newFixedThreadPool(4);
         AtomicInteger inside = new AtomicInteger();
         List<Integer> seen = new ArrayList<>();
-        CallbackQueue busy = new CallbackQueue(pool, pool, () -> {});
+        CallbackQueue busy = new CallbackQueue(pool, pool, null);
         for (int i = 0; i < 100_000; i++) {
             int number = i;
             busy.add(() -> {

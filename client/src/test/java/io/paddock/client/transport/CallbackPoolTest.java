@@ -38,7 +38,7 @@ class CallbackPoolTest {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         CountDownLatch begun = new CountDownLatch(TASKS);
         try {
-            CallbackPool pool = new CallbackPool(2, timer);
+            CallbackPool pool = new CallbackPool("paddock-client-callback", 2, timer);
             for (int i = 0; i < TASKS; i++) {
                 pool.execute(() -> waitForAll(begun));
             }
