@@ -12,49 +12,58 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Reads all children of a znode, however many responses that takes. */
 public final class ChildReads {
 
-    /** These are separate requests, because a multiRead fails as a whole if its response is too large. */
-    private static final int READS_IN_FLIGHT = 256;
+    private static final int ROUND_CHILDREN = 512;
 
     private ChildReads() {}
 
-    /** Collects the names of all pages. A name can appear twice if its child is deleted and created again meanwhile. */
-    public static CompletableFuture<List<String>> names(Client client, String path) {
+    /** Collects the names of all pages of a znode with about this many children. A name can appear twice if its child is deleted and created again meanwhile. */
+    public static CompletableFuture<List<String>> names(
+            Client client, RequestWindow window, String path, int children) {
         Steps<List<String>> result = new Steps<>(client);
-        collect(client.getChildPage(path), new ArrayList<>(), result);
+        collect(cursor -> window.page(path, children, cursor), null, new ArrayList<>(), result);
         return result;
     }
 
-    private static void collect(CompletableFuture<ChildPage> next, List<String> names, Steps<List<String>> result) {
-        result.after(next, page -> {
+    private static void collect(
+            Function<ChildPage.Cursor, CompletableFuture<ChildPage>> pages,
+            ChildPage.Cursor cursor,
+            List<String> names,
+            Steps<List<String>> result) {
+        result.after(pages.apply(cursor), page -> {
             names.addAll(page.names());
             if (page.next() == null) {
                 result.complete(names);
             } else {
-                collect(page.next().read(), names, result);
+                collect(pages, page.next(), names, result);
             }
         });
     }
 
     /** See {@link Client#getChildrenData}. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing the window cannot fail.
     public static CompletableFuture<Map<String, NodeData>> data(Client client, String path) {
         Steps<Map<String, NodeData>> result = new Steps<>(client);
+        RequestWindow window = new RequestWindow(client);
+        result.whenComplete((children, failure) -> window.close());
         result.after(Extensions.of(client).tryReadChildren(path, true), atOnce -> {
             if (atOnce.isPresent()) {
                 result.complete(atOnce.get());
             } else {
                 result.after(
-                        names(client, path), names -> read(client, path, names.iterator(), new HashMap<>(), result));
+                        names(client, window, path, 0),
+                        names -> read(window, path, names.iterator(), new HashMap<>(), result));
             }
         });
         return result;
     }
 
     private static void read(
-            Client client,
+            RequestWindow window,
             String path,
             Iterator<String> names,
             Map<String, NodeData> children,
@@ -64,19 +73,23 @@ public final class ChildReads {
             return;
         }
         Map<String, CompletableFuture<NodeData>> reads = new LinkedHashMap<>();
-        while (names.hasNext() && reads.size() < READS_IN_FLIGHT) {
+        while (names.hasNext() && reads.size() < ROUND_CHILDREN) {
             String name = names.next();
-            reads.put(name, nullIfMissing(client.getData(Paths.join(path, name))));
+            reads.put(name, readChild(window, Paths.join(path, name)));
         }
         result.after(CompletableFuture.allOf(reads.values().toArray(CompletableFuture<?>[]::new)), done -> {
             reads.forEach((name, read) -> children.compute(name, (same, earlier) -> read.join()));
-            read(client, path, names, children, result);
+            read(window, path, names, children, result);
         });
     }
 
-    private static <T> CompletableFuture<T> nullIfMissing(CompletableFuture<T> read) {
-        return read.exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(failure));
+    /** Completes with null if the child is gone. */
+    private static CompletableFuture<NodeData> readChild(RequestWindow window, String path) {
+        return window.stat(path)
+                .thenCompose(stat ->
+                        stat.isPresent() ? window.data(path, stat.get()) : CompletableFuture.completedFuture(null))
+                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.failedFuture(failure));
     }
 }

@@ -100,6 +100,7 @@ public final class SubtreeWalk {
     private record Read<T>(Node node, CompletableFuture<T> result) {}
 
     private final Client client;
+    private final RequestWindow window;
     private final boolean needsDataBytes;
     private final Deque<Node> toList = new ArrayDeque<>();
     private final Deque<Node> toStat = new ArrayDeque<>();
@@ -108,6 +109,7 @@ public final class SubtreeWalk {
     /** @param needsDataBytes if false, the walk may finish leaves without reading them */
     public SubtreeWalk(Client client, String path, boolean needsDataBytes) {
         this.client = client;
+        this.window = new RequestWindow(client);
         this.needsDataBytes = needsDataBytes;
         toList.push(new Node(null, path));
     }
@@ -132,7 +134,8 @@ public final class SubtreeWalk {
                 && chars < ROUND_PATH_CHARS) {
             Node node = toList.pop();
             String path = node.path();
-            CompletableFuture<ChildPage> page = node.cursor == null ? client.getChildPage(path) : node.cursor.read();
+            CompletableFuture<ChildPage> page =
+                    window.page(path, node.cursor == null ? node.childCount : ROUND_CHILDREN, node.cursor);
             pages.add(new Read<>(node, page.thenCompose(read -> checkForLeaves(node, path, read))));
             children += node.cursor == null ? node.childCount : ROUND_CHILDREN;
             chars += path.length();
@@ -157,7 +160,7 @@ public final class SubtreeWalk {
         while (!toStat.isEmpty() && stats.size() < ROUND_STATS && chars < ROUND_PATH_CHARS) {
             Node node = toStat.remove();
             String path = node.path();
-            stats.add(new Read<>(node, client.exists(path)));
+            stats.add(new Read<>(node, window.stat(path)));
             chars += path.length();
         }
         return stats;

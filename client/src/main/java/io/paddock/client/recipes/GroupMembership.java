@@ -35,7 +35,7 @@ public final class GroupMembership implements AutoCloseable {
     private GroupMembership(Client client, String path) {
         this.client = client;
         this.path = path;
-        this.cache = TreeCache.follow(client, path, (now, changes) -> apply(changes));
+        this.cache = TreeCache.follow(client, path, 1, (now, changes) -> apply(changes));
     }
 
     /** Follows the group at this path, which need not exist. */

@@ -122,7 +122,7 @@ public final class ServiceDiscovery {
         private Service(Client client, String path, Balancer balancer) {
             this.path = path;
             this.balancer = balancer;
-            this.cache = TreeCache.follow(client, path, (now, changes) -> apply(changes));
+            this.cache = TreeCache.follow(client, path, 1, (now, changes) -> apply(changes));
         }
 
         /** Completes when the instances are known for the first time; fails if following ends before. */

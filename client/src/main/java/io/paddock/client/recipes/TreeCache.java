@@ -2,21 +2,13 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
-import io.paddock.client.Part;
-import io.paddock.client.ReadBatch;
-import io.paddock.client.ReadBatchResult;
-import io.paddock.client.RefusedException;
 import io.paddock.client.Watch;
 import io.paddock.client.WatchEvent;
-import io.paddock.client.compound.ChildReads;
 import io.paddock.client.compound.Retry;
-import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.AddWatchMode;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A subtree in memory that follows the servers, for readers that want it at once: {@link #snapshot} costs nothing.
  *
- * <p>A recursive watch tells what changed, and all changed znodes are read in one batch, which the server answers from one
- * moment. A snapshot is published when nothing is left to read: it is then the subtree as it was at one moment, no
+ * <p>A recursive watch tells what changed, and the changed znodes are read in batches of limited size. A snapshot is published
+ * when nothing is left to read: it is then the subtree as it was at one moment, no
  * transaction half done. Only while changes come faster than they can be read, one is published without that promise after
  * some rounds. After a lost connection the server tells what has changed; where it does not know, everything is read again, and the
  * difference is told like any other change.
@@ -45,14 +37,13 @@ public final class TreeCache implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TreeCache.class);
 
-    private static final int BATCH_MAX = 128;
+    private static final int BATCH_MAX = 256;
     private static final int ROUNDS_MAX = 16;
-
-    /** Every server responds to a batch with twice as much data. */
-    private static final int SMALL_BATCH_BYTES = 512 << 10;
 
     private final Client client;
     private final String root;
+    private final int depthMax;
+    private final TreeReader reader;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<TreeCache> ready;
     private final CompletableFuture<Void> ended;
@@ -73,7 +64,6 @@ public final class TreeCache implements AutoCloseable {
     private boolean reading;
     private boolean everything;
     private boolean closed;
-    private int batchMax = BATCH_MAX;
     private int rounds;
     private long zxid = -1;
 
@@ -102,21 +92,40 @@ public final class TreeCache implements AutoCloseable {
         void onChange(TreeSnapshot now, List<Change> changes);
     }
 
-    private TreeCache(Client client, String root) {
+    private TreeCache(Client client, String root, int depthMax) {
+        if (depthMax < 0) {
+            throw new IllegalArgumentException("depthMax must be 0 or more, not " + depthMax);
+        }
         this.client = client;
         this.root = root;
+        this.depthMax = depthMax;
+        this.reader = new TreeReader(client);
         this.ready = new RecipeFuture<>(client);
         this.ended = new RecipeFuture<>(client);
     }
 
     /** Begins to follow the subtree with this root, which need not exist. */
     public static TreeCache follow(Client client, String root) {
-        return new TreeCache(client, root).start();
+        return follow(client, root, Integer.MAX_VALUE);
     }
 
     /** Starts a cache whose listener also gets the first load, in which every existing znode is new. */
     public static TreeCache follow(Client client, String root, Listener listener) {
-        TreeCache cache = new TreeCache(client, root);
+        return follow(client, root, Integer.MAX_VALUE, listener);
+    }
+
+    /**
+     * Follows the subtree down to a depth: 0 is the root alone, and 1 adds its children. Deeper znodes are neither read nor reported.
+     *
+     * @throws IllegalArgumentException if the depth is negative
+     */
+    public static TreeCache follow(Client client, String root, int depthMax) {
+        return new TreeCache(client, root, depthMax).start();
+    }
+
+    /** Like {@link #follow(Client, String, int)}, with a listener that also gets the first load. */
+    public static TreeCache follow(Client client, String root, int depthMax, Listener listener) {
+        TreeCache cache = new TreeCache(client, root, depthMax);
         cache.addListener(listener);
         return cache.start();
     }
@@ -165,6 +174,7 @@ public final class TreeCache implements AutoCloseable {
         if (last != null) {
             last.remove();
         }
+        reader.close();
         ready.cancel(false);
         ended.complete(null);
     }
@@ -177,6 +187,7 @@ public final class TreeCache implements AutoCloseable {
             }
             closed = true;
         }
+        reader.close();
         if (!client.isEnded()) {
             LOG.warn("Stopped following the subtree {}: {}.", root, why.getMessage());
         }
@@ -206,12 +217,20 @@ public final class TreeCache implements AutoCloseable {
             return;
         }
         synchronized (this) {
-            switch (event.kind()) {
-                case EVENTS_MISSED -> everything = true;
-                default -> toRead.add(event.path());
+            if (event.kind() == WatchEvent.Kind.EVENTS_MISSED) {
+                everything = true;
+            } else if (depth(event.path()) <= depthMax) {
+                toRead.add(event.path());
             }
         }
         goOn();
+    }
+
+    /** Returns 0 for the root of the cache. */
+    private long depth(String path) {
+        return path.equals(root)
+                ? 0
+                : path.chars().skip(root.length() + 1L).filter(c -> c == '/').count() + 1;
     }
 
     /** Starts the next read if there is one and none is under way. */
@@ -237,10 +256,10 @@ public final class TreeCache implements AutoCloseable {
         }
     }
 
-    private List<String> takeBatch(Set<String> from) {
+    private static List<String> takeBatch(Set<String> from) {
         List<String> batch = new ArrayList<>();
         var paths = from.iterator();
-        while (paths.hasNext() && batch.size() < batchMax) {
+        while (paths.hasNext() && batch.size() < BATCH_MAX) {
             batch.add(paths.next());
             paths.remove();
         }
@@ -248,69 +267,22 @@ public final class TreeCache implements AutoCloseable {
     }
 
     private void read(List<String> batch) {
-        ReadBatch request = new ReadBatch();
-        Map<String, Part<NodeData>> parts = new LinkedHashMap<>();
-        batch.forEach(path -> parts.put(path, request.data(path)));
-        send(request, parts).whenComplete((result, failure) -> {
+        reader.data(batch).whenComplete((result, failure) -> {
+            if (failure != null) {
+                end(Retry.cause(failure));
+                return;
+            }
             synchronized (this) {
                 reading = false;
-                if (failure == null) {
-                    parts.forEach((path, part) -> nodes = with(nodes, path, part, result));
-                    touched.addAll(batch);
-                    zxid = Math.max(zxid, result.zxid());
-                } else {
-                    toRead.addAll(batch);
+                for (String path : batch) {
+                    NodeData data = result.znodes().get(path);
+                    nodes = data == null ? nodes.without(path) : nodes.with(path, data);
                 }
+                touched.addAll(batch);
+                zxid = Math.max(zxid, result.zxid());
             }
-            if (failure == null) {
-                publishAndGoOn();
-            } else {
-                goOn();
-            }
+            publishAndGoOn();
         });
-    }
-
-    /** Reads a batch, and adapts the size of the next batch. After a failure the caller reads the znodes again, unless the cache has ended. */
-    private CompletableFuture<ReadBatchResult> send(ReadBatch request, Map<String, Part<NodeData>> parts) {
-        return Retry.acrossSessions(
-                        client,
-                        () -> client.read(request),
-                        failure -> Retry.isPassing(failure) && !Retry.isLoss(failure))
-                .whenComplete((result, failure) -> {
-                    if (failure != null) {
-                        onReadFailure(failure, parts.size());
-                        return;
-                    }
-                    long bytes = parts.values().stream()
-                            .filter(part -> result.refusalOf(part) == null)
-                            .mapToLong(part -> result.of(part).stat().dataLength())
-                            .sum();
-                    synchronized (this) {
-                        if (parts.size() == batchMax && bytes <= SMALL_BATCH_BYTES) {
-                            batchMax = Math.min(BATCH_MAX, 2 * batchMax);
-                        }
-                    }
-                });
-    }
-
-    /**
-     * Halves a batch that may be too large, and ends the cache after any other failure. An earlier server closes the connection if the response is above its
-     * limit, which looks like any other connection loss.
-     */
-    private void onReadFailure(Throwable failure, int size) {
-        boolean tooLarge = Retry.is(failure, ErrorCode.MARSHALLING_ERROR) || Retry.is(failure, ErrorCode.BAD_ARGUMENTS);
-        if (Retry.isLoss(failure) || (tooLarge && size > 1)) {
-            synchronized (this) {
-                batchMax = Math.max(1, size / 2);
-            }
-        } else {
-            end(Retry.cause(failure));
-        }
-    }
-
-    private static ImmutableTreeMap<NodeData> with(
-            ImmutableTreeMap<NodeData> table, String path, Part<NodeData> part, ReadBatchResult result) {
-        return result.refusalOf(part) == null ? table.with(path, result.of(part)) : table.without(path);
     }
 
     private void publishAndGoOn() {
@@ -382,62 +354,37 @@ public final class TreeCache implements AutoCloseable {
         private long loadZxid = -1;
 
         void readNext() {
-            List<String> batch;
-            boolean listing;
-            synchronized (TreeCache.this) {
-                listing = left.isEmpty();
-                batch = takeBatch(listing ? parents : left);
-            }
-            if (listing) {
-                list(batch);
-            } else {
-                readData(batch);
-            }
-        }
-
-        private void readData(List<String> batch) {
-            ReadBatch request = new ReadBatch();
-            Map<String, Part<NodeData>> data = new LinkedHashMap<>();
-            batch.forEach(path -> data.put(path, request.data(path)));
-            send(request, data).whenComplete((result, failure) -> {
-                if (failure != null) {
-                    left.addAll(batch);
+            CompletableFuture<Void> step = left.isEmpty() ? list(takeBatch(parents)) : readData(takeBatch(left));
+            step.whenComplete((done, failure) -> {
+                if (failure == null) {
+                    finishOrGoOn();
                 } else {
-                    loadZxid = Math.max(loadZxid, result.zxid());
-                    data.forEach((path, part) -> {
-                        loaded = with(loaded, path, part, result);
-                        if (result.refusalOf(part) == null
-                                && result.of(part).stat().numChildren() > 0) {
-                            parents.add(path);
-                        }
-                    });
+                    end(Retry.cause(failure));
                 }
-                finishOrGoOn();
             });
         }
 
-        private void list(List<String> batch) {
-            Map<String, CompletableFuture<List<String>>> lists = new LinkedHashMap<>();
-            batch.forEach(path -> lists.put(path, names(path)));
-            CompletableFuture.allOf(lists.values().toArray(CompletableFuture<?>[]::new))
-                    .whenComplete((done, failure) -> {
-                        if (failure != null) {
-                            end(Retry.cause(failure));
-                            parents.addAll(batch);
-                        } else {
-                            lists.forEach(
-                                    (path, names) -> names.join().forEach(name -> left.add(Znodes.join(path, name))));
-                        }
-                        finishOrGoOn();
-                    });
+        private CompletableFuture<Void> readData(List<String> batch) {
+            return reader.data(batch).thenAccept(result -> {
+                loadZxid = Math.max(loadZxid, result.zxid());
+                result.znodes().forEach((path, data) -> {
+                    loaded = loaded.with(path, data);
+                    if (data.stat().numChildren() > 0 && depth(path) < depthMax) {
+                        parents.add(path);
+                    }
+                });
+            });
         }
 
-        /** A retry starts at the first page, because the next server may offer no paging. A deleted or unreadable znode has no children. */
-        private CompletableFuture<List<String>> names(String path) {
-            return Retry.acrossSessions(client, () -> ChildReads.names(client, path))
-                    .exceptionallyCompose(failure -> Retry.cause(failure) instanceof RefusedException
-                            ? CompletableFuture.completedFuture(List.of())
-                            : CompletableFuture.failedFuture(failure));
+        private CompletableFuture<Void> list(List<String> batch) {
+            return TreeReader.all(batch.stream().map(this::children).toList())
+                    .thenAccept(lists -> lists.forEach(left::addAll));
+        }
+
+        private CompletableFuture<List<String>> children(String path) {
+            return reader.names(path, loaded.get(path).stat().numChildren())
+                    .thenApply(names ->
+                            names.stream().map(name -> Znodes.join(path, name)).toList());
         }
 
         private void finishOrGoOn() {

@@ -8,6 +8,7 @@ import io.paddock.client.RetryPolicy;
 import io.paddock.client.recipes.TreeCache;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.network.InFlightMeter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Paddock closes the connection if the response to a multiRead exceeds 1/16 of its heap, here 8 MB. */
+/** Paddock limits the response to a multiRead to 1/16 of its heap, here 8 MB. */
 @Timeout(60)
 class TreeCacheLargeZnodesTest {
 
@@ -25,7 +26,8 @@ class TreeCacheLargeZnodesTest {
     void changesAndTheFirstLoadMayExceedTheServersLimit(@TempDir Path directory) throws Exception {
         try (ServerProcess server =
                         ServerKind.PADDOCK.setup(directory).jvm("-Xmx128m").start();
-                Client plain = Client.open(server.connectString());
+                InFlightMeter meter = new InFlightMeter(server.port());
+                Client plain = Client.open(meter.connectString());
                 Client retrying = Client.builder(server.connectString())
                         .retry(RetryPolicy.within(Duration.ofHours(1)))
                         .open();
@@ -46,6 +48,7 @@ class TreeCacheLargeZnodesTest {
             Eventually.eventually(ClientSuite.SOON, () -> {
                 assertThat(early.snapshot().children("/large")).hasSize(ZNODES);
             });
+            assertThat(meter.takePeakBytes()).isLessThanOrEqualTo(1 << 20);
             try (TreeCache late = TreeCache.follow(retrying, "/large").ready().get()) {
                 assertThat(late.snapshot().children("/large")).hasSize(ZNODES);
             }

@@ -143,6 +143,17 @@ class RecipeTablesTest {
     }
 
     @Test
+    void treeCacheWithADepthLimit() throws Exception {
+        zk.create(NewNode.persistent(path + "/a/b/c").withParents());
+        int depth = 2;
+        try (TreeCache children = TreeCache.follow(client, path, 1);
+                TreeCache limited = TreeCache.follow(client, path, depth)) {
+            assertThat(children.ready().get().snapshot().nodes()).containsOnlyKeys(path, path + "/a");
+            assertThat(limited.ready().get().snapshot().nodes()).containsOnlyKeys(path, path + "/a", path + "/a/b");
+        }
+    }
+
+    @Test
     void treeCache() throws Exception {
         zk.create(NewNode.persistent(path));
         TreeCache cache = TreeCache.follow(client, path);

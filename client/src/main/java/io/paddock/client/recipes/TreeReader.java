@@ -1,0 +1,145 @@
+package io.paddock.client.recipes;
+
+import io.paddock.client.Client;
+import io.paddock.client.NodeData;
+import io.paddock.client.Part;
+import io.paddock.client.ReadBatch;
+import io.paddock.client.RefusedException;
+import io.paddock.client.compound.ChildReads;
+import io.paddock.client.compound.RequestWindow;
+import io.paddock.client.compound.Retry;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Stat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The reads of a {@link TreeCache}, within one {@link RequestWindow}. They are repeated until they succeed, also in a renewed session. A znode that
+ * is missing or may not be read has no data and no children.
+ *
+ * <p>Usable by any thread.
+ */
+final class TreeReader {
+
+    /** Two batches fit into the window, and every server responds to a batch of this size. */
+    private static final long BATCH_BYTES_MAX = RequestWindow.BYTES / 2;
+
+    /** A batch of small znodes fails only if one has just grown, which must not slow the cache down for good. */
+    private static final long BATCH_BYTES_MIN = 8 << 10;
+
+    private final Client client;
+    private final RequestWindow window;
+
+    /** Falls if a batch exceeds a limit of the client, such as {@code replyBytesMax}. Any thread may write it; a lost update costs a retry. */
+    private volatile long batchBytesMax = BATCH_BYTES_MAX;
+
+    /** The znodes that could be read, by path, and the server's zxid at the last read. */
+    record Result(Map<String, NodeData> znodes, long zxid) {}
+
+    private record Read(String path, long bytes) {}
+
+    TreeReader(Client client) {
+        this.client = client;
+        this.window = new RequestWindow(client);
+    }
+
+    /** Reads the stats to learn the sizes, and then the data in as few atomic batches as possible. A single znode needs no stat. */
+    CompletableFuture<Result> data(List<String> paths) {
+        if (paths.size() == 1) {
+            return readBatch(List.of(new Read(paths.get(0), BATCH_BYTES_MAX)));
+        }
+        return all(paths.stream().map(this::measure).toList()).thenCompose(reads -> inBatches(reads, batchBytesMax));
+    }
+
+    private CompletableFuture<Read> measure(String path) {
+        return unlessRefused(() -> window.stat(path), Optional.<Stat>empty())
+                .thenApply(stat -> new Read(
+                        path,
+                        RequestWindow.bytesOf(path, stat.map(Stat::dataLength).orElse(0))));
+    }
+
+    private CompletableFuture<Result> inBatches(List<Read> reads, long bytesMax) {
+        List<CompletableFuture<Result>> batches = new ArrayList<>();
+        int start = 0;
+        long bytes = 0;
+        for (int i = 0; i < reads.size(); i++) {
+            if (i > start && bytes + reads.get(i).bytes > bytesMax) {
+                batches.add(readBatch(reads.subList(start, i)));
+                start = i;
+                bytes = 0;
+            }
+            bytes += reads.get(i).bytes;
+        }
+        batches.add(readBatch(reads.subList(start, reads.size())));
+        return all(batches).thenApply(TreeReader::merge);
+    }
+
+    /**
+     * Splits a batch that may be too large: its znodes can have grown since their stats were read. Earlier releases of the server then close the
+     * connection, which looks like any other connection loss.
+     */
+    private CompletableFuture<Result> readBatch(List<Read> reads) {
+        ReadBatch batch = new ReadBatch();
+        Map<String, Part<NodeData>> parts = new HashMap<>();
+        reads.forEach(read -> parts.put(read.path, batch.data(read.path)));
+        long bytes = reads.stream().mapToLong(Read::bytes).sum();
+        boolean single = reads.size() == 1;
+        return Retry.acrossSessions(
+                        client,
+                        () -> window.send(bytes, () -> client.read(batch)),
+                        failure -> Retry.isPassing(failure) && (single || !Retry.isLoss(failure)))
+                .thenApply(result -> {
+                    Map<String, NodeData> znodes = new HashMap<>();
+                    parts.forEach((path, part) -> {
+                        if (result.refusalOf(part) == null) {
+                            znodes.put(path, result.of(part));
+                        }
+                    });
+                    return new Result(znodes, result.zxid());
+                })
+                .exceptionallyCompose(failure -> {
+                    boolean tooLarge = Retry.is(failure, ErrorCode.MARSHALLING_ERROR)
+                            || Retry.is(failure, ErrorCode.BAD_ARGUMENTS);
+                    if (single || !(tooLarge || Retry.isLoss(failure))) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    if (tooLarge) {
+                        batchBytesMax = Math.min(batchBytesMax, Math.max(BATCH_BYTES_MIN, bytes / 2));
+                    }
+                    return inBatches(reads, bytes / 2);
+                });
+    }
+
+    private static Result merge(List<Result> batches) {
+        Map<String, NodeData> znodes = new HashMap<>();
+        batches.forEach(batch -> znodes.putAll(batch.znodes));
+        return new Result(znodes, batches.stream().mapToLong(Result::zxid).max().orElseThrow());
+    }
+
+    /** Lists a znode with about this many children. A retry starts at the first page, because the next server may offer no paging. */
+    CompletableFuture<List<String>> names(String path, int children) {
+        return unlessRefused(() -> ChildReads.names(client, window, path, children), List.of());
+    }
+
+    private <T> CompletableFuture<T> unlessRefused(Supplier<CompletableFuture<T>> read, T otherwise) {
+        return Retry.acrossSessions(client, read)
+                .exceptionallyCompose(failure -> Retry.cause(failure) instanceof RefusedException
+                        ? CompletableFuture.completedFuture(otherwise)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Fails the reads that are not sent yet. */
+    void close() {
+        window.close();
+    }
+}
