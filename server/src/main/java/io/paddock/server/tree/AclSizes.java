@@ -2,6 +2,7 @@ package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
+import io.paddock.server.space.HeapRegions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -59,9 +60,19 @@ public final class AclSizes {
         for (int i = 0; i < list.size(); i++) {
             AuthId identity = list.get(i).id();
             if (identity != AuthId.ANYONE) {
-                bytes += (long) HEAP_IDENTITY_BYTES + length(identity.id());
+                bytes += (long) HEAP_IDENTITY_BYTES + heap(identity.id());
             }
         }
         return bytes;
+    }
+
+    /** A string takes 2 bytes for each character unless all its characters are Latin-1. */
+    private static long heap(String text) {
+        int length = length(text);
+        int latin1 = 0;
+        while (latin1 < length && text.charAt(latin1) <= 0xff) {
+            latin1++;
+        }
+        return HeapRegions.bytesOfArray(latin1 == length ? length : 2L * length);
     }
 }

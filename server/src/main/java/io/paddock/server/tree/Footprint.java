@@ -1,7 +1,9 @@
 package io.paddock.server.tree;
 
 import io.paddock.common.Acl;
+import io.paddock.common.Path;
 import io.paddock.server.space.HeapRegions;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -28,7 +30,44 @@ public final class Footprint {
     /** An ACL's entry in the table, and in the map that is built while a snapshot is written or read. */
     private static final int ACL_ENTRY_BYTES = 140;
 
+    /** A quota's limits and usage, its entry in the table, and the object of its path. */
+    private static final int QUOTA_BYTES = 200;
+
+    /** The longest text that a server writes into a quota's stats znode. It counts from the start, because no request pays for that write. */
+    private static final int QUOTA_STATS_BYTES = 48;
+
     private Footprint() {}
+
+    public static long ofZnode(Path path, int dataBytes, boolean owned) {
+        return ofZnode(path.utf8(), path.lastSlash() + 1, path.length(), dataBytes, owned);
+    }
+
+    /** The znode's name is that range of the array. */
+    static long ofZnode(byte[] name, int from, int to, int dataBytes, boolean owned) {
+        boolean isStats = isNamed(Quotas.STATS, name, from, to);
+        return ofZnode(to - from, isStats ? Math.max(dataBytes, QUOTA_STATS_BYTES) : dataBytes, owned);
+    }
+
+    /** Whether the znode has the name of those in which servers publish a quota's usage. */
+    public static boolean isQuotaStats(Path path) {
+        return isNamed(Quotas.STATS, path.utf8(), path.lastSlash() + 1, path.length());
+    }
+
+    /** What a quota takes beside its limits znode, which has that path. Returns 0 for other znodes. */
+    public static long ofQuota(Path path) {
+        boolean isLimits = isNamed(Quotas.LIMITS, path.utf8(), path.lastSlash() + 1, path.length())
+                && path.startsWith("/zookeeper/quota/");
+        return isLimits ? ofQuota(path.length()) : 0;
+    }
+
+    /** Unlike a znode, a quota keeps its whole path. */
+    static long ofQuota(int limitsPathBytes) {
+        return QUOTA_BYTES + HeapRegions.bytesOfArray(limitsPathBytes);
+    }
+
+    private static boolean isNamed(byte[] expected, byte[] name, int from, int to) {
+        return to - from == expected.length && Arrays.equals(name, from, to, expected, 0, expected.length);
+    }
 
     /** A znode is owned if it is an ephemeral, a container or a TTL node. */
     public static long ofZnode(int nameBytes, int dataBytes, boolean owned) {

@@ -23,8 +23,8 @@ import java.util.function.ObjIntConsumer;
 final class Quotas {
 
     private static final byte[] BASE = ascii("/zookeeper/quota");
-    private static final byte[] LIMITS = ascii("zookeeper_limits");
-    private static final byte[] STATS = ascii("zookeeper_stats");
+    static final byte[] LIMITS = ascii("zookeeper_limits");
+    static final byte[] STATS = ascii("zookeeper_stats");
 
     private final class Usage {
 
@@ -71,6 +71,7 @@ final class Quotas {
     private boolean counting;
 
     private byte[] scratch = new byte[128];
+    private long heapBytes;
 
     Quotas(Znodes znodes, PathIndex index, ObjIntConsumer<byte[]> setText) {
         this.znodes = znodes;
@@ -96,6 +97,11 @@ final class Quotas {
             return null;
         }
         return usage.quota();
+    }
+
+    /** See {@link Footprint#ofQuota}. */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** All quotas, as of now. */
@@ -148,7 +154,7 @@ final class Quotas {
         if (!isInBase(path, length)) {
             adjust(path, length, -1, -Znode.dataLength(packed));
         } else if (isNamed(packed, LIMITS)) {
-            end(znodes.parent(n));
+            end(znodes.parent(n), length);
         } else if (isNamed(packed, STATS)) {
             Usage usage = usages.get(znodes.parent(n));
             if (usage != null) {
@@ -176,6 +182,7 @@ final class Quotas {
         usage.stats = index.find(index.hash(stats, 0, stats.length), stats, stats.length);
         Usage outer = governing(usage.path.utf8(), usage.path.length());
         usages.put(mirror, usage);
+        heapBytes += Footprint.ofQuota(length);
         if (counting) {
             count(usage, topsWithin(mirror));
             usage.publish();
@@ -185,8 +192,9 @@ final class Quotas {
         }
     }
 
-    private void end(int mirror) {
+    private void end(int mirror, int limitsPathBytes) {
         Usage usage = usages.remove(mirror);
+        heapBytes -= usage == null ? 0 : Footprint.ofQuota(limitsPathBytes);
         if (usage == null || !counting) {
             return;
         }

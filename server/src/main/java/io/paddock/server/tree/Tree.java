@@ -524,9 +524,12 @@ public final class Tree {
                 heapBytes());
     }
 
-    /** The estimated heap of the znodes, ACLs and sessions; see {@link Footprint}. */
+    /** The estimated heap of the znodes, ACLs, quotas and sessions; see {@link Footprint}. */
     public long heapBytes() {
-        return znodes.heapBytes() + acls.heapBytes() + (long) sessions.size() * Footprint.SESSION_BYTES;
+        return znodes.heapBytes()
+                + acls.heapBytes()
+                + quotas.heapBytes()
+                + (long) sessions.size() * Footprint.SESSION_BYTES;
     }
 
     /** Whether a znode has that ACL, so that a further znode would share it. */

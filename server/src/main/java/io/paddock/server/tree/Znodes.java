@@ -69,7 +69,9 @@ final class Znodes {
     }
 
     static long footprint(byte[] packed) {
-        return Footprint.ofZnode(Znode.nameLength(packed), Znode.dataLength(packed), Znode.owner(packed) != 0);
+        int name = Znode.nameFrom(packed);
+        return Footprint.ofZnode(
+                packed, name, name + Znode.nameLength(packed), Znode.dataLength(packed), Znode.owner(packed) != 0);
     }
 
     /** See {@link Slabs#allowForgetting}. */

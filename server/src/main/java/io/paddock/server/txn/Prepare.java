@@ -19,6 +19,7 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.AclSizes;
 import io.paddock.server.tree.EphemeralOwner;
+import io.paddock.server.tree.Footprint;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -436,7 +437,7 @@ public final class Prepare {
         charge(path, 0, length - node.dataLength);
         checkVersion(set.version(), node.version);
         ProposedZnode changed = node.withData(path, set.data(), zxid, timeMs);
-        if (length != node.dataLength) {
+        if (length != node.dataLength || Footprint.isQuotaStats(path)) {
             space.onSetData(path, node, changed, ephemeralsOfOwner(node));
         }
         proposed.put(path, node, changed, zxid);

@@ -14,6 +14,10 @@ import java.util.List;
  * Decides whether a request fits into the ensemble's {@link Capacity} (decision 0033). The usage is the applied tree plus everything proposed, so
  * pipelined requests cannot overrun the limit. A multi counts by its net growth.
  *
+ * <p>Small ephemerals and containers may use a reserve above the limit. All other bytes are <i>lasting</i>: other znodes, ACLs, and the parent records
+ * of znodes that are no containers. A request must never turn the reserve into lasting bytes without a check, or a client could take the reserve again
+ * and again.
+ *
  * <p>The caller reports each change of a request, asks for the {@link #exceededLimit}, and then calls {@link #seal} or {@link #undo}. Owned by the
  * replica thread.
  */
@@ -42,24 +46,36 @@ final class SpaceAccount {
     private record Growth(long zxid, long bytes) {}
 
     private final Tree tree;
+    private final ProposedAcls acls;
     private final ArrayDeque<Growth> proposed = new ArrayDeque<>();
+    /** Without ACLs. */
     private long proposedBytes;
     /** The zxids of the sessions that are proposed and not applied. */
     private final ArrayDeque<Long> proposedSessions = new ArrayDeque<>();
 
     // The request that is being prepared.
     private long requestBytes;
+    /** The part of {@link #requestBytes} that is new ACLs. */
+    private long requestAclBytes;
+    /** The part of {@link #requestBytes} that is lasting. */
+    private long requestLastingBytes;
+
     private Reserve reserve = Reserve.ALL;
     private Path firstGrown;
 
     SpaceAccount(Tree tree) {
         this.tree = tree;
+        this.acls = new ProposedAcls(tree);
     }
 
     /** @param sessionEphemerals how many ephemerals the owner will have; ignored for other znodes */
     void onCreate(Path path, ProposedZnode node, ProposedZnode parent, int sessionEphemerals) {
-        boolean firstChild = parent.children == 0 && parent.cversion == 0;
-        long bytes = footprint(path, node) + bytesOfNew(node.acl) + (firstChild ? Footprint.PARENT_BYTES : 0);
+        long parentBytes = parent.children == 0 && parent.cversion == 0 ? Footprint.PARENT_BYTES : 0;
+        long quotaBytes = Footprint.ofQuota(path);
+        long bytes = footprint(path, node) + parentBytes + quotaBytes + addAcl(node.acl);
+        requestLastingBytes += lasting(node, footprint(path, node))
+                + (EphemeralOwner.isContainer(parent.owner) ? 0 : parentBytes)
+                + quotaBytes;
         boolean isModest = EphemeralOwner.isSession(node.owner) && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION;
         Reserve ofKind = isModest ? Reserve.ALL : EphemeralOwner.isContainer(node.owner) ? Reserve.HALF : Reserve.NONE;
         add(path, bytes, bytes <= SMALL_BYTES ? ofKind : Reserve.NONE);
@@ -68,27 +84,46 @@ final class SpaceAccount {
     /** @param sessionEphemerals as for {@link #onCreate} */
     void onSetData(Path path, ProposedZnode before, ProposedZnode after, int sessionEphemerals) {
         long bytes = footprint(path, after);
+        long freed = freedBytes(path, before);
         boolean mayUseReserve = EphemeralOwner.isSession(after.owner)
                 && sessionEphemerals <= RESERVE_EPHEMERALS_PER_SESSION
                 && bytes <= SMALL_BYTES;
-        add(path, bytes - footprint(path, before), mayUseReserve ? Reserve.ALL : Reserve.NONE);
+        requestLastingBytes += lasting(after, bytes) - lasting(before, freed);
+        add(path, bytes - freed, mayUseReserve ? Reserve.ALL : Reserve.NONE);
     }
 
     /** The former ACL may be shared, so its space counts as free only when the change is applied. */
     void onSetAcl(Path path, List<Acl> acl) {
-        add(path, bytesOfNew(acl), Reserve.NONE);
+        add(path, addAcl(acl), Reserve.NONE);
     }
 
     void onDelete(Path path, ProposedZnode node) {
-        requestBytes -= footprint(path, node);
+        long freed = freedBytes(path, node);
+        requestLastingBytes -= lasting(node, freed);
+        requestBytes -= freed;
     }
 
     private static long footprint(Path path, ProposedZnode node) {
-        return Footprint.ofZnode(path.length() - path.lastSlash() - 1, node.dataLength, node.owner != 0);
+        return Footprint.ofZnode(path, node.dataLength, node.owner != 0);
     }
 
-    private long bytesOfNew(List<Acl> acl) {
-        return tree.hasAcl(acl) ? 0 : Footprint.ofAcl(acl);
+    /** An earlier proposal may make the servers overwrite a quota's stats, so the data of that znode counts as free only when the change is applied. */
+    private static long freedBytes(Path path, ProposedZnode node) {
+        return Footprint.ofZnode(path, Footprint.isQuotaStats(path) ? 0 : node.dataLength, node.owner != 0);
+    }
+
+    /** Returns the znode's bytes, or 0 if they may have come from the reserve. */
+    private static long lasting(ProposedZnode node, long bytes) {
+        boolean isOfReserveKind = EphemeralOwner.isSession(node.owner) || EphemeralOwner.isContainer(node.owner);
+        return isOfReserveKind && bytes <= SMALL_BYTES ? 0 : bytes;
+    }
+
+    /** Returns the ACL's size if it is new, and otherwise 0. */
+    private long addAcl(List<Acl> acl) {
+        long bytes = acls.add(acl);
+        requestAclBytes += bytes;
+        requestLastingBytes += bytes;
+        return bytes;
     }
 
     private void add(Path path, long bytes, Reserve allowed) {
@@ -106,31 +141,50 @@ final class SpaceAccount {
 
     /** Returns the limit that the request's changes exceed, or null if they fit. */
     SpaceRefusal.Limit exceededLimit(Capacity capacity) {
-        if (requestBytes <= 0) {
+        if (requestBytes <= 0 && requestLastingBytes <= 0) {
             return null;
         } else if (reserve == Reserve.NONE && capacity.disk() != DiskLevel.NORMAL) {
             return SpaceRefusal.Limit.DISK;
         }
-        long reserveBytes = capacity.reserveBytes() / 2 * reserve.halves;
-        boolean fits = excessBytes(requestBytes, capacity) <= reserveBytes || smallZnodeBytes() <= reserveBytes;
+        long shareBytes = capacity.reserveBytes() / 2 * reserve.halves;
+        boolean fits = excessBytes(requestBytes, capacity) <= shareBytes
+                || (reserve != Reserve.NONE && smallZnodeBytes() <= shareBytes && mayExceedShare(capacity));
         return fits ? null : SpaceRefusal.Limit.TREE;
+    }
+
+    /** Locks must also work if sessions have taken the reserve, or if the tree is beyond the reserve because the limit was lowered. */
+    private boolean mayExceedShare(Capacity capacity) {
+        long sessions = tree.sessions().size();
+        long sessionBytes = sessionShare(sessions + proposedSessions.size(), capacity);
+        if (excessBytes(requestBytes, capacity) - sessionBytes <= capacity.reserveBytes()) {
+            return true;
+        }
+        // Clients cannot take a tree there. Only the number of small znodes limits the growth now, so nothing may
+        // outlast them.
+        long appliedExcessBytes = tree.heapBytes() - sessionShare(sessions, capacity) - capacity.treeBytes();
+        return appliedExcessBytes > capacity.reserveBytes() && requestLastingBytes <= 0;
+    }
+
+    private static long sessionShare(long sessions, Capacity capacity) {
+        return Math.min(sessions * Footprint.SESSION_BYTES, capacity.sessionBytes());
     }
 
     private long excessBytes(long addedBytes, Capacity capacity) {
         long sessionBytes = (long) proposedSessions.size() * Footprint.SESSION_BYTES;
-        return tree.heapBytes() + proposedBytes + sessionBytes + addedBytes - capacity.treeBytes();
+        return tree.heapBytes() + proposedBytes + acls.bytes() + sessionBytes + addedBytes - capacity.treeBytes();
     }
 
-    /** The most that small ephemerals and containers could take. By this measure, locks also work on a tree that starts far above its limit. */
+    /** The most that small ephemerals and containers could take. */
     private long smallZnodeBytes() {
         long count = (long) tree.ephemeralCount() + tree.containerCount() + proposed.size();
-        return count * SMALL_BYTES + Math.max(0, proposedBytes) + requestBytes;
+        long parentBytes = (long) tree.containerCount() * Footprint.PARENT_BYTES;
+        return count * SMALL_BYTES + parentBytes + Math.max(0, proposedBytes) + requestBytes;
     }
 
     boolean hasSpaceForSession(Capacity capacity) {
-        long sessions = (long) tree.sessions().size() + proposedSessions.size();
+        long sessions = tree.sessions().size() + proposedSessions.size() + 1L;
         return excessBytes(Footprint.SESSION_BYTES, capacity) <= 0
-                || sessions * Footprint.SESSION_BYTES < capacity.sessionBytes();
+                || sessions * Footprint.SESSION_BYTES <= capacity.sessionBytes();
     }
 
     /** That transaction opens a session. */
@@ -140,21 +194,27 @@ final class SpaceAccount {
 
     /** The request has become that transaction. */
     void seal(long zxid) {
-        if (requestBytes != 0) {
-            proposed.add(new Growth(zxid, requestBytes));
-            proposedBytes += requestBytes;
+        long znodeBytes = requestBytes - requestAclBytes;
+        if (znodeBytes != 0) {
+            proposed.add(new Growth(zxid, znodeBytes));
+            proposedBytes += znodeBytes;
         }
+        acls.seal(zxid);
         undo();
     }
 
     void undo() {
+        acls.undo();
         requestBytes = 0;
+        requestAclBytes = 0;
+        requestLastingBytes = 0;
         reserve = Reserve.ALL;
         firstGrown = null;
     }
 
     /** The tree shows everything up to that zxid. */
     void applied(long zxid) {
+        acls.applied(zxid);
         while (!proposed.isEmpty() && proposed.peek().zxid <= zxid) {
             proposedBytes -= proposed.remove().bytes;
         }

@@ -104,6 +104,7 @@ final class CommittedHistory {
         this.witness = witness;
         this.applied = witness.root();
         put(Path.ROOT, 0, new Znode(new byte[0], 0, 0, 0, 0, 0));
+        put(Path.of("/zookeeper/quota"), 0, znode(Path.ROOT, 0));
     }
 
     SpaceChecker space() {

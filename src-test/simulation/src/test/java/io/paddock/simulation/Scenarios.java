@@ -28,6 +28,7 @@ final class Scenarios {
             ObserverScenarioTest.class,
             TransferScenarioTest.class,
             SpaceScenarioTest.class,
+            SpaceBypassScenarioTest.class,
             OracleScenarioTest.class);
 
     private Scenarios() {}

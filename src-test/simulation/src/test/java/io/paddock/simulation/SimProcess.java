@@ -152,7 +152,7 @@ final class SimProcess implements PeerWorld {
                 : Configuration.fixed(ensemble);
         PrepareOptions standard = PrepareOptions.DEFAULT;
         PrepareOptions prepare = new PrepareOptions(
-                standard.extendedTypes(),
+                true,
                 true,
                 world.membersChange(),
                 standard.listEphemerals(),

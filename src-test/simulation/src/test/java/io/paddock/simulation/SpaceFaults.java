@@ -59,6 +59,9 @@ final class SpaceFaults {
         if (luck.chance(0.7)) {
             changeDiskLater(luck.between(100, 4_000));
         }
+        if (luck.chance(0.5)) {
+            new BypassClient(simulation.world(), luck.fork(), luck.chance(0.5) ? 2 * treeBytes : treeBytes / 2).start();
+        }
     }
 
     private void drawLimits(SimPeer peer) {
@@ -175,7 +178,8 @@ final class SpaceFaults {
                 .space()
                 .model()
                 .paths()
-                .filter(path -> !path.isRoot() && !path.startsWith("/zookeeper"))
+                .filter(path ->
+                        !path.isRoot() && (!path.startsWith("/zookeeper") || path.startsWith("/zookeeper/quota/")))
                 .sorted(Comparator.comparingInt(Path::length).reversed())
                 .toList();
         if (operator.isEstablished()) {

@@ -6,70 +6,70 @@ import io.paddock.common.Path;
 import io.paddock.server.tree.Footprint;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Txn;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The heap that a history of transactions takes. It shares only the sizes in {@link Footprint} with the server, and none of its accounting. It assumes
- * that no two znodes have the same ACL, except for the open one.
- */
+/** The heap that a history of transactions takes. It shares only the sizes in {@link Footprint} with the server, and none of its accounting. */
 final class SpaceModel {
 
     /**
      * @param owner the session of an ephemeral znode; otherwise 0
+     * @param type the operation that created the znode
      * @param parent whether it has ever had a child
      */
-    record Znode(int dataBytes, List<Acl> acl, long owner, boolean container, int children, boolean parent) {
-        boolean isOwned() {
-            return owner != 0 || container;
+    record Znode(int dataBytes, List<Acl> acl, long owner, OpCode type, int children, boolean parent) {
+        /** A TTL node is persistent. */
+        boolean isPersistent() {
+            return owner == 0 && type != OpCode.CREATE_CONTAINER;
         }
 
         private Znode withChildren(int count) {
-            return new Znode(dataBytes, acl, owner, container, count, true);
+            return new Znode(dataBytes, acl, owner, type, count, true);
         }
     }
 
     private final TreeMap<Path, Znode> znodes = new TreeMap<>();
+    private final Map<List<Acl>, Integer> aclUses = new HashMap<>();
     private final Set<Long> sessions = new HashSet<>();
-    private long bytes;
-    private long lateFreedBytes;
-    private long lateAddedBytes;
+    private long znodeBytes;
+    private long aclBytes;
+    private long persistentBytes;
+    private long turnoverBytes;
 
     SpaceModel() {
-        znodes.put(Path.ROOT, new Znode(0, Acl.OPEN, 0, false, 1, true));
-        znodes.put(Path.of("/zookeeper"), new Znode(0, Acl.OPEN, 0, false, 2, true));
-        znodes.put(Path.of("/zookeeper/config"), new Znode(0, Acl.OPEN, 0, false, 0, false));
-        znodes.put(Path.of("/zookeeper/quota"), new Znode(0, Acl.OPEN, 0, false, 0, false));
-        bytes = new Tree(0).heapBytes();
-    }
-
-    SpaceModel(SpaceModel original) {
-        znodes.putAll(original.znodes);
-        sessions.addAll(original.sessions);
-        bytes = original.bytes;
-        lateFreedBytes = original.lateFreedBytes;
-        lateAddedBytes = original.lateAddedBytes;
+        put(Path.ROOT, new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 1, true));
+        put(Path.of("/zookeeper"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 2, true));
+        put(Path.of("/zookeeper/config"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 0, false));
+        put(Path.of("/zookeeper/quota"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 0, false));
+        znodeBytes = new Tree(0).heapBytes();
     }
 
     long bytes() {
-        return bytes;
+        return znodeBytes + aclBytes + sessionBytes();
     }
 
-    /** The sum of all releases that a leader counts only when it applies them: ACLs, parent records, sessions and the configuration. */
-    long lateFreedBytes() {
-        return lateFreedBytes;
+    /** Without ACLs and sessions. */
+    long znodeBytes() {
+        return znodeBytes;
     }
 
-    /** The same for the growth of the configuration. */
-    long lateAddedBytes() {
-        return lateAddedBytes;
+    /** The names and data of the persistent znodes. */
+    long persistentBytes() {
+        return persistentBytes;
     }
 
-    int sessions() {
-        return sessions.size();
+    long sessionBytes() {
+        return (long) sessions.size() * Footprint.SESSION_BYTES;
+    }
+
+    /** The sum of all bytes that were ever freed, and of all ACLs that were ever set. It bounds what a leader cannot know of transactions in flight. */
+    long turnoverBytes() {
+        return turnoverBytes;
     }
 
     /** Null if there is none. */
@@ -86,73 +86,63 @@ final class SpaceModel {
         return paths().filter(path -> znodes.get(path).owner == sessionId).toList();
     }
 
-    /** Without the ACL and the parent record. */
-    long bytesOf(Path path) {
-        Znode znode = znodes.get(path);
-        return Footprint.ofZnode(path.length() - path.lastSlash() - 1, znode.dataBytes, znode.isOwned());
-    }
-
-    private static long bytesOf(List<Acl> acl) {
-        return acl.equals(Acl.OPEN) ? 0 : Footprint.ofAcl(acl);
+    /** Without the ACL, the parent record and a quota. */
+    static long bytesOf(Path path, Znode znode) {
+        return Footprint.ofZnode(path, znode.dataBytes, !znode.isPersistent() || znode.type == OpCode.CREATE_TTL);
     }
 
     /** @param txn no multi and no failure */
     void apply(long sessionId, Txn txn) {
         if (txn instanceof Txn.Create create) {
-            create(sessionId, create);
+            long owner = create.ephemeral() ? sessionId : 0;
+            addChildren(create.path().parent(), 1);
+            put(create.path(), new Znode(create.data().length, create.acl(), owner, create.type(), 0, false));
+            turnoverBytes += Footprint.ofAcl(create.acl());
         } else if (txn instanceof Txn.SetData set) {
-            setData(set);
+            Znode old = znodes.get(set.path());
+            put(set.path(), new Znode(set.data().length, old.acl, old.owner, old.type, old.children, old.parent));
         } else if (txn instanceof Txn.SetAcl set) {
             Znode old = znodes.get(set.path());
-            znodes.put(
-                    set.path(),
-                    new Znode(old.dataBytes, set.acl(), old.owner, old.container, old.children, old.parent));
-            bytes += bytesOf(set.acl());
-            freeLate(bytesOf(old.acl));
+            put(set.path(), new Znode(old.dataBytes, set.acl(), old.owner, old.type, old.children, old.parent));
+            turnoverBytes += Footprint.ofAcl(set.acl());
         } else if (txn instanceof Txn.Delete delete) {
             delete(delete.path());
-        } else if (txn instanceof Txn.CreateSession && sessions.add(sessionId)) {
-            bytes += Footprint.SESSION_BYTES;
+        } else if (txn instanceof Txn.CreateSession) {
+            sessions.add(sessionId);
         } else if (txn instanceof Txn.CloseSession) {
             ephemerals(sessionId).forEach(this::delete);
-            freeLate(sessions.remove(sessionId) ? Footprint.SESSION_BYTES : 0);
-        }
-    }
-
-    private void create(long sessionId, Txn.Create create) {
-        Path path = create.path();
-        Znode parent = znodes.get(path.parent());
-        boolean container = create.type() == OpCode.CREATE_CONTAINER;
-        znodes.put(path.parent(), parent.withChildren(parent.children + 1));
-        znodes.put(
-                path,
-                new Znode(create.data().length, create.acl(), create.ephemeral() ? sessionId : 0, container, 0, false));
-        bytes += bytesOf(path) + bytesOf(create.acl()) + (parent.parent ? 0 : Footprint.PARENT_BYTES);
-    }
-
-    private void setData(Txn.SetData set) {
-        Znode old = znodes.get(set.path());
-        long before = bytesOf(set.path());
-        znodes.put(
-                set.path(), new Znode(set.data().length, old.acl, old.owner, old.container, old.children, old.parent));
-        long growth = bytesOf(set.path()) - before;
-        bytes += growth;
-        if (set.type() == OpCode.RECONFIG) {
-            lateAddedBytes += Math.max(0, growth);
-            lateFreedBytes += Math.max(0, -growth);
+            turnoverBytes += sessions.remove(sessionId) ? Footprint.SESSION_BYTES : 0;
         }
     }
 
     private void delete(Path path) {
-        bytes -= bytesOf(path);
-        Znode old = znodes.remove(path);
-        freeLate(bytesOf(old.acl) + (old.parent ? Footprint.PARENT_BYTES : 0));
-        Znode parent = znodes.get(path.parent());
-        znodes.put(path.parent(), parent.withChildren(parent.children - 1));
+        put(path, null);
+        addChildren(path.parent(), -1);
     }
 
-    private void freeLate(long freed) {
-        bytes -= freed;
-        lateFreedBytes += freed;
+    private void addChildren(Path path, int count) {
+        Znode parent = znodes.get(path);
+        put(path, parent.withChildren(parent.children + count));
+    }
+
+    /** @param znode null deletes it */
+    private void put(Path path, Znode znode) {
+        long znodeBytesBefore = znodeBytes;
+        count(path, znode, 1);
+        long aclBytesWithBoth = aclBytes;
+        count(path, znode == null ? znodes.remove(path) : znodes.put(path, znode), -1);
+        turnoverBytes += Math.max(0, znodeBytesBefore - znodeBytes) + aclBytesWithBoth - aclBytes;
+    }
+
+    private void count(Path path, Znode znode, int sign) {
+        if (znode == null) {
+            return;
+        }
+        long bytes = bytesOf(path, znode);
+        znodeBytes += sign * (bytes + Footprint.ofQuota(path) + (znode.parent ? Footprint.PARENT_BYTES : 0));
+        persistentBytes += znode.isPersistent() ? sign * bytes : 0;
+        if (aclUses.merge(znode.acl, sign, Integer::sum) == (sign > 0 ? 1 : 0)) {
+            aclBytes += sign * Footprint.ofAcl(znode.acl);
+        }
     }
 }
