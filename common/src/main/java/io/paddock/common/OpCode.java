@@ -40,6 +40,8 @@ public enum OpCode {
     SET_WATCHES2(105, Kind.READ, "STW2"),
     ADD_WATCH(106, Kind.READ, "ADDW"),
     WHO_AM_I(107, Kind.READ, "HOMI"),
+    /** Paddock's extension. A client sends it only to a server that has offered it in the handshake. */
+    GET_WRITE_RESULT(200, Kind.READ, "GETW"),
     ERROR(-1, Kind.INTERNAL, "NA"),
     /** Made by servers when a session opens: from a client it is refused (defect 5). */
     CREATE_SESSION(-10, Kind.INTERNAL, "SESS"),

@@ -37,6 +37,7 @@ public sealed interface ClientRequest
                 GetEphemerals,
                 GetAllChildrenNumber,
                 WhoAmI,
+                GetWriteResult,
                 Auth,
                 Sasl,
                 FilteredList,
@@ -98,6 +99,7 @@ public sealed interface ClientRequest
             case GET_EPHEMERALS -> GetEphemerals.read(in);
             case GET_ALL_CHILDREN_NUMBER -> GetAllChildrenNumber.read(in);
             case WHO_AM_I -> new WhoAmI();
+            case GET_WRITE_RESULT -> GetWriteResult.read(in);
             case AUTH -> Auth.read(in);
             case SASL -> Sasl.read(in);
             case CLOSE_SESSION -> new CloseSession();

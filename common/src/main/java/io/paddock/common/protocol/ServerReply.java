@@ -42,6 +42,7 @@ public sealed interface ServerReply {
             case GET_ALL_CHILDREN_NUMBER -> CountReply.read(in);
             case ADD_WATCH -> ErrorReply.read(in);
             case WHO_AM_I -> WhoAmIReply.read(in);
+            case GET_WRITE_RESULT -> WriteResultReply.read(in);
             case MULTI -> MultiReply.read(in);
             case MULTI_READ -> MultiReadReply.read(in);
             case SASL -> SaslReply.read(in);
@@ -62,6 +63,27 @@ public sealed interface ServerReply {
         @Override
         public void write(WireOutput out) {
             out.path(path);
+        }
+    }
+
+    /**
+     * Of getWriteResult: status int32, response buffer.
+     *
+     * @param response the response that the write had, with its header; null unless the write was executed
+     */
+    record WriteResultReply(WriteStatus status, byte[] response) implements ServerReply {
+
+        public static WriteResultReply read(WireInput in) {
+            WriteResultReply reply = new WriteResultReply(WriteStatus.of(in.int32()), in.buffer());
+            if ((reply.status == WriteStatus.EXECUTED) != (reply.response != null)) {
+                throw new MalformedRecord("the response does not match the status " + reply.status);
+            }
+            return reply;
+        }
+
+        @Override
+        public void write(WireOutput out) {
+            out.int32(status.code()).buffer(response);
         }
     }
 

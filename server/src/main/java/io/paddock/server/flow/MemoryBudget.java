@@ -177,6 +177,11 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         return Math.min(16 * MIB, heapBytes / 128);
     }
 
+    /** The results of tracked writes, about 250 bytes each. At the limit the oldest are dropped, and their outcome becomes unknown. */
+    public long writeResultBytes() {
+        return Math.min(64 * MIB, heapBytes / 128);
+    }
+
     /** All {@code wchc} and {@code wchp} listings in progress. At the limit the command fails. */
     public long watchListBytes() {
         return heapBytes / 3;
@@ -259,6 +264,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         shares.put("listing_cache", (long) eventLoops * listingCacheBytes());
         shares.put("event_loop_buffers", eventLoops * EVENT_LOOP_BYTES);
         shares.put("watch_lists", watchListBytes());
+        shares.put("write_results", writeResultBytes());
         shares.put("direct", directBytes);
         shares.put("input", inputBytes());
         shares.put("outbound", outboundBytes());

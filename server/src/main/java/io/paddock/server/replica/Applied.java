@@ -1,6 +1,7 @@
 package io.paddock.server.replica;
 
 import io.paddock.server.txn.Change;
+import io.paddock.server.txn.WriteResults;
 import java.util.List;
 
 /**
@@ -22,6 +23,8 @@ public final class Applied {
     private final List<Long> closedSessions;
     private final List<Revocation> revoked;
     private final RecentChanges recent;
+    private final WriteResults results;
+    private final boolean offersTracking;
     private volatile Applied next;
 
     Applied(
@@ -31,7 +34,9 @@ public final class Applied {
             List<Answer> answers,
             List<Long> closedSessions,
             List<Revocation> revoked,
-            RecentChanges recent) {
+            RecentChanges recent,
+            WriteResults results,
+            boolean offersTracking) {
         this.lastZxid = lastZxid;
         this.changes = changes;
         this.opened = opened;
@@ -40,15 +45,17 @@ public final class Applied {
         this.closedSessions = closedSessions;
         this.revoked = revoked;
         this.recent = recent;
+        this.results = results;
+        this.offersTracking = offersTracking;
     }
 
     /** The first link, which says nothing. */
     public static Applied start(long lastZxid) {
-        return start(lastZxid, new RecentChanges(lastZxid));
+        return start(lastZxid, new RecentChanges(lastZxid), new WriteResults(0, lastZxid));
     }
 
-    static Applied start(long lastZxid, RecentChanges recent) {
-        return new Applied(lastZxid, List.of(), List.of(), List.of(), List.of(), List.of(), recent);
+    static Applied start(long lastZxid, RecentChanges recent, WriteResults results) {
+        return new Applied(lastZxid, List.of(), List.of(), List.of(), List.of(), List.of(), recent, results, false);
     }
 
     /** Last zxid of the tree after this step. */
@@ -88,6 +95,16 @@ public final class Applied {
     /** What this step, and some before it, have changed: the same for the whole stream. Only behind the gate. */
     public RecentChanges recent() {
         return recent;
+    }
+
+    /** The same record for the whole stream. Requires the tree lock. */
+    public WriteResults results() {
+        return results;
+    }
+
+    /** Whether the connections in {@link #opened} may track their writes: a marker has fenced their predecessors, and a later one will fence them. */
+    public boolean offersTracking() {
+        return offersTracking;
     }
 
     /** The step after this one, or null. */

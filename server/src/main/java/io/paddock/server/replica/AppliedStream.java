@@ -5,6 +5,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Change;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.txn.WriteResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,9 +31,9 @@ final class AppliedStream {
     private final RecentChanges recent;
     private Applied tail;
 
-    AppliedStream(long lastZxid) {
+    AppliedStream(long lastZxid, WriteResults results) {
         recent = new RecentChanges(lastZxid);
-        tail = Applied.start(lastZxid, recent);
+        tail = Applied.start(lastZxid, recent, results);
     }
 
     /** From here on it is about another tree. */
@@ -80,7 +81,7 @@ final class AppliedStream {
     }
 
     /** Links what was collected, and was done to that tree. */
-    Applied end(Tree tree) {
+    Applied end(Tree tree, boolean offersTracking) {
         long lastZxid = tree.lastZxid();
         for (WriteRequest.Origin origin : synced) {
             if (origin instanceof Resumption resumption) {
@@ -96,7 +97,9 @@ final class AppliedStream {
                 List.copyOf(answers),
                 List.copyOf(closed),
                 List.copyOf(revoked),
-                recent);
+                recent,
+                tail.results(),
+                offersTracking);
         recent.add(changes);
         changes.clear();
         opened.clear();

@@ -22,6 +22,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
@@ -89,6 +90,7 @@ public final class Replica {
     private final OwnCapacity capacity;
     private final long uncommittedBytesMax;
     private final AppliedStream stream;
+    private final WriteResults results;
     private final TreeCheck check;
     private final LocalSessions locals;
     private final Attachments attachments;
@@ -143,7 +145,9 @@ public final class Replica {
         this.participation =
                 new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
         this.check = new TreeCheck(world::diverged);
-        this.stream = new AppliedStream(tree.lastZxid());
+        this.results = beginning.results();
+        results.continueAt(tree.lastZxid());
+        this.stream = new AppliedStream(tree.lastZxid(), results);
         this.locals = new LocalSessions(options, stream, listener, time);
         this.attachments = new Attachments(stream, time);
         this.requests = new PendingRequests(attachments, locals, stream);
@@ -595,10 +599,18 @@ public final class Replica {
         }
         roleIsNew = false;
         history.snapshotBytes(snapshotBytes());
-        Applied step = stream.end(tree);
+        Applied step = stream.end(tree, offersTracking());
         step.closedSessions().forEach(attachments::onSessionEnded);
         serving.onApplied(tree.lastZxid());
         return step;
+    }
+
+    /**
+     * Only markers fence a connection for good. With local sessions they do not: once a session is closed, a leader takes a late write of it for the
+     * write of a local session.
+     */
+    private boolean offersTracking() {
+        return (hold.isActive() || serving.usesMarkers()) && options.newSessions() == SessionScope.GLOBAL;
     }
 
     /** For a learner: the tree with everything that is committed. To be closed. */
@@ -623,6 +635,7 @@ public final class Replica {
                 ? List.of()
                 : ClientWrite.lookUpReadsBefore(pending.request().origin());
         Outcome outcome = apply.apply(txn);
+        results.onApplied(txn, outcome);
         listener.applied(txn.txn());
         lastTxnTimeMs = Math.max(time.plausible(lastTxnTimeMs), txn.header().timeMs());
         newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
@@ -682,6 +695,9 @@ public final class Replica {
     /** Never while this peer serves. */
     private void use(Tree newTree) {
         assert !hold.isActive() : "held clients still read the former tree";
+        if (tree != null) { // The first tree comes with its record.
+            results.restart(newTree.lastZxid());
+        }
         tree = newTree;
         apply = new Apply(newTree, stream.changes());
         stream.restart(newTree.lastZxid());

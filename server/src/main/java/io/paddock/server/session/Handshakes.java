@@ -4,6 +4,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.SessionPassword;
+import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
@@ -26,7 +27,7 @@ import java.util.Map;
 /** Takes a connection from its connect request to an open session, or closes it (client protocol, section 2). Owned by the event loop. */
 final class Handshakes {
 
-    private record Handshake(Connection connection, ConnectRequest request) {}
+    private record Handshake(Connection connection, ConnectRequest request, boolean asksForTracking) {}
 
     private final Tree tree;
     private final Outbox outbox;
@@ -77,7 +78,7 @@ final class Handshakes {
         } else {
             services.listener().connectAdmitted(deficit);
             connection.moveTo(Connection.Phase.CONNECTING);
-            unfinished.put(connection.id(), new Handshake(connection, request));
+            unfinished.put(connection.id(), new Handshake(connection, request, WriteTracking.isAsked(request, in)));
             wakeFilter.setAwaitsSessions(true);
         }
         return null;
@@ -102,7 +103,7 @@ final class Handshakes {
     }
 
     /** Takes the replica's decision on a session of any loop. Returns the connection of this loop that is now open, or null. */
-    Connection onDecision(SessionOpened session, long zxid) {
+    Connection onDecision(SessionOpened session, long zxid, boolean offersTracking) {
         Connection former = bySession.get(session.sessionId());
         if (former != null && !former.id().equals(session.connection()) && session.timeoutMs() > 0) {
             outbox.closeAfterFlush(former); // The session has moved to another connection.
@@ -117,6 +118,9 @@ final class Handshakes {
             close(handshake.connection);
             return null;
         }
+        if (handshake.asksForTracking && offersTracking) {
+            handshake.connection.requests().startTrackingWrites();
+        }
         open(handshake.connection, handshake.request, session, zxid);
         return handshake.connection;
     }
@@ -125,7 +129,8 @@ final class Handshakes {
         long id = session.sessionId();
         respond(
                 connection,
-                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), readOnly));
+                ConnectResponse.accepted(request, session.timeoutMs(), id, SessionPassword.of(id), readOnly),
+                zxid);
         long nowMs = services.clock().nowMs();
         connection.onSessionOpened(id, session.timeoutMs(), nowMs);
         int cxid = request.sessionId() == 0 ? 0 : -1; // As in ZooKeeper's output of cons.
@@ -169,7 +174,7 @@ final class Handshakes {
 
     /** Tells the client that its session has expired. */
     private void refuse(Connection connection, ConnectRequest request) {
-        respond(connection, ConnectResponse.refused(request, readOnly));
+        respond(connection, ConnectResponse.refused(request, readOnly), 0);
         close(connection);
     }
 
@@ -179,11 +184,14 @@ final class Handshakes {
         outbox.closeAfterFlush(connection);
     }
 
-    private void respond(Connection connection, ConnectResponse response) {
+    private void respond(Connection connection, ConnectResponse response, long zxid) {
         WireOutput out = outbox.of(connection).buffer();
         int start = out.size();
         out.int32(0);
         response.write(out);
+        if (connection.requests().tracksWrites()) {
+            WriteTracking.writeOffer(zxid, out);
+        }
         Replies.end(out, start);
         services.meter().sent();
     }

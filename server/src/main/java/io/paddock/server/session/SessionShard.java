@@ -2,7 +2,9 @@ package io.paddock.server.session;
 
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.flow.WorkBudget;
@@ -19,6 +21,7 @@ import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.connection.Outbox;
+import io.paddock.server.session.connection.Replies;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.notify.ClientStateLimit;
@@ -120,7 +123,15 @@ public final class SessionShard {
                 cursor,
                 new DeferredReads(nodes, flow, work, limits, listener),
                 submissions,
-                new Responder(tree, nodes, watchRequests, outbox, work, services, limits),
+                new Responder(
+                        tree,
+                        nodes,
+                        watchRequests,
+                        outbox,
+                        work,
+                        services,
+                        limits,
+                        term.start().results()),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
                 options.deletesOnly(),
                 options.spaceError());
@@ -353,7 +364,20 @@ public final class SessionShard {
 
     /** Starts to close the connections for which {@code share} returns true, spread over the window. The caller polls the result. */
     public GradualClose closeGradually(BooleanSupplier share, long windowMs) {
-        return new GradualClose(GradualClose.choose(connections, share), windowMs, clock, this::disconnect);
+        return new GradualClose(GradualClose.choose(connections, share), windowMs, clock, this::closeForMove);
+    }
+
+    /**
+     * A last frame tells a client that tracks its writes that those without a response have no transaction so far. So even a server that has just
+     * received a snapshot can report on them.
+     */
+    private void closeForMove(Connection connection) {
+        if (connection.requests().tracksWrites() && connection.requests().size() == 0) {
+            WireOutput out = outbox.of(connection).buffer();
+            Replies.end(out, Replies.begin(out, WriteTracking.CLOSING_XID, cursor.deliveredZxid(), 0));
+            flush();
+        }
+        disconnect(connection);
     }
 
     /** Closes all connections. Their sessions stay. */
@@ -367,7 +391,7 @@ public final class SessionShard {
     private final class StreamListener implements StreamCursor.Listener {
         @Override
         public void onSessionOpened(SessionOpened session) {
-            Connection opened = handshakes.onDecision(session, cursor.batchZxid());
+            Connection opened = handshakes.onDecision(session, cursor.batchZxid(), cursor.batchOffersTracking());
             if (opened != null) {
                 decodeHeldFrames(opened);
             }

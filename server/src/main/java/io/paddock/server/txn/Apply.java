@@ -37,6 +37,19 @@ public final class Apply {
         return new Apply(tree, UNWATCHED).apply(logged);
     }
 
+    /** As {@link #replay}, but the outcome has its stats. */
+    public static Outcome replayWithStats(Tree tree, LoggedTxn logged) {
+        return new Apply(tree, change -> {}).apply(logged);
+    }
+
+    /** Returns false if the transaction succeeded when it was prepared, and failed on this tree. The tree then showed later transactions. */
+    public static boolean fitted(Txn txn, Outcome outcome) {
+        if (txn instanceof Txn.Multi multi) {
+            return multi.failed() || outcome.parts().stream().allMatch(part -> part.err() == 0);
+        }
+        return txn instanceof Txn.Failure || outcome.err() == 0;
+    }
+
     /** Applies the transaction and then, its whole effect being visible, makes its zxid the tree's last one. */
     public Outcome apply(LoggedTxn logged) {
         Outcome outcome = apply(logged.header(), logged.txn());

@@ -1,5 +1,6 @@
 package io.paddock.server.txn;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Multi;
@@ -11,6 +12,20 @@ import java.util.List;
 public final class KeeperOutcomes {
 
     private KeeperOutcomes() {}
+
+    /**
+     * Returns the outcome of a request other than a multi from its type alone. MarshallingError is the mark of a leader that lacked the operation: it
+     * was sent a substitute.
+     */
+    public static Outcome ofType(OpCode type, Outcome outcome) {
+        if (!type.isKeeperExtension()) {
+            return outcome;
+        } else if (outcome.err() == ErrorCode.MARSHALLING_ERROR.code()) {
+            return Outcome.failed(ErrorCode.UNIMPLEMENTED.code());
+        }
+        List<Outcome> parts = outcome.parts();
+        return parts == null || parts.isEmpty() ? outcome : parts.get(parts.size() - 1);
+    }
 
     /** An operation that changed nothing keeps the outcome of its check. The request may be null. */
     public static Outcome perOperation(ClientRequest request, Txn txn, Outcome outcome) {

@@ -6,6 +6,7 @@
  * encoding that log and peers share.
  *
  * <p>{@link KeeperWrites} translates ClickHouse Keeper's writes into ZooKeeper's transactions, and {@link KeeperOutcomes} translates their results back.
+ * {@link WriteResults} remembers outcomes for clients that have lost their responses.
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code tree}, {@code common}. <b>Rules:</b> server semantics,
  * sections 4 and 5; storage, sections 4.2, 4.3 and 5.5. <b>Invariants:</b> preparation depends on nothing but request,

@@ -6,6 +6,7 @@ import io.paddock.common.CreateMode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Create;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.txn.WriteResults;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +19,7 @@ class PendingRequestsTest {
 
     private final ClientConnection connection = ClientConnection.newId();
     private final StepTime time = new StepTime();
-    private final AppliedStream stream = new AppliedStream(0);
+    private final AppliedStream stream = new AppliedStream(0, new WriteResults(0, 0));
     private final LocalSessions locals = new LocalSessions(
             new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL),
             stream,

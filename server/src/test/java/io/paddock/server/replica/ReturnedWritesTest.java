@@ -11,6 +11,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.ForwardedRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ReturnedWritesTest {
     private static final Path PATH = Path.of("/a");
 
     private final StepTime time = new StepTime();
-    private final AppliedStream stream = new AppliedStream(0);
+    private final AppliedStream stream = new AppliedStream(0, new WriteResults(0, 0));
     private final LocalSessions locals = new LocalSessions(
             new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL),
             stream,

@@ -12,6 +12,7 @@ import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.AclRules;
+import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -29,17 +30,22 @@ public interface RunMode {
 
     static RunMode of(ServerParts parts, RecoveredState recovered, AclRules acls, ReplicaListener listener)
             throws IOException {
-        Beginning beginning = beginning(parts.machine().clock(), recovered.newestTimeMs());
+        Beginning beginning = beginning(parts.machine().clock(), recovered.newestTimeMs(), recovered.results());
         return parts.config().ensemble() == null
                 ? new Standalone(parts, recovered.tree(), acls, listener, beginning)
                 : new Membership(parts, recovered, acls, listener, beginning);
     }
 
     /** Of a replica that begins now. */
-    static Beginning beginning(ServerClock clock, long newestTxnMs) {
+    static Beginning beginning(ServerClock clock, long newestTxnMs, WriteResults results) {
         long nanos = System.nanoTime();
         return new Beginning(
-                TimeUnit.NANOSECONDS.toMillis(nanos), clock.nowMs(nanos), clock.wallMs(), newestTxnMs, new Random());
+                TimeUnit.NANOSECONDS.toMillis(nanos),
+                clock.nowMs(nanos),
+                clock.wallMs(),
+                newestTxnMs,
+                new Random(),
+                results);
     }
 
     /** That of the start. */

@@ -3,12 +3,14 @@ package io.paddock.server.runtime.member;
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
+import io.paddock.server.buffers.JvmMemory;
 import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaListener;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.WriteResults;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +38,10 @@ final class Standalone implements RunMode {
                                 given,
                                 acls,
                                 listener,
-                                RunMode.beginning(parts.machine().clock(), given.newestTimeMs()))));
+                                RunMode.beginning(
+                                        parts.machine().clock(),
+                                        given.newestTimeMs(),
+                                        new WriteResults(JvmMemory.HEAP_ONLY.writeResultBytes(), given.lastZxid())))));
     }
 
     private static Replica replica(

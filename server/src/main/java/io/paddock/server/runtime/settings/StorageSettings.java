@@ -30,7 +30,8 @@ public final class StorageSettings {
                 CoreSettings.prepare(config).recordBytesMax(),
                 hashSeed,
                 snapshots(config),
-                storage.trustMissingAcls());
+                storage.trustMissingAcls(),
+                JvmMemory.HEAP_ONLY.writeResultBytes());
     }
 
     public static TxnLogOptions log(ServerConfig config) {

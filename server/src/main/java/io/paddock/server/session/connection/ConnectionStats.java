@@ -1,6 +1,7 @@
 package io.paddock.server.session.connection;
 
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.TrackedXid;
 
 /** What the four-letter word {@code cons} tells of a connection. Times in ms. Owned by the connection's event loop. */
 public final class ConnectionStats {
@@ -9,7 +10,7 @@ public final class ConnectionStats {
     private long sent;
     private long establishedWallMs;
     private OpCode lastOperation;
-    private int lastCxid = -1;
+    private long lastCxid = -1;
     private long lastZxid = -1;
     private long lastResponseMs;
     private long lastLatencyMs;
@@ -34,8 +35,9 @@ public final class ConnectionStats {
         sent++;
         answered++;
         lastOperation = operation;
-        if (cxid >= 0) { // Pings and the like have numbers of their own, which tell nothing.
-            lastCxid = cxid;
+        if (cxid >= 0
+                || TrackedXid.isTracked(cxid)) { // Pings and the like have numbers of their own, which tell nothing.
+            lastCxid = Integer.toUnsignedLong(cxid);
         }
         lastZxid = zxid;
         lastResponseMs = nowMs;
@@ -75,7 +77,7 @@ public final class ConnectionStats {
         return lastOperation == null ? "NA" : lastOperation.shortName();
     }
 
-    public int lastCxid() {
+    public long lastCxid() {
         return lastCxid;
     }
 

@@ -6,6 +6,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.wire.WireOutput;
@@ -37,6 +38,22 @@ public final class Replies {
     public static void event(WireOutput out, WatchEventType type, Path path, long zxid) {
         int start = begin(out, ReplyHeader.NOTIFICATION_XID, zxid, 0);
         new WatcherEvent(type, WatcherEvent.SYNC_CONNECTED, path).write(out);
+        end(out, start);
+    }
+
+    /**
+     * Writes the whole response to a write or sync.
+     *
+     * @param request may be null, except for a sync, a createIfNotExists, and a multi with Keeper's operations
+     */
+    public static void toWrite(
+            WireOutput out, Connection to, int xid, OpCode type, ClientRequest request, long zxid, Outcome outcome) {
+        int start = begin(out, xid, zxid, to.errorCode(outcome.err()));
+        if (outcome.err() == 0 && request instanceof Sync sync) {
+            out.path(sync.path());
+        } else if (outcome.err() == 0) {
+            written(out, to, type, request, outcome);
+        }
         end(out, start);
     }
 

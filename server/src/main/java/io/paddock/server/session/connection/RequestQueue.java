@@ -51,6 +51,8 @@ public final class RequestQueue {
     /** Above 0 once the client has asked for Keeper's features. */
     private int keeperMultiReadBytesMax;
 
+    private boolean tracksWrites;
+
     RequestQueue(Credit credit) {
         this.credit = credit;
     }
@@ -280,5 +282,14 @@ public final class RequestQueue {
                         || type == OpCode.MULTI
                 ? write.frameBytes()
                 : 0;
+    }
+
+    /** The client has asked to track its writes, and markers fence this connection and its predecessors. */
+    public void startTrackingWrites() {
+        tracksWrites = true;
+    }
+
+    public boolean tracksWrites() {
+        return tracksWrites;
     }
 }

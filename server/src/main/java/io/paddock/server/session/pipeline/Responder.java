@@ -7,10 +7,10 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.SetWatches;
-import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.FlowControl;
@@ -29,6 +29,7 @@ import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.tree.Slice;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.WriteResults;
 import java.util.List;
 
 /** Writes the response to a request that is due, and records it in the statistics. Owned by the event loop. */
@@ -46,6 +47,7 @@ public final class Responder {
     private final Tree tree;
     private final NodeReads nodes;
     private final WatchRequests watches;
+    private final WriteReports writeReports;
     private final Authenticator authenticator;
     private final Outbox outbox;
     private final WorkBudget work;
@@ -62,7 +64,9 @@ public final class Responder {
             Outbox outbox,
             WorkBudget work,
             ShardServices services,
-            ResponseLimits limits) {
+            ResponseLimits limits,
+            WriteResults results) {
+        this.writeReports = new WriteReports(tree, results);
         this.tree = tree;
         this.nodes = nodes;
         this.watches = watches;
@@ -81,27 +85,19 @@ public final class Responder {
         return request.decision() == null
                 && (request.body() instanceof SetWatches set
                         ? watches.hasMissedMany(request.connection(), set)
-                        : nodes.mayBeLarge(request.body()));
+                        : nodes.mayBeLarge(request.body()) || writeReports.mayBeLarge(request));
     }
 
     /** Responds to a write that the replica has answered. */
     void write(Request write) {
         Answer answer = write.answer();
         WireOutput out = outbox.of(write.connection()).buffer();
-        int start = Replies.begin(
-                out,
-                write.xid(),
-                answer.zxid(),
-                write.connection().errorCode(answer.outcome().err()));
+        int start = out.size();
+        Replies.toWrite(
+                out, write.connection(), write.xid(), write.type(), write.body(), answer.zxid(), answer.outcome());
         if (answer.outcome().err() == 0) {
-            if (write.body() instanceof Sync sync) {
-                out.path(sync.path());
-            } else {
-                Replies.written(out, write.connection(), write.type(), write.body(), answer.outcome());
-            }
             frameLimit.onWritten(write);
         }
-        Replies.end(out, start);
         onResponded(write, out.size() - start - Integer.BYTES, answer.zxid());
         if (answer.outcome().err() == ErrorCode.UNIMPLEMENTED.code()
                 && write.body() != null
@@ -240,6 +236,9 @@ public final class Responder {
                 return watches.watchAfter(request, err);
             }
             return err;
+        } else if (body instanceof GetWriteResult write) {
+            writeReports.respond(request.connection(), write, out);
+            return ErrorCode.OK;
         } else if (body instanceof WhoAmI) {
             List<AuthId> shown = request.identities().stream()
                     .filter(identity -> authenticator.userName(identity) != null)

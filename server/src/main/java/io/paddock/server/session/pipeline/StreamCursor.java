@@ -79,13 +79,18 @@ public final class StreamCursor {
     }
 
     /** The zxid up to which all events are sent. Nothing later has been answered. */
-    long deliveredZxid() {
+    public long deliveredZxid() {
         return behind ? batch.changes().get(changesDone).zxid() - 1 : batch.lastZxid();
     }
 
     /** The last zxid of the current batch. */
     public long batchZxid() {
         return batch.lastZxid();
+    }
+
+    /** See {@link Applied#offersTracking}. */
+    public boolean batchOffersTracking() {
+        return batch.offersTracking();
     }
 
     public boolean isBehind() {

@@ -1,7 +1,7 @@
 package io.paddock.server.storage.recovery;
 
-import io.paddock.common.ErrorCode;
 import io.paddock.common.Zxid;
+import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.storage.io.TrailingWork;
 import io.paddock.server.storage.log.LogDamage;
@@ -10,7 +10,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Outcome;
-import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -26,6 +26,7 @@ final class LogReplay {
     private final ArrayDeque<byte[]> tail = new ArrayDeque<>();
     private final RecoveryOptions options;
     private final DigestCheck digestCheck;
+    private final WriteResults results;
     private long tailBytes;
     private long replayed;
     private long foundDone;
@@ -33,11 +34,13 @@ final class LogReplay {
     LogReplay(RecoveryOptions options, DigestCheck digestCheck) {
         this.options = options;
         this.digestCheck = digestCheck;
+        this.results = new WriteResults(options.writeResultBytes(), 0);
     }
 
     /** Replays the reader's transactions, and reports to {@code onNewestFile} how far the newest file is valid. */
     void run(Tree tree, TxnLogReader reader, TrailingWork onNewestFile) throws IOException {
         Path newest = reader.newestFile();
+        results.restart(tree.lastZxid());
         while (reader.next()) {
             byte[] payload = reader.payload();
             apply(tree, payload, reader);
@@ -57,6 +60,11 @@ final class LogReplay {
         return foundDone;
     }
 
+    /** Returns the results of the replayed writes. */
+    WriteResults results() {
+        return results;
+    }
+
     /** Returns the newest encoded transactions, oldest first, for learners. */
     List<byte[]> tail() {
         return List.copyOf(tail);
@@ -74,10 +82,13 @@ final class LogReplay {
     private void apply(Tree tree, byte[] payload, TxnLogReader reader) {
         try {
             LoggedTxn logged = LoggedTxn.decode(payload);
-            Outcome outcome = Apply.replay(tree, logged);
-            if (!(logged.txn() instanceof Txn.Failure) && wasDone(logged.txn(), outcome)) {
+            Outcome outcome = TrackedXid.isTracked(logged.header().cxid())
+                    ? Apply.replayWithStats(tree, logged)
+                    : Apply.replay(tree, logged);
+            if (!Apply.fitted(logged.txn(), outcome)) {
                 foundDone++;
             }
+            results.onApplied(logged, outcome);
             digestCheck.onReplayed(tree, logged.zxid(), logged.digest());
         } catch (RuntimeException e) {
             throw LogDamage.inTransaction(reader.file(), reader.offset(), reader.zxid(), problem(reader.zxid(), e));
@@ -93,12 +104,5 @@ final class LogReplay {
         }
         LOG.error("Transaction {} cannot be applied", Zxid.toHex(zxid), cause);
         return "it cannot be applied: " + cause;
-    }
-
-    private static boolean wasDone(Txn txn, Outcome outcome) {
-        if (txn instanceof Txn.Multi multi) {
-            return !multi.failed() && outcome.parts().stream().anyMatch(part -> part.err() != 0);
-        }
-        return outcome.err() != ErrorCode.OK.code();
     }
 }

@@ -5,6 +5,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.server.storage.io.FileName;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.WriteResults;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param lastZxid the end of the history; -1 if the directory is empty and that may be a loss
  * @param fresh whether there is nothing at all, which a loss may be, or a beginning; then {@code lastZxid} is -1
  * @param tail the last transactions that were replayed, encoded, oldest first
+ * @param results of the tracked writes that were replayed
  * @param removedEphemerals whose sessions are in no table, in order of deletion; not a transaction
  */
 public record RecoveredState(
@@ -21,11 +23,12 @@ public record RecoveredState(
         long lastZxid,
         boolean fresh,
         List<byte[]> tail,
+        WriteResults results,
         List<Path> removedEphemerals,
         RecoveryStatistics statistics) {
 
     RecoveredState asFresh() {
-        return new RecoveredState(tree, lastZxid, true, tail, removedEphemerals, statistics);
+        return new RecoveredState(tree, lastZxid, true, tail, results, removedEphemerals, statistics);
     }
 
     /** The zxid that the tail follows: everything up to it is in the tree, and not in the tail. */

@@ -87,6 +87,9 @@ public final class Recovery {
         replayLog();
         tree.restored();
         tree.mixedUpToZxid(digestCheck.mixedUpToZxid());
+        if (newerNodes > 0 || replay.foundDone() > 0) {
+            replay.results().restart(tree.lastZxid()); // Replay on a fuzzy snapshot does not give the original stats.
+        }
         warnOfUnknownAcl();
         removeMarker();
         return state(tree.lastZxid(), startNanos, loadedNanos);
@@ -168,7 +171,7 @@ public final class Recovery {
                     statistics.replayMs(),
                     removed.size());
         }
-        return new RecoveredState(tree, lastZxid, false, replay.tail(), removed, statistics);
+        return new RecoveredState(tree, lastZxid, false, replay.tail(), replay.results(), removed, statistics);
     }
 
     /** False if the directory holds no file that could be one. */

@@ -1,6 +1,7 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.txn.WriteResults;
 
 /**
  * What recovery may take for granted.
@@ -15,6 +16,7 @@ import io.paddock.server.storage.snapshot.SnapshotOptions;
  * @param hashSeed of the tree's index: any number that clients cannot guess
  * @param snapshots how the snapshot of an empty database is written
  * @param trustMissingAcls load a snapshot that has lost the lists of some znodes ({@code paddock.trustMissingAcls})
+ * @param writeResultBytes the limit on the remembered results of writes
  */
 public record RecoveryOptions(
         boolean trustEmptySnapshot,
@@ -26,10 +28,37 @@ public record RecoveryOptions(
         long recordBytesMax,
         long hashSeed,
         SnapshotOptions snapshots,
-        boolean trustMissingAcls) {
+        boolean trustMissingAcls,
+        long writeResultBytes) {
 
     /** What servers of release 3.9 read at most, unless told otherwise. */
     public static final long RECORD_BYTES_MAX = 2_097_150;
+
+    /** With the default limit on the results of writes. */
+    public RecoveryOptions(
+            boolean trustEmptySnapshot,
+            boolean createEmpty,
+            boolean compareDigests,
+            boolean removeDeadEphemerals,
+            int commitLogCount,
+            long commitLogBytesMost,
+            long recordBytesMax,
+            long hashSeed,
+            SnapshotOptions snapshots,
+            boolean trustMissingAcls) {
+        this(
+                trustEmptySnapshot,
+                createEmpty,
+                compareDigests,
+                removeDeadEphemerals,
+                commitLogCount,
+                commitLogBytesMost,
+                recordBytesMax,
+                hashSeed,
+                snapshots,
+                trustMissingAcls,
+                WriteResults.DEFAULT_BYTES);
+    }
 
     /** The defaults of a standalone server. */
     public static RecoveryOptions defaults(long hashSeed) {

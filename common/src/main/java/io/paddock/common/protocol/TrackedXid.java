@@ -1,0 +1,38 @@
+package io.paddock.common.protocol;
+
+/**
+ * The xid of a write whose result every server remembers (client protocol, section 3.12). The xid is in the transaction, so no server needs to know
+ * the connection. From the highest bit on: 110, then 5 bits for the window, then 24 bits for the session's count of tracked writes.
+ *
+ * <p>The <em>window</em> is a power of 2. The client has the responses to all its tracked writes but that many of the latest, this write included.
+ */
+public final class TrackedXid {
+
+    private static final int PREFIX_SHIFT = 29;
+    private static final int PREFIX = 0b110;
+    private static final int SEQUENCE_BITS = 24;
+    private static final int SEQUENCE_MASK = (1 << SEQUENCE_BITS) - 1;
+    private static final int EXPONENT_MASK = 0b11111;
+
+    private TrackedXid() {}
+
+    /**
+     * Returns the xid of a write.
+     *
+     * @param sequence counts the session's tracked writes; only its low 24 bits are used
+     * @param earlierUnanswered the number of earlier tracked writes that have no response yet
+     */
+    public static int of(int sequence, int earlierUnanswered) {
+        int exponent = Integer.SIZE - Integer.numberOfLeadingZeros(earlierUnanswered);
+        return (PREFIX << PREFIX_SHIFT) | (exponent << SEQUENCE_BITS) | (sequence & SEQUENCE_MASK);
+    }
+
+    public static boolean isTracked(int xid) {
+        return xid >>> PREFIX_SHIFT == PREFIX;
+    }
+
+    /** Returns how many of the session's latest results the client may still ask for. */
+    public static long window(int xid) {
+        return 1L << ((xid >>> SEQUENCE_BITS) & EXPONENT_MASK);
+    }
+}

@@ -1,0 +1,50 @@
+package io.paddock.server.session.pipeline;
+
+import io.paddock.common.protocol.GetWriteResult;
+import io.paddock.common.protocol.WriteStatus;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.read.NodeReads;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.connection.Request;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.KeeperOutcomes;
+import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.WriteResults;
+
+/** Responds to getWriteResult (client protocol, section 3.12). Owned by the event loop. Every method requires the tree lock. */
+final class WriteReports {
+
+    private final Tree tree;
+    private final WriteResults results;
+
+    WriteReports(Tree tree, WriteResults results) {
+        this.tree = tree;
+        this.results = results;
+    }
+
+    boolean mayBeLarge(Request request) {
+        return request.body() instanceof GetWriteResult write
+                && report(request.connection(), write).bytes() > NodeReads.LARGE_BYTES;
+    }
+
+    void respond(Connection connection, GetWriteResult write, WireOutput out) {
+        WriteResults.Report report = report(connection, write);
+        out.int32(report.status().code());
+        if (report.status() == WriteStatus.EXECUTED) {
+            Outcome outcome = KeeperOutcomes.ofType(write.type(), report.outcome());
+            // A frame has the same encoding as a buffer.
+            Replies.toWrite(out, connection, write.xid(), write.type(), null, report.zxid(), outcome);
+        } else {
+            out.buffer(null);
+        }
+    }
+
+    /** Without a marker, the write may still be on its way. And the results of a session are dropped when it ends. */
+    private WriteResults.Report report(Connection connection, GetWriteResult write) {
+        long sessionId = connection.sessionId();
+        return connection.requests().tracksWrites() && tree.sessions().containsKey(sessionId)
+                ? results.report(sessionId, write)
+                : WriteResults.Report.UNKNOWN;
+    }
+}

@@ -1,0 +1,231 @@
+package io.paddock.server.txn;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.GetWriteResult;
+import io.paddock.common.protocol.TrackedXid;
+import io.paddock.common.protocol.WriteStatus;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The results of the latest tracked writes of all sessions, for clients that have lost the responses (decision 0035). It sees every transaction that
+ * its tree gets, so it can also prove that a write has no transaction.
+ *
+ * <p>That proof needs a complete record. Whenever a result is dropped, the zxid after which the record is complete moves up to that result.
+ *
+ * <p>Changed by the replica thread under the exclusive tree lock. Event loops read it under the shared lock.
+ */
+public final class WriteResults {
+
+    /**
+     * What is known about a write.
+     *
+     * @param zxid of its transaction; 0 unless it was executed
+     * @param outcome null unless it was executed
+     * @param bytes the heap that the result takes, which is more than its response takes
+     */
+    public record Report(WriteStatus status, long zxid, Outcome outcome, long bytes) {
+        public static final Report UNKNOWN = new Report(WriteStatus.UNKNOWN, 0, null, 0);
+        static final Report NOT_EXECUTED = new Report(WriteStatus.NOT_EXECUTED, 0, null, 0);
+    }
+
+    /** The limit where no memory budget applies, as in tools. */
+    public static final long DEFAULT_BYTES = 1 << 20;
+
+    /** One session may use this fraction of the limit, so that a client with a deep pipeline does not evict the results of the others. */
+    private static final int SESSION_SHARE = 8;
+
+    // The heap of these objects, with their map entries and compressed references.
+    private static final int SESSION_BYTES = 112;
+    private static final int RESULT_BYTES = 120;
+    private static final int OUTCOME_BYTES = 48;
+    private static final int STAT_BYTES = 80;
+    private static final int PATH_BYTES = 48;
+
+    private record Key(long sessionId, int xid) {}
+
+    private static final class Result {
+        private final Key key;
+        private final long zxid;
+
+        /** Null if it is too large to keep, or is not the outcome that the leader decided. */
+        private final Outcome outcome;
+
+        private final long bytes;
+
+        /** The session's next result, or null. */
+        private Result next;
+
+        private Result(Key key, long zxid, Outcome outcome, long bytes) {
+            this.key = key;
+            this.zxid = zxid;
+            this.outcome = outcome;
+            this.bytes = bytes;
+        }
+    }
+
+    /** A session's results, as a linked queue. */
+    private static final class Session {
+        private Result oldest;
+        private Result newest;
+        private int count;
+        private long bytes;
+        private long completeAfterZxid;
+    }
+
+    private final long bytesMax;
+
+    /** In zxid order. */
+    private final Map<Key, Result> results = new LinkedHashMap<>();
+
+    /** The sessions that have results. */
+    private final Map<Long, Session> sessions = new HashMap<>();
+
+    private long bytes;
+    private long completeAfterZxid;
+    private long lastZxid;
+
+    /** Starts an empty record for a tree at that zxid. */
+    public WriteResults(long bytesMax, long lastZxid) {
+        this.bytesMax = bytesMax;
+        restart(lastZxid);
+    }
+
+    /** Forgets everything, because the tree was replaced by one at that zxid. */
+    public void restart(long zxid) {
+        results.clear();
+        sessions.clear();
+        bytes = 0;
+        completeAfterZxid = zxid;
+        lastZxid = zxid;
+    }
+
+    /** Keeps the record only if it has followed its tree up to that zxid. */
+    public void continueAt(long zxid) {
+        if (zxid != lastZxid) {
+            restart(zxid);
+        }
+    }
+
+    /** The estimated heap of the record. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Takes each transaction that was applied to the tree, in order. */
+    public void onApplied(LoggedTxn txn, Outcome outcome) {
+        TxnHeader header = txn.header();
+        lastZxid = header.zxid();
+        if (header.type() == OpCode.CLOSE_SESSION) {
+            forget(header.sessionId());
+        } else if (TrackedXid.isTracked(header.cxid()) && outcome.err() != ErrorCode.SESSION_MOVED.code()) {
+            // SessionMoved is the refusal of a fenced write, which counts as not executed.
+            add(
+                    new Key(header.sessionId(), header.cxid()),
+                    txn.zxid(),
+                    Apply.fitted(txn.txn(), outcome) ? outcome : null);
+        }
+    }
+
+    private void forget(long sessionId) {
+        Session session = sessions.remove(sessionId);
+        if (session != null) {
+            bytes -= SESSION_BYTES;
+            while (session.oldest != null) {
+                dropOldest(session);
+            }
+        }
+    }
+
+    private void add(Key key, long zxid, Outcome outcome) {
+        Session session = sessions.get(key.sessionId);
+        if (session == null) {
+            session = new Session();
+            sessions.put(key.sessionId, session);
+            bytes += SESSION_BYTES;
+        }
+        long sessionBytesMax = bytesMax / SESSION_SHARE;
+        long resultBytes = RESULT_BYTES + (outcome == null ? 0 : bytesOf(outcome));
+        Result result = resultBytes <= sessionBytesMax
+                ? new Result(key, zxid, outcome, resultBytes)
+                : new Result(key, zxid, null, RESULT_BYTES);
+        while (session.oldest != null
+                && (session.count >= TrackedXid.window(key.xid)
+                        || session.bytes + result.bytes > sessionBytesMax
+                        || results.containsKey(key))) {
+            dropOldest(session);
+        }
+        append(session, result);
+        while (bytes > bytesMax) {
+            evictOldest();
+        }
+    }
+
+    private static long bytesOf(Outcome outcome) {
+        long size = OUTCOME_BYTES
+                + (outcome.stat() == null ? 0L : STAT_BYTES)
+                + (outcome.path() == null ? 0L : PATH_BYTES + outcome.path().length())
+                + (outcome.data() == null ? 0L : outcome.data().length);
+        if (outcome.parts() != null) {
+            size += OUTCOME_BYTES;
+            for (Outcome part : outcome.parts()) {
+                size += bytesOf(part);
+            }
+        }
+        return size;
+    }
+
+    private void append(Session session, Result result) {
+        if (session.oldest == null) {
+            session.oldest = result;
+        } else {
+            session.newest.next = result;
+        }
+        session.newest = result;
+        session.count++;
+        session.bytes += result.bytes;
+        bytes += result.bytes;
+        results.put(result.key, result);
+    }
+
+    private void dropOldest(Session session) {
+        Result result = session.oldest;
+        session.oldest = result.next;
+        result.next = null; // A dead object in the old generation would keep all its successors alive.
+        session.count--;
+        session.bytes -= result.bytes;
+        session.completeAfterZxid = result.zxid;
+        bytes -= result.bytes;
+        results.remove(result.key);
+    }
+
+    private void evictOldest() {
+        Result oldest = results.values().iterator().next();
+        Session session = sessions.get(oldest.key.sessionId);
+        dropOldest(session);
+        if (session.oldest == null) {
+            completeAfterZxid = oldest.zxid; // The session's own mark goes with the session.
+            forget(oldest.key.sessionId);
+        }
+    }
+
+    /**
+     * Reports on a write. The caller must know that the session is open, and that a marker has fenced the write's connection: only then is a
+     * missing transaction missing for ever.
+     */
+    public Report report(long sessionId, GetWriteResult write) {
+        Result result = results.get(new Key(sessionId, write.xid()));
+        if (result != null
+                && result.zxid > write.afterZxid()) { // An older result is of a write before the xids wrapped.
+            return result.outcome == null
+                    ? Report.UNKNOWN
+                    : new Report(WriteStatus.EXECUTED, result.zxid, result.outcome, result.bytes);
+        }
+        Session session = sessions.get(sessionId);
+        boolean complete = write.afterZxid() >= completeAfterZxid
+                && (session == null || write.afterZxid() >= session.completeAfterZxid);
+        return complete ? Report.NOT_EXECUTED : Report.UNKNOWN;
+    }
+}
