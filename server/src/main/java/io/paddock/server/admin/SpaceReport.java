@@ -18,6 +18,9 @@ public record SpaceReport(List<Row> rows, String restriction) {
     /** The share of a memory limit at which the server warns. */
     public static final double WARN_SHARE = 0.8;
 
+    /** The share of its limit from which the tree sets {@link Metric#SPACE_REFUSES_GROWTH}. */
+    private static final double FULL_SHARE = 0.99;
+
     /** Uncollected garbage alone can take a healthy heap to about 80 %. */
     private static final double HEAP_WARN_SHARE = 0.9;
 
@@ -96,8 +99,25 @@ public record SpaceReport(List<Row> rows, String restriction) {
             return "Out of disk space: all writes fail, except for deletes.";
         }
         return value(metrics, Metric.SPACE_REFUSES_GROWTH) == 1
-                ? "Out of space: writes that grow the tree fail. Deletes still work."
+                ? "Out of space: writes that grow the tree fail. Deletes still work. " + cause(metrics)
                 : null;
+    }
+
+    /** The leader refuses growth for the tree or for the disks. So if the tree has space, the disks are the cause. */
+    private static String cause(Metrics metrics) {
+        long limitBytes = value(metrics, Metric.TREE_LIMIT_BYTES);
+        boolean isTreeFull = limitBytes > 0 && value(metrics, Metric.TREE_BYTES) >= FULL_SHARE * limitBytes;
+        boolean isOwnDiskLow = metrics.gaugeByKeyNow(Metric.DISK_LOW).containsValue(1L);
+        String ownDisk = "The disk of this server is almost full.";
+        if (isTreeFull && value(metrics, Metric.TREE_LIMIT_ENFORCED) == 1) {
+            return "The tree has reached its limit." + (isOwnDiskLow ? " " + ownDisk : "");
+        } else if (isOwnDiskLow) {
+            return ownDisk;
+        }
+        // An observer with a lower limit than the leader's cannot tell from its own figures.
+        return isTreeFull
+                ? "The tree or the disks of other servers are full."
+                : "The disks of other servers are almost full.";
     }
 
     String text() {

@@ -64,6 +64,24 @@ class SpaceReportTest {
                 .containsExactly("Disk of dataLogDir");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            20 | 1 | 1 | The disk of this server is almost full.
+            20 | 1 | 0 | The disks of other servers are almost full.
+            99 | 1 | 0 | The tree has reached its limit.
+            99 | 1 | 1 | The tree has reached its limit. The disk of this server is almost full.
+            20 | 0 | 0 | The disks of other servers are almost full.
+            99 | 0 | 0 | The tree or the disks of other servers are full.
+            """)
+    void theRestrictionTellsAFullDiskFromAFullTree(long treeMb, long enforced, long diskLow, String cause) {
+        set(Metric.TREE_BYTES, treeMb * MB);
+        set(Metric.TREE_LIMIT_ENFORCED, enforced);
+        set(Metric.DISK_LOW, 0, diskLow);
+        set(Metric.SPACE_REFUSES_GROWTH, 1);
+        assertThat(SpaceReport.of(metrics).restriction())
+                .isEqualTo("Out of space: writes that grow the tree fail. Deletes still work. " + cause);
+    }
+
     @Test
     void aLimitThatIsMissingOrNotEnforcedIsShownAsSuch() {
         set(Metric.TREE_LIMIT_ENFORCED, 0);
