@@ -455,6 +455,10 @@ status() {
   if [ -n "$status_failure" ] && [ "$status_failure" != tls ] && is_server_of "$pid" "$data_dir" "$config"; then
     echo "Process $pid is alive and may still be loading its database." >&2
   fi
+  # A server that responds reports its quarantine itself.
+  if [ -n "$status_failure" ] && [ -e "$data_dir/version-2/paddock.quarantine" ]; then
+    echo "This server is in quarantine, and $data_dir/version-2/paddock.quarantine says why. See docs/runbooks/corrupt-data.md." >&2
+  fi
   echo "Error contacting service. It is probably not running."
   exit 1
 }

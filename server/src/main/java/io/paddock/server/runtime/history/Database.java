@@ -15,6 +15,7 @@ import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.GivenSnapshot;
+import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
@@ -24,6 +25,7 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -92,6 +94,11 @@ public final class Database {
         space.onRecovered(TreeSize.of(recovered.tree()), directories.snapshots());
         fullDisk.freeSpace(snapshots, retention, purges(), config.ensemble() != null);
         return recovered;
+    }
+
+    /** After {@link #load}: the folders that hold quarantined data. */
+    public List<String> quarantineFolders() throws IOException {
+        return QuarantineFolders.list(disk, directories);
     }
 
     private void createDirectories() throws IOException {

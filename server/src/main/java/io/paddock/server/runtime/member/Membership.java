@@ -146,6 +146,7 @@ final class Membership implements RunMode, PeerWorld {
         this.self = MemberParts.self(configuration, budget, recovered, history.loadEpochs(recovered.lastZxid()));
         this.times = new RoleTimes(counters, System.nanoTime());
         this.events = new LinkEvents(replicaThread, times, this::replica, this::admits);
+        List<String> quarantineFolders = parts.database().quarantineFolders();
         // It has threads: behind what can fail.
         this.port = new PeerPort(
                 MemberParts.port(configuration, budget, memory::hosts),
@@ -157,7 +158,7 @@ final class Membership implements RunMode, PeerWorld {
                 config.observers().snapSyncsMax(), config.observers().diffSyncsMax());
         this.gauges = new RoleGauges(parts.metrics(), sid, memory::current, questions::followership, questions::behind);
         FastElection election = MemberParts.election(configuration, self.oracle());
-        this.roleLog = new RoleLog(sid, election, System.nanoTime());
+        this.roleLog = new RoleLog(sid, election, quarantineFolders, System.nanoTime());
         this.replica = new Replica(
                 recovered.tree(),
                 acls,

@@ -22,8 +22,12 @@ final class RoleLog {
     /** An election is over by then, if nothing is in its way. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** How the election's sentences about an empty server begin. Any advice follows in parentheses. */
+    private static final String NO_DATA = "this server has no data";
+
     private final long sid;
     private final FastElection election;
+    private final List<String> quarantineFolders;
     private final FlapDetector flaps = new FlapDetector();
     private List<String> complaints = List.of();
     private long sinceNanos;
@@ -38,7 +42,8 @@ final class RoleLog {
     /** Written by the replica thread, read by any. */
     private volatile String reason = "";
 
-    RoleLog(long sid, FastElection election, long nowNanos) {
+    RoleLog(long sid, FastElection election, List<String> quarantineFolders, long nowNanos) {
+        this.quarantineFolders = quarantineFolders;
         this.sid = sid;
         this.election = election;
         this.sinceNanos = nowNanos;
@@ -131,7 +136,19 @@ final class RoleLog {
     }
 
     private String obstacles() {
-        String others = String.join("; ", election.obstacles());
+        String others = String.join(
+                "; ", election.obstacles().stream().map(this::withQuarantine).toList());
         return failure == null ? others : failure.why() + (others.isEmpty() ? "" : "; " + others);
+    }
+
+    /** The election cannot tell a quarantine from an empty disk. Its advice for an empty disk would abandon the data. */
+    private String withQuarantine(String obstacle) {
+        if (quarantineFolders.isEmpty() || !obstacle.startsWith(NO_DATA)) {
+            return obstacle;
+        }
+        return "this server has no usable data"
+                + obstacle.substring(NO_DATA.length()).replaceFirst(" \\(.*", "")
+                + " (its data is quarantined in " + String.join(" and ", quarantineFolders)
+                + "; if the others have no quorum, see docs/runbooks/corrupt-data.md)";
     }
 }
