@@ -19,6 +19,7 @@ else
   . "$ZOOBINDIR/zkEnv.sh"
 fi
 
+[ -z "$chosen_client_heap" ] || heap_warning CLIENT "$chosen_client_heap" >&2
 use_jars
 make_log_folder "$CLIENT_JVMFLAGS $JVMFLAGS"
 find_class_archive shell

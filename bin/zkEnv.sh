@@ -123,10 +123,56 @@ fi
 # warning, and scripts parse that output. JVMFLAGS=-Dlogback.debug=true shows the status again.
 quiet_logback=(-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener -Dlogback.debug=false)
 
+chosen_server_heap=$ZK_SERVER_HEAP chosen_client_heap=$ZK_CLIENT_HEAP
 ZK_SERVER_HEAP=${ZK_SERVER_HEAP:-1000}
 ZK_CLIENT_HEAP=${ZK_CLIENT_HEAP:-256}
 export SERVER_JVMFLAGS="-Xmx${ZK_SERVER_HEAP}m $SERVER_JVMFLAGS"
 export CLIENT_JVMFLAGS="-Xmx${ZK_CLIENT_HEAP}m $CLIENT_JVMFLAGS"
+
+# bytes_of FLAG: sets bytes to the size in -Xmx or -XX:MaxHeapSize=, or to the flag itself if Java would reject it.
+bytes_of() {
+  bytes=$1
+  [[ $1 =~ [x=]([0-9]+)([kKmMgGtT]?)$ ]] || return 0
+  bytes=$((10#${BASH_REMATCH[1]}))
+  case ${BASH_REMATCH[2]} in
+    [kK]) bytes=$((bytes << 10)) ;;
+    [mM]) bytes=$((bytes << 20)) ;;
+    [gG]) bytes=$((bytes << 30)) ;;
+    [tT]) bytes=$((bytes << 40)) ;;
+  esac
+}
+
+# locate_flag FLAG VARIABLE: prints where the flag is set, with the environment file if one has it.
+locate_flag() {
+  local file files=''
+  for file in "$ZOOCFGDIR/zookeeper-env.sh" "$ZOOCFGDIR/java.env"; do
+    ! { [ -r "$file" ] && text_of "$file" | grep -v '^[[:space:]]*#' | grep -qF -e "$1"; } || files=" ($file)"
+  done
+  printf %s "$1 in $2$files"
+}
+
+# heap_warning SERVER|CLIENT CHOSEN: prints a warning if a setting of the heap has no effect. CHOSEN is the value of
+# ZK_..._HEAP, empty if it was not set. Java takes the last -Xmx, and any -Xmx beats a percentage. ZooKeeper's scripts pass
+# the flags in the same order, so a migrated server keeps its heap.
+heap_warning() (
+  set -f
+  winner='' winner_variable='' loser='' loser_variable=''
+  for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS "$1_JVMFLAGS" JVMFLAGS _JAVA_OPTIONS; do
+    for flag in ${!variable}; do
+      case $variable:$flag in
+        *:-XX:MaxRAMPercentage=* | J*_OPTIONS:-Xmx* | J*_OPTIONS:-XX:MaxHeapSize=*) loser=$flag loser_variable=$variable ;;
+        *:-Xmx* | *:-XX:MaxHeapSize=*) winner=$flag winner_variable=$variable ;;
+      esac
+    done
+  done
+  bytes_of "$winner"
+  heap=$bytes
+  if [ -n "$2" ] && bytes_of "-Xmx$2m" && [ "$bytes" != "$heap" ]; then
+    printf '%s\n' "Warning: ZK_$1_HEAP=$2 has no effect, because $(locate_flag "$winner" "$winner_variable") overrides it. Remove one of them."
+  elif [ -n "$loser" ] && bytes_of "$loser" && [ "$bytes" != "$heap" ] && [ "$1" = SERVER ]; then
+    printf '%s\n' "Warning: $(locate_flag "$loser" "$loser_variable") has no effect, because the script passes $winner. Use ZK_SERVER_HEAP."
+  fi
+)
 
 # The folder of the jars: lib of an installation, or what the build leaves in a clone.
 if [ -d "$ZOOKEEPER_PREFIX/lib" ]; then
