@@ -12,6 +12,20 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 [ -f "$self" ] || self=$ZOOBINDIR/zkEnv.sh
 . "$self"
 
+# A wrong call gets ZooKeeper's usage text from PurgeTxnLog instead.
+case $1 in
+  -h | --help)
+    printf '%s\n' "Usage: zkCleanup.sh [--config <conf-dir>] {-n <count> | --keep-one}" \
+      "" \
+      "Deletes old snapshots and transaction logs. The server may be running." \
+      "" \
+      "  -n <count>  keep this many valid snapshots, at least 3, and the logs that they need" \
+      "  --keep-one  keep only the newest valid snapshot and the logs after it; for a full disk" \
+      "  --config    the directory with zoo.cfg"
+    exit 0
+    ;;
+esac
+
 find_data
 use_jars
 make_log_folder "$JVMFLAGS"

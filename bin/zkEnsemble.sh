@@ -54,6 +54,10 @@ while :; do
       table=true
       shift
       ;;
+    -h | --help)
+      usage 2>&1
+      exit 0
+      ;;
     *) break ;;
   esac
 done

@@ -139,6 +139,11 @@ case $1 in
     join "$@"
     ;;
   leave)
+    # "leave 3" and "leave --help" must not remove this server.
+    if [ $# -gt 1 ]; then
+      usage
+      exit 2
+    fi
     if [ ! -r "$ZOOCFG" ]; then
       echo "Error: the configuration file $ZOOCFG does not exist or cannot be read." >&2
       exit 1

@@ -8,6 +8,7 @@ usage() {
   echo "  Optional parameters:"
   printf '     %-53s %s\n' -h "This text"
   printf '     %-53s %s\n' --help "This text"
+  printf '     %-53s %s\n' "--config <conf-dir>" "Configuration directory; must come first"
   printf '     --configfile=%-40s %s\n' "$ZOOCFG" "ZooKeeper config file"
   printf '     %-53s %s\n' "--myid=#" "ID of this server in its ensemble (1-255)"
   printf '     %-53s %s\n' --force "Delete the existing data"

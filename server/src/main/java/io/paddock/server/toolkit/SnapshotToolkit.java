@@ -27,7 +27,7 @@ public final class SnapshotToolkit {
         while (options < args.length && (args[options].equals("-d") || args[options].equals("-json"))) {
             options++;
         }
-        if (options != args.length - 1) {
+        if (options != args.length - 1 || args[options].equals("-h") || args[options].equals("--help")) {
             throw new Failure(Failure.MISUSED, USAGE);
         }
         boolean data = words.subList(0, options).contains("-d");

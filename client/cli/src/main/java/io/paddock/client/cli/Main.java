@@ -70,6 +70,7 @@ public final class Main {
         }
         prepareProcess(options);
         if (options.help()) {
+            options.complaints().forEach(System.err::println);
             System.out.print(StartOptions.USAGE);
             return 0;
         }

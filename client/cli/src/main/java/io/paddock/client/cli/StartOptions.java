@@ -37,6 +37,7 @@ record StartOptions(
     static final String USAGE = """
             Usage: zkCli.sh [options] [command [argument...]]
 
+              --config <directory>    where zookeeper-env.sh and java.env are; must come first
               -server <servers>       host:port,host:port/chroot; default localhost:2181
               -timeout <ms>           session timeout to request; default 30000
               -r                      allow a read-only session with a server that has no quorum
@@ -50,6 +51,7 @@ record StartOptions(
               --raw                   print on a terminal as in a pipe: no paging, hex dumps, colours or hints;
                                       ZKCLI_RAW=1 does the same
               --output json           results as JSON, one value per line; also an option of each command
+              --json                  the same as --output json
               -h, --help              this text
 
             Without a command the shell reads lines, from a terminal or a pipe. In the shell, help lists the commands and

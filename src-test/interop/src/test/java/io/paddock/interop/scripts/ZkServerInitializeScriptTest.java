@@ -127,7 +127,7 @@ class ZkServerInitializeScriptTest {
         Outcome help = paddock.run(Map.of("ZOOCFGDIR", "/etc/zk"), paddock.script("zkServer-initialize.sh"), "--help");
         assertThat(help.exitCode()).isEqualTo(1);
         assertThat(help.out().lines())
-                .hasSize(7)
+                .hasSize(8)
                 .contains("     --configfile=/etc/zk/zoo.cfg                          ZooKeeper config file");
     }
 
