@@ -1,6 +1,7 @@
 package io.paddock.server.clientport;
 
 import io.paddock.server.flow.ClientMemory;
+import java.util.function.IntSupplier;
 
 /**
  * @param frameBytesMax the longest frame that is taken ({@code jute.maxbuffer})
@@ -10,6 +11,7 @@ import io.paddock.server.flow.ClientMemory;
  * @param backlog of the listening socket; -1 = the platform's
  * @param ioThreads event loops
  * @param inputBytesMax for the incomplete requests of all connections
+ * @param heldFrameBytesMax the longest frame that the server's memory can hold now; a longer request fails
  */
 public record ClientPortOptions(
         int frameBytesMax,
@@ -21,6 +23,7 @@ public record ClientPortOptions(
         boolean keepAlive,
         ClientMemory memory,
         long inputBytesMax,
+        IntSupplier heldFrameBytesMax,
         RequestRates rates) {
 
     /** Without limits on memory and request rates. */
@@ -42,10 +45,12 @@ public record ClientPortOptions(
                 keepAlive,
                 ClientMemory.unlimited(),
                 Long.MAX_VALUE,
+                () -> Integer.MAX_VALUE,
                 RequestRates.UNLIMITED);
     }
 
-    public ClientPortOptions withLimits(ClientMemory shared, long inputBytes, RequestRates requestRates) {
+    public ClientPortOptions withLimits(
+            ClientMemory shared, long inputBytes, IntSupplier heldFrameBytes, RequestRates requestRates) {
         return new ClientPortOptions(
                 frameBytesMax,
                 sessionlessMs,
@@ -56,6 +61,7 @@ public record ClientPortOptions(
                 keepAlive,
                 shared,
                 inputBytes,
+                heldFrameBytes,
                 requestRates);
     }
 }

@@ -7,11 +7,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.RequestHeader;
 import io.paddock.server.buffers.DirectMemory;
 import io.paddock.server.buffers.LongFrames;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.tls.FirstByte;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * Cuts a client's byte stream into frames, and delivers as many as the connection's {@link Credit} allows. It allocates nothing for an announced
@@ -33,6 +35,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     private final LoopServices loop;
     private final SocketLink link;
     private final int frameBytesMax;
+    private final IntSupplier heldFrameBytesMax;
     private final RequestRates rates;
     private final boolean plaintextPort;
     private final Runnable onMemory;
@@ -41,10 +44,17 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     private RequestPacer pacer;
     private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
 
+    /** The body of the next frame, which has been cut down to its header. */
+    private int cutBytes;
+
+    /** What is still to be discarded of the body of the previous frame. */
+    private int bytesToSkip;
+
     FrameHandler(LoopServices loop, SocketLink link, ClientPortOptions options, boolean plaintextPort) {
         this.loop = loop;
         this.link = link;
         this.frameBytesMax = options.frameBytesMax();
+        this.heldFrameBytesMax = options.heldFrameBytesMax();
         this.rates = options.rates();
         this.plaintextPort = plaintextPort;
         this.onMemory = () -> loop.execute(this::offerWaitingFrames);
@@ -79,6 +89,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             unwantedBytes = link.credit().waitsForMemory() ? unwantedBytes + incoming.readableBytes() : 0;
         }
         buffered = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), buffered, incoming);
+        skipCutBody();
         deliverFrames();
         if (unwantedBytes > UNWANTED_BYTES_MAX && link.credit().waitsForMemory()) {
             link.reject("the client has disconnected while its requests were waiting for memory");
@@ -103,6 +114,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             } else if (link.credit().tryTakeFrame(length) && link.credit().tryReserveHeap(length, onMemory)) {
                 byte[] frame = loop.scratch(length);
                 buffered.skipBytes(Integer.BYTES).readBytes(frame, 0, length);
+                bytesToSkip = cutBytes;
+                cutBytes = 0;
+                skipCutBody();
                 loop.tookFrame();
                 pacer.onFrameDelivered();
                 link.deliver(frame, length);
@@ -130,6 +144,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
                             + (multiReadMax > frameBytesMax
                                     ? ", or to " + multiReadMax + " for a multiRead (keeperMultiReadMaxBytes)"
                                     : ""));
+        } else if (length > LONG_FRAME_BYTES && length > heldFrameBytesMax.getAsInt()) {
+            return tryCutToHeader(length);
         } else if (buffered.readableBytes() - Integer.BYTES < length) {
             if (length > LONG_FRAME_BYTES && buffered.readableBytes() >= FIRST_PART_BYTES) {
                 prepareLongFrame(length);
@@ -138,6 +154,35 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
             return true;
         }
         return false;
+    }
+
+    /**
+     * Refuses a legal request that the memory cannot hold. Without its body the request is malformed, so it fails with MarshallingError in its place
+     * among the others. Returns false until the header has arrived.
+     */
+    private boolean tryCutToHeader(int length) {
+        if (buffered.readableBytes() < Integer.BYTES + RequestHeader.BYTES) {
+            return false;
+        }
+        OpCode type = OpCode.of(buffered.getInt(buffered.readerIndex() + 2 * Integer.BYTES));
+        if (link.isUnused() || type == OpCode.SET_WATCHES || type == OpCode.SET_WATCHES2) {
+            // A connect request has no error, and clients ignore the error of a setWatches.
+            link.reject("a request of " + length + " bytes is longer than this server can hold ("
+                    + heldFrameBytesMax.getAsInt() + " bytes); give the server a larger heap");
+            return false;
+        }
+        link.onRequestTooLong(length, heldFrameBytesMax.getAsInt());
+        buffered.setInt(buffered.readerIndex(), RequestHeader.BYTES);
+        cutBytes = length - RequestHeader.BYTES;
+        return true;
+    }
+
+    private void skipCutBody() {
+        if (bytesToSkip > 0) {
+            int skipped = Math.min(bytesToSkip, buffered.readableBytes());
+            buffered.skipBytes(skipped);
+            bytesToSkip -= skipped;
+        }
     }
 
     /** ClickHouse packs all reads of a query into one frame. Returns true as well while the type of the frame has not arrived. */

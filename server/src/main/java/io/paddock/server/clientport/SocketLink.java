@@ -184,6 +184,12 @@ final class SocketLink implements Located {
         context.close();
     }
 
+    void onRequestTooLong(int length, int lengthMax) {
+        MEMORY_WARNINGS.warn(
+                "Refused a request of " + length + " bytes from " + this + ": this server can hold at most " + lengthMax
+                        + " bytes beside its tree. Send less in one request, or give the server a larger heap.");
+    }
+
     void closeForMemory(String reason) {
         MEMORY_WARNINGS.warn(closingFor(reason));
         ignoreInput();

@@ -112,6 +112,15 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     // Heap that the tree leaves free.
 
+    /**
+     * The longest request that the server takes beside a tree of that size, whatever {@code jute.maxbuffer} allows. Two consecutive requests and
+     * their transactions make up to 8 copies, each of which needs contiguous heap. Every share holds such a request, or may be exceeded by one.
+     */
+    public int largestRequestBytes(long usedTreeBytes) {
+        long ofHeap = Math.min(heapBytes / 12, (heapBytes - Math.min(usedTreeBytes, treeBytes())) / 10);
+        return (int) Math.min(1000 * MIB, Math.max(MIB, Math.min(ofHeap, directBytes / 4)));
+    }
+
     /** The default limit on the ephemerals of one session. They are deleted by one transaction, which takes about 700 bytes of heap for each. */
     public long ephemeralsPerSession() {
         return treeBytes() / 2048;
@@ -150,7 +159,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
 
     /** One list of children beside a tree of that size. The list is built on the heap and then copied. Above the limit the request fails. */
     public int responseBytes(long usedTreeBytes) {
-        long ofHeap = Math.max(heapBytes / 16, (heapBytes - usedTreeBytes) / 4);
+        long ofHeap = Math.max(heapBytes / 12, (heapBytes - usedTreeBytes) / 4);
         return (int) Math.min(1024 * MIB, Math.min(ofHeap, directBytes / 2));
     }
 
@@ -257,6 +266,7 @@ public record MemoryBudget(long heapBytes, long directBytes, int eventLoops) {
         shares.put("commit_log", commitLogBytes());
         shares.put("uncommitted", uncommittedBytes());
         shares.put("requests", requestBytes());
+        shares.put("largest_request", (long) largestRequestBytes(0));
         shares.put("client_state", clientStateBytes());
         shares.put("snapshot_copy", snapshotCopyBytes());
         shares.put("multi_read", (long) multiReadBytes());

@@ -11,6 +11,9 @@ import java.util.ArrayDeque;
  */
 final class Generations {
 
+    /** No blob counts as more with the default {@code jute.maxbuffer}. */
+    private static final long USUAL_BLOB_BYTES_MAX = 2 << 20;
+
     /** Images in order of generation. Closed ones leave when they come to the end. */
     private final ArrayDeque<Image> images = new ArrayDeque<>();
 
@@ -45,6 +48,9 @@ final class Generations {
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // One writer.
     void onDisplaced(long bytes) {
+        if (bytes > USUAL_BLOB_BYTES_MAX) {
+            images.forEach(image -> image.longestBytes = Math.max(image.longestBytes, bytes));
+        }
         displacedBytes += bytes;
     }
 
@@ -70,6 +76,9 @@ final class Generations {
         /** Of blobs that the reader has let go of. Written by it, read by the writer too. */
         private volatile long forgottenBytes;
 
+        /** The longest unusual blob that the tree has given up, or 0. Written by the writer, read by the reader. */
+        private volatile long longestBytes;
+
         private Image(int generation, long packedBytes) {
             this.packedBytes = packedBytes;
             this.generation = generation;
@@ -78,6 +87,10 @@ final class Generations {
         /** Of blobs that the tree has no more; too much if a later image is open as well. */
         long keptBytes() {
             return Math.min(displacedBytes - displacedBefore, packedBytes - forgottenBytes);
+        }
+
+        long longestBytes() {
+            return longestBytes;
         }
 
         @SuppressWarnings("NonAtomicVolatileUpdate") // One reader.

@@ -107,7 +107,8 @@ public final class TreeCapture implements AutoCloseable {
 
     /**
      * The calling thread is going to walk over the znodes once, and nobody else. It then lets go of long ones that it has passed, and ends
-     * with {@link Outgrown} rather than let the tree and this image exceed {@code bytesMax}. The image may always keep {@code keptBytesMin}.
+     * with {@link Outgrown} rather than let the tree and this image exceed {@code bytesMax}. The image may always keep {@code keptBytesMin},
+     * and one znode of any size.
      */
     public void readOnce(long bytesMax, long keptBytesMin) {
         long freeBytes = bytesMax - heapBytes;
@@ -200,7 +201,7 @@ public final class TreeCapture implements AutoCloseable {
 
     /** Throws {@link Outgrown} as the walk does. For its reader, while that waits. */
     public void requireRoom() {
-        if (packedBytes > keptBytesMax && keptBytes() > keptBytesMax) {
+        if (packedBytes > keptBytesMax && keptBytes() - image.longestBytes() > keptBytesMax) {
             throw new Outgrown(keptBytes());
         }
     }

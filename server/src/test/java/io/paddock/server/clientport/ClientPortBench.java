@@ -157,7 +157,17 @@ final class ClientPortBench implements AfterEachCallback {
     final ClientMemory memory = new ClientMemory(() -> clientStateBytesMax, 0);
     private final AtomicLong inputBytes = new AtomicLong();
     ClientPortOptions options = new ClientPortOptions(
-            FRAME_BYTES_MAX, SESSIONLESS_MS, 2, 3, -1, 1, true, memory, INPUT_BYTES_MAX, RequestRates.UNLIMITED);
+            FRAME_BYTES_MAX,
+            SESSIONLESS_MS,
+            2,
+            3,
+            -1,
+            1,
+            true,
+            memory,
+            INPUT_BYTES_MAX,
+            () -> Integer.MAX_VALUE,
+            RequestRates.UNLIMITED);
     private final TrafficMemory traffic;
     final SessionShard shard;
     final Words words = new Words();

@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.SetData;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -80,6 +85,57 @@ class FrameHandlerTest {
         EmbeddedChannel channel = port.connected();
         channel.writeInbound(Unpooled.buffer().writeInt(length).writeZero(100));
         assertThat(channel.isOpen()).isFalse();
+    }
+
+    private void holdAtMost(int bytes) {
+        port.options = new ClientPortOptions(1 << 20, ClientPortBench.SESSIONLESS_MS, 0, 0, -1, 1, true)
+                .withLimits(port.memory, Long.MAX_VALUE, () -> bytes, RequestRates.UNLIMITED);
+    }
+
+    @Test
+    void aRequestThatTheMemoryCannotHoldFailsInItsPlaceHoweverTheStreamIsCut() {
+        holdAtMost(70_000);
+        Random random = new Random(12);
+        for (int round = 0; round < 20; round++) {
+            EmbeddedChannel channel = port.connected();
+            ByteBuf stream = Unpooled.buffer();
+            List<String> wanted = new ArrayList<>();
+            for (int xid = 1; xid <= 20; xid++) {
+                int length = List.of(100, 70_000, 70_001, 200_000).get(random.nextInt(4));
+                ClientRequest request =
+                        random.nextBoolean() ? new GetData(Path.ROOT, false) : new SetData(Path.ROOT, null, -1);
+                stream.writeBytes(ClientPortBench.frame(Arrays.copyOf(ClientPortBench.request(xid, request), length)));
+                wanted.add(xid + ":" + (length > 70_000 ? ErrorCode.MARSHALLING_ERROR.code() : 0));
+            }
+            while (stream.isReadable()) {
+                int length = 1 + random.nextInt(random.nextBoolean() ? 11 : 100_000);
+                channel.writeInbound(stream.readBytes(Math.min(stream.readableBytes(), length)));
+                port.settle();
+            }
+
+            ByteBuf responses = ClientPortBench.all(channel);
+            List<String> got = new ArrayList<>();
+            while (responses.isReadable()) {
+                ByteBuf response = responses.readSlice(responses.readInt());
+                got.add(response.getInt(0) + ":" + response.getInt(12));
+            }
+            assertThat(got).isEqualTo(wanted);
+            channel.close();
+        }
+    }
+
+    @Test
+    void aConnectRequestOrSetWatchesThatTheMemoryCannotHoldEndsTheConnection() {
+        holdAtMost(70_000);
+        EmbeddedChannel fresh = port.channel();
+        fresh.writeInbound(ClientPortBench.frame(Arrays.copyOf(ClientPortBench.knock(), 70_001)));
+        EmbeddedChannel restoring = port.connected();
+        restoring.writeInbound(Unpooled.buffer().writeInt(70_001).writeInt(-8));
+        assertThat(restoring.isOpen()).as("before the type has arrived").isTrue();
+        restoring.writeInbound(Unpooled.buffer().writeInt(OpCode.SET_WATCHES.code()));
+
+        assertThat(fresh.isOpen()).isFalse();
+        assertThat(restoring.isOpen()).isFalse();
     }
 
     @Test

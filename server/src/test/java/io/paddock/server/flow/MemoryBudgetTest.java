@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.HeapRegions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
 
@@ -82,6 +84,32 @@ class MemoryBudgetTest {
                     .isLessThanOrEqualTo(budget.directBytes() / 2);
             assertThat(budget.outboundBytesPerClient())
                     .isBetween((long) budget.deferredReadBytes(), budget.outboundBytes());
+        });
+    }
+
+    /**
+     * Not listed are the shares that one request of any size may exceed: {@link ByteSemaphore} for frames, requests and huge responses, uncommitted
+     * writes, the commit log, a snapshot's copies, a client's first response, and the last part of a multiRead.
+     */
+    @ParameterizedTest(name = "jute.maxbuffer {0}")
+    @ValueSource(ints = {1_048_575, 4 << 20, 50_000_000, 1 << 30, Integer.MAX_VALUE})
+    void noShareIsSmallerThanOneRequest(int juteMaxBuffer) {
+        assertThat(budgets()).allSatisfy(budget -> {
+            long request = Math.min(juteMaxBuffer, budget.largestRequestBytes(0));
+            long counted = HeapRegions.bytesOfArray(request);
+            long tree = budget.treeBytes() + new Capacity(budget.treeBytes(), DiskLevel.NORMAL).reserveBytes();
+            long used = tree + budget.clientStateBytes();
+            long besideFullTree = Math.min(juteMaxBuffer, budget.largestRequestBytes(tree));
+
+            assertThat(budget.largestRequestBytes(Long.MAX_VALUE)).isGreaterThan(4 << 20);
+            assertThat(budget.heapBytes() - tree).isGreaterThan(8 * besideFullTree);
+            assertThat(budget.treeBytes()).isGreaterThan(counted);
+            assertThat(budget.diskBacklogBytes(used)).isGreaterThan(HeapRegions.bytesOfArray(besideFullTree));
+            assertThat(budget.inputBytes()).isGreaterThan(request);
+            assertThat(budget.fileRecordBytes()).isGreaterThan(request);
+            assertThat((long) budget.responseBytes(budget.heapBytes())).isGreaterThanOrEqualTo(request);
+            // The longest packet of a link does not count, so each link holds two.
+            assertThat(budget.learnerQueueBytes()).isGreaterThan(request + budget.uncommittedBytes());
         });
     }
 

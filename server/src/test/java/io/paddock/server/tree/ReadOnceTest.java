@@ -68,6 +68,21 @@ class ReadOnceTest {
     }
 
     @Test
+    void oneZnodeOfAnySizeDoesNotEndItButTwoDo() {
+        byte[] large = new byte[3 << 20];
+        int first = tree.create(Path.of("/first"), large, null, 0, -1, 200, 1);
+        int second = tree.create(Path.of("/second"), large, null, 0, -1, 201, 1);
+        try (TreeCapture capture = tree.capture()) {
+            capture.readOnce(0, ALL_BYTES);
+            tree.setData(first, large, 1, 202, 2);
+            capture.requireRoom();
+
+            tree.setData(second, large, 1, 203, 2);
+            assertThatThrownBy(capture::requireRoom).isInstanceOf(TreeCapture.Outgrown.class);
+        }
+    }
+
+    @Test
     void itsReaderIsToldToHurryLongBeforeThat() {
         try (TreeCapture capture = tree.capture()) {
             readOnce(capture, 3 * ALL_BYTES / 2);

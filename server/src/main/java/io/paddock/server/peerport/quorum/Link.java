@@ -21,7 +21,8 @@ import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
  * packets, whose data all links share, and no copies.
  *
  * <p>Bounded by its bytes: {@link #add} answers when they are too many, and then the link must end. While a learner catches up
- * the bound is a larger one: what is proposed meanwhile waits behind a snapshot, however fast the learner is.
+ * the bound is a larger one: what is proposed meanwhile waits behind a snapshot, however fast the learner is. One
+ * packet of any size may exceed the bound; see {@link LongPackets}.
  */
 final class Link {
 
@@ -32,6 +33,11 @@ final class Link {
     private static final int LINGER_MS = 2_000;
 
     private static final int PACKET_OBJECT_BYTES = 24;
+
+    private static final int REGION_BYTES_MIN = 1 << 20;
+
+    /** The bound is at least 1/8 of the heap, and a region of G1 is at most 1/1024 of it. */
+    private static final int REGIONS_PER_BOUND = 128;
 
     private static final long MOVED_NANOS = 100_000_000;
 
@@ -51,6 +57,8 @@ final class Link {
     private final MpscUnboundedAtomicArrayQueue<Object> outbound = new MpscUnboundedAtomicArrayQueue<>(128);
     /** In the queue or in the socket's buffer. */
     private final AtomicLong untakenBytes = new AtomicLong();
+
+    private final LongPackets longPackets = new LongPackets();
     /** Whether the loop has been told, or will be with the next flush, that something is in the queue. */
     private final AtomicBoolean dirty = new AtomicBoolean();
     /** Nothing is told of this link any more, and nothing is added to its queue. Written by any thread. */
@@ -70,6 +78,11 @@ final class Link {
     private long movedToldNanos = System.nanoTime();
 
     private LinkTraffic traffic = new LinkTraffic();
+
+    /** A long packet that is partly written, or null. */
+    private QuorumPacket inPieces;
+
+    private int writtenDataBytes;
 
     private ByteBuf batch;
     private long batchBytes;
@@ -135,8 +148,12 @@ final class Link {
             if (packet.type() == PacketType.DIFF || packet.type() == PacketType.TRUNC) {
                 catchesUp = true;
             }
-            long bytes = untakenBytes.addAndGet(heapBytes(packet));
-            if (bytes > bytesMax()) {
+            long bytes = heapBytes(packet);
+            if (LongPackets.isLong(packet)) {
+                longPackets.onQueued(bytes);
+            }
+            long longestBytes = longPackets.longestBytes(); // First, because the loop lowers it last.
+            if (untakenBytes.addAndGet(bytes) - longestBytes > bytesMax()) {
                 overflown = true;
                 return false;
             }
@@ -145,10 +162,13 @@ final class Link {
         return true;
     }
 
-    /** A queued packet takes up to twice the bytes that are sent of it. */
-    private static long heapBytes(QuorumPacket packet) {
+    /** A queued packet takes up to twice the bytes that are sent of it. A long one wastes less than one region of the heap. */
+    private long heapBytes(QuorumPacket packet) {
         int length = packet.data() == null ? 0 : packet.data().length;
-        return PacketCodec.bytes(packet) + PACKET_OBJECT_BYTES + HeapRegions.bytesOfArray(length) - length;
+        long wasted = LongPackets.isLong(packet)
+                ? Math.max(REGION_BYTES_MIN, port.options().outboundBytesMax() / REGIONS_PER_BOUND)
+                : HeapRegions.bytesOfArray(length) - length;
+        return PacketCodec.bytes(packet) + PACKET_OBJECT_BYTES + wasted;
     }
 
     /** What may wait now. */
@@ -194,6 +214,10 @@ final class Link {
     private void drainQueue() {
         dirty.set(false);
         while (sending == null && !ending && channel.isWritable()) {
+            if (inPieces != null) {
+                writePiece();
+                continue;
+            }
             Object item = outbound.poll();
             if (item == null) {
                 break;
@@ -252,17 +276,47 @@ final class Link {
     }
 
     private void write(QuorumPacket packet) {
+        traffic.onSent(packet);
+        if (LongPackets.isLong(packet)) {
+            writeBatch();
+            inPieces = packet;
+            writtenDataBytes = 0;
+            return;
+        }
         int bytes = PacketCodec.bytes(packet);
         if (batch == null) {
             batch = channel.alloc().ioBuffer(Math.max(bytes, (int) Math.min(BATCH_BYTES, untakenBytes.get())));
         }
         PacketCodec.write(packet, batch);
-        traffic.onSent(packet);
         synchronizationSent |= packet.type() == PacketType.UP_TO_DATE;
         batchBytes += heapBytes(packet);
         if (batchBytes >= BATCH_BYTES) {
             writeBatch();
         }
+    }
+
+    /** A whole copy for each learner could exhaust the leader's direct memory. */
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+    private void writePiece() {
+        byte[] data = inPieces.data();
+        int length = Math.min(BATCH_BYTES, data.length - writtenDataBytes);
+        ByteBuf piece = channel.alloc().ioBuffer(length);
+        if (writtenDataBytes == 0) {
+            PacketCodec.writeBeforeData(inPieces, piece);
+        }
+        piece.writeBytes(data, writtenDataBytes, length);
+        writtenDataBytes += length;
+        if (writtenDataBytes < data.length) {
+            channel.write(piece);
+            return;
+        }
+        PacketCodec.writeAfterData(inPieces, piece);
+        long bytes = heapBytes(inPieces);
+        inPieces = null;
+        channel.write(piece).addListener(taken -> {
+            onTaken(bytes);
+            longPackets.onSent();
+        });
     }
 
     private void writeBatch() {

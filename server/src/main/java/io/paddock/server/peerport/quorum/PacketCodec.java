@@ -40,13 +40,19 @@ final class PacketCodec {
     }
 
     static void write(QuorumPacket packet, ByteBuf out) {
-        byte[] data = packet.data();
-        out.writeInt(packet.code()).writeLong(packet.zxid());
-        if (data == null) {
-            out.writeInt(NULL);
-        } else {
-            out.writeInt(data.length).writeBytes(data);
+        writeBeforeData(packet, out);
+        if (packet.data() != null) {
+            out.writeBytes(packet.data());
         }
+        writeAfterData(packet, out);
+    }
+
+    static void writeBeforeData(QuorumPacket packet, ByteBuf out) {
+        out.writeInt(packet.code()).writeLong(packet.zxid());
+        out.writeInt(packet.data() == null ? NULL : packet.data().length);
+    }
+
+    static void writeAfterData(QuorumPacket packet, ByteBuf out) {
         if (packet.identities() == null) {
             out.writeInt(NULL);
         } else {

@@ -35,6 +35,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves clients, in terms: one for a server that is alone, for a member one from joining a quorum until it closes all connections.
@@ -44,6 +46,8 @@ import java.util.function.Supplier;
  * thread.
  */
 public final class ClientService {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
 
     /** No term: clients are not served. */
     private static final long NOBODY = 0;
@@ -102,13 +106,31 @@ public final class ClientService {
 
         this.limits = new ClientLimits(config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites);
         this.options = CoreSettings.clientPort(config)
-                .withLimits(limits.clientMemory(), memory.inputBytes(), limits.requestRates());
+                .withLimits(
+                        limits.clientMemory(),
+                        memory.inputBytes(),
+                        () -> memory.largestRequestBytes(replicaThread.space().treeBytes()),
+                        limits.requestRates());
+        warnIfRequestsMayNotFit(memory);
         limits.register(metrics);
         this.access = access;
         this.clock = new ThreadClock(machine.clock());
         this.logins = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
         metrics.gauge(Metric.AUTH_PROVIDER_ERRORS, access.providers()::errors);
+    }
+
+    private void warnIfRequestsMayNotFit(MemoryBudget memory) {
+        int besideFullTree = memory.largestRequestBytes(memory.treeBytes());
+        if (options.frameBytesMax() > besideFullTree) {
+            LOG.warn(
+                    "jute.maxbuffer is {}, but this server can hold requests of at most {} bytes, and of {} bytes beside a"
+                            + " full tree. Longer requests fail with MarshallingError. Raise the heap (ZK_SERVER_HEAP) and"
+                            + " any limit on direct memory, or lower jute.maxbuffer.",
+                    options.frameBytesMax(),
+                    memory.largestRequestBytes(0),
+                    besideFullTree);
+        }
     }
 
     /**

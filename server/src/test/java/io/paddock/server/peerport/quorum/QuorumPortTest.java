@@ -23,14 +23,17 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Links between peers, and the packets on them. */
@@ -388,6 +391,50 @@ class QuorumPortTest {
                     .satisfies(told -> assertThat(told.why()).contains("reads too slowly"));
             // Whatever it still gets is the beginning of what was sent.
             assertThat(stalled.readPacket().zxid()).isEqualTo(1);
+        }
+    }
+
+    /** The raw learner reads nothing until all packets are queued. */
+    @ParameterizedTest(name = "limit {0}, packets of {1} and {2} bytes")
+    @CsvSource({"1048576, 20000000, 100", "8388608, 3000000, 30000000", "12582912, 8500000, 8500000"})
+    void theLongestPacketDoesNotCountTowardTheLimit(long limit, int firstBytes, int secondBytes) throws IOException {
+        links.peers.outboundBytesMax(limit).catchUpBytesMax(limit);
+        PeerPort leader = links.leader();
+        SplittableRandom random = new SplittableRandom(6);
+        try (RawPeer learner = links.rawLearner(1)) {
+            long link = links.leaderTold.await(Told.Linked.class, told -> true).link();
+            List<QuorumPacket> packets = new ArrayList<>();
+            for (int bytes : new int[] {10, firstBytes, 10, secondBytes, 10}) {
+                byte[] data = new byte[bytes];
+                random.nextBytes(data);
+                packets.add(new QuorumPacket(PacketType.PROPOSAL.code(), packets.size(), data, null));
+            }
+            packets.forEach(packet -> leader.send(link, packet));
+            leader.flush();
+
+            for (QuorumPacket sent : packets) {
+                QuorumPacket received = learner.readPacket();
+                assertThat(received.zxid()).isEqualTo(sent.zxid());
+                assertThat(Arrays.equals(received.data(), sent.data())).isTrue();
+            }
+            assertThat(links.leaderTold.all(Told.Unlinked.class)).isEmpty();
+        }
+    }
+
+    @Test
+    void aLearnerThatReadsNoneOfSeveralLongPacketsIsGivenUp() throws IOException {
+        links.peers.outboundBytesMax(8 << 20);
+        PeerPort leader = links.leader();
+        byte[] data = new byte[30_000_000];
+        try (RawPeer stalled = links.rawLearner(1)) {
+            long link = links.leaderTold.await(Told.Linked.class, told -> true).link();
+            leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), 1, data, null));
+            leader.send(link, new QuorumPacket(PacketType.PROPOSAL.code(), 2, data, null));
+            leader.flush();
+
+            assertThat(links.leaderTold.await(Told.Unlinked.class, told -> true).why())
+                    .contains("reads too slowly");
+            stalled.reset();
         }
     }
 
