@@ -46,7 +46,6 @@ public final class Connection {
     private boolean activityUnreported;
 
     private boolean sessionEnded;
-    private boolean clickHouse;
 
     /** The connection is in its shard's ready queue. */
     private boolean ready;
@@ -139,18 +138,9 @@ public final class Connection {
         return sessionEnded;
     }
 
-    /** The client has read one of Keeper's discovery paths. ClickHouse does so first on every connection. */
-    public void markAsClickHouse() {
-        clickHouse = true;
-    }
-
-    public boolean isClickHouse() {
-        return clickHouse;
-    }
-
     /** Returns the code to send for this error. ClickHouse crashes on QuotaExceeded. */
     public int errorCode(int err) {
-        return clickHouse && err == ErrorCode.QUOTA_EXCEEDED.code() ? ErrorCode.API_ERROR.code() : err;
+        return requests.isClickHouse() && err == ErrorCode.QUOTA_EXCEEDED.code() ? ErrorCode.API_ERROR.code() : err;
     }
 
     public void onActive(long nowMs) {

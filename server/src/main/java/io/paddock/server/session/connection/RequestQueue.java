@@ -51,6 +51,8 @@ public final class RequestQueue {
     /** Above 0 once the client has asked for Keeper's features. */
     private int keeperMultiReadBytesMax;
 
+    private boolean clickHouse;
+
     private boolean tracksWrites;
 
     RequestQueue(Credit credit) {
@@ -81,6 +83,15 @@ public final class RequestQueue {
         waiting.add(request);
         waitingWrites += request.isWrite() ? 1 : 0;
         credit.addWaiting(1);
+    }
+
+    /** The client has read one of Keeper's discovery paths. ClickHouse does so first on every connection. */
+    public void markAsClickHouse() {
+        clickHouse = true;
+    }
+
+    public boolean isClickHouse() {
+        return clickHouse;
     }
 
     public void useKeeperDialect(int multiReadBytesMax) {

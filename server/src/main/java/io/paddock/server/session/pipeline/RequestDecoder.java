@@ -95,7 +95,7 @@ public final class RequestDecoder {
     private ClientRequest inDialect(Connection connection, ClientRequest body) {
         boolean discovers = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
         if (discovers) {
-            connection.markAsClickHouse();
+            connection.requests().markAsClickHouse();
         }
         if (!keeper.enabled()) {
             return (body instanceof Multi || body instanceof MultiRead) && body.usesKeeperExtension() ? null : body;

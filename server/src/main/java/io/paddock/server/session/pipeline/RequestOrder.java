@@ -319,7 +319,7 @@ public final class RequestOrder {
             if (answer.outcome() != null) {
                 listener.overtakenReadRefused();
             }
-            if (answer.outcome() != null && connection.isClickHouse()) {
+            if (answer.outcome() != null && connection.requests().isClickHouse()) {
                 failMissedReads(requestOf(origin), overtaken, answer.zxid());
             } else {
                 close.accept(connection); // The read has missed its place in the history.
