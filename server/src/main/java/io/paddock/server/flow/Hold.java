@@ -16,6 +16,8 @@ public enum Hold {
     SLOW_CLIENT,
     /** A large read waits because the responses queued for all clients use too much memory. */
     OUTPUT_MEMORY,
+    /** All output of a connection waits, because the server may be cut off and the session could expire while its client still trusts it. */
+    UNCONFIRMED_SESSION,
     /** Reads wait until the loop has sent a backlog of watch events. */
     EVENT_BACKLOG,
     /** Reads wait for the next iteration, because earlier reads have used the work budget. */

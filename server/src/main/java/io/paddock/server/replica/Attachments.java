@@ -27,6 +27,8 @@ final class Attachments {
     /** Includes those that a newer connection has replaced: their clients wait for a response too. */
     private final Set<Attachment> resuming = new LinkedHashSet<>();
 
+    private ResponseLease.OfServer leases = new ResponseLease.OfServer();
+
     Attachments(AppliedStream stream, StepTime time) {
         this.stream = stream;
         this.time = time;
@@ -49,7 +51,7 @@ final class Attachments {
     }
 
     private Attachment replace(long sessionId, ClientConnection connection, int timeoutMs) {
-        Attachment attachment = new Attachment(sessionId, connection, timeoutMs, time.nowMs());
+        Attachment attachment = new Attachment(sessionId, connection, timeoutMs, time.nowMs(), leases);
         Attachment former = bySession.put(sessionId, attachment);
         if (former != null) {
             former.revoke(); // Its event loop closes it when the new connection opens.
@@ -139,7 +141,10 @@ final class Attachments {
     }
 
     void onSessionEnded(long sessionId) {
-        bySession.remove(sessionId);
+        Attachment attachment = bySession.remove(sessionId);
+        if (attachment != null) {
+            attachment.onSessionEnded();
+        }
     }
 
     /** The term has ended, so nothing arrives from its connections any more. */
@@ -147,9 +152,15 @@ final class Attachments {
         bySession.clear();
         unconfirmed.clear();
         resuming.clear();
+        leases = new ResponseLease.OfServer();
     }
 
     // Confirming.
+
+    /** Until then, by the clock of sessions, every connection may get responses. */
+    void connectedUntil(long ms) {
+        leases.connectedUntil(ms);
+    }
 
     void onActive(long sessionId, long activeMs) {
         Attachment attachment = of(sessionId);

@@ -5,6 +5,6 @@ public non-sealed interface ClientConnection extends SessionOwner {
 
     /** Returns an ID that equals only itself. */
     static ClientConnection newId() {
-        return new ClientConnection() {};
+        return new ResponseLease();
     }
 }

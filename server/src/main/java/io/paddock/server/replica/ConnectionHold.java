@@ -3,6 +3,7 @@ package io.paddock.server.replica;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Leadership;
+import io.paddock.server.zab.ZabOptions;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -21,6 +22,7 @@ final class ConnectionHold {
     private static final long CHECK_INTERVAL_MS_MAX = 100;
 
     private final boolean enabled;
+    private final long confirmationTimeoutMs;
     private final Attachments attachments;
     private final PendingRequests requests;
     private final StepTime time;
@@ -37,14 +39,17 @@ final class ConnectionHold {
     private long roleEndedMs;
     private int sentWritesAtStart;
     private long nextCheckMs;
+    /** The latest {@link EnsembleRole#confirmedMs} of any role. */
+    private long confirmedMs = Long.MIN_VALUE;
 
     ConnectionHold(
-            boolean enabled,
+            ZabOptions options,
             Attachments attachments,
             PendingRequests requests,
             StepTime time,
             Consumer<HoldResult> onEnd) {
-        this.enabled = enabled;
+        this.enabled = options.keepConnections();
+        this.confirmationTimeoutMs = options.confirmationTimeoutMs();
         this.attachments = attachments;
         this.requests = requests;
         this.time = time;
@@ -75,7 +80,7 @@ final class ConnectionHold {
         }
         roleEndedMs = time.memberMs();
         requests.hold();
-        attachments.confirmBefore(ended.confirmedMs());
+        confirm(ended);
         // Sessions whose creation an earlier hold dropped never end by a transaction.
         attachments
                 .all()
@@ -92,8 +97,22 @@ final class ConnectionHold {
         closeOverdue();
     }
 
-    void onTick(EnsembleRole role) {
+    /**
+     * Extends the {@link ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not hold for a
+     * session whose expiry came before it.
+     */
+    void confirm(EnsembleRole role) {
         attachments.confirmBefore(role.confirmedMs());
+        confirmedMs = Math.max(confirmedMs, role.confirmedMs());
+        if (isActive()) {
+            attachments.connectedUntil(Long.MIN_VALUE);
+        } else if (role.serves() && canFollow(role)) {
+            long leftMs = Math.max(confirmedMs + confirmationTimeoutMs, time.memberMs()) - time.memberMs();
+            attachments.connectedUntil(leftMs > 0 ? time.nowMs() + leftMs : Long.MIN_VALUE);
+        }
+    }
+
+    void onTick(EnsembleRole role) {
         boolean hasLeader = role.serves() || role.hasQuorumOfPromises();
         if (isActive() && !hasLeader && time.memberMs() - roleEndedMs >= QUORUM_WAIT_MS) {
             abandon(CloseReason.NO_QUORUM);

@@ -151,7 +151,7 @@ public final class Replica {
         this.locals = new LocalSessions(options, stream, listener, time);
         this.attachments = new Attachments(stream, time);
         this.requests = new PendingRequests(attachments, locals, stream);
-        this.hold = new ConnectionHold(self.options().keepConnections(), attachments, requests, time, world::holdEnded);
+        this.hold = new ConnectionHold(self.options(), attachments, requests, time, world::holdEnded);
         use(tree);
         at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
         this.lastTxnTimeMs = time.plausible(beginning.newestTxnMs());
@@ -252,6 +252,9 @@ public final class Replica {
         participation.onTick();
         serving.afterCommits();
         serving.onTick();
+        if (!history.hasUnapplied()) {
+            hold.confirm(role());
+        }
         hold.onTick(role());
         if (!stopping && mayBeRead()) { // Or nobody of them could be heard.
             locals.onTick();
@@ -601,6 +604,7 @@ public final class Replica {
         history.snapshotBytes(snapshotBytes());
         Applied step = stream.end(tree, offersTracking());
         step.closedSessions().forEach(attachments::onSessionEnded);
+        hold.confirm(role());
         serving.onApplied(tree.lastZxid());
         return step;
     }
@@ -678,6 +682,9 @@ public final class Replica {
             // Decided first: the transaction of another connection cannot be read with this request's operations.
             boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code()
                     || pending.mayBeOfAnotherConnection(txn.txn(), attachments.lastMarker(request.sessionId()));
+            if (request.type() == OpCode.CLOSE_SESSION && pending.isAttached()) {
+                pending.attachment().onClosedByClient();
+            }
             Outcome own = moved ? null : pending.outcome(txn.txn(), outcome);
             stream.answered(new Answer(
                     request.origin(), txn.zxid(), moved ? null : locals.toClient(request, own), readsBefore));

@@ -62,7 +62,7 @@ final class Heartbeats {
         Credit credit = connection.credit();
         return (credit.isPaused() || credit.waitsForMemory())
                 && (!credit.isBlocked()
-                        || (ready.waitsForMemory(connection)
+                        || ((ready.waitsForMemory(connection) || connection.isMuted())
                                 && connection.link().isWritable()));
     }
 }

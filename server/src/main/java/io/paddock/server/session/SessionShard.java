@@ -71,6 +71,7 @@ public final class SessionShard {
     private final ShardClock clock;
     private final Set<Connection> connections = new LinkedHashSet<>();
     private final Outbox outbox;
+    private final MutedConnections muted;
     private final WorkBudget work = new WorkBudget();
     private final FlowControl flow;
     private final WatchTable<Connection> watches;
@@ -106,8 +107,9 @@ public final class SessionShard {
                 options.keeper());
         DeferredReadLookup lookup = new DeferredReadLookup(tree, nodes, limits.multiReadBytesMax());
         clock = services.clock();
-        outbox = new Outbox(options.flow().memory().loopBufferBytes());
         flow = new FlowControl(options.flow(), clock::nanos, listener::held);
+        muted = new MutedConnections(clock, flow);
+        outbox = new Outbox(options.flow().memory().loopBufferBytes(), muted::allowsOutput);
         watches = new WatchTable<>(services.hashSeed());
         wakeFilter = new WakeFilter(watches);
         events = new WatchDelivery(watches, services.acls(), outbox, services.meter(), listener);
@@ -287,6 +289,7 @@ public final class SessionShard {
     /** As {@link #endOfBurst}, while the loop has more sockets to read. All parts of a burst share one work budget. */
     public void amidBurst() {
         boolean wasOverloaded = overloaded;
+        muted.poll(this::onUnmuted, this::close);
         do {
             if (throttle.queued() > 0) {
                 throttle.admit(clock.nanos());
@@ -299,6 +302,12 @@ public final class SessionShard {
         if (overloaded && !ready.isEmpty()) {
             flow.onHold(cursor.isBehind() ? Hold.EVENT_BACKLOG : Hold.WORK_BUDGET);
         }
+    }
+
+    private void onUnmuted(Connection connection) {
+        outbox.of(connection);
+        connection.credit().setBlocked(false); // It is blocked again if a read must still wait.
+        ready.add(connection);
     }
 
     private void flush() {
@@ -318,7 +327,10 @@ public final class SessionShard {
             return clock.nanos() | 1;
         }
         long ofWrites = submissions.deadlineNanos();
-        return ofWrites == 0 && ready.anyWaitsForMemory() ? (clock.nanos() + MEMORY_RETRY_NANOS) | 1 : ofWrites;
+        if (ofWrites != 0) {
+            return ofWrites;
+        }
+        return ready.anyWaitsForMemory() ? (clock.nanos() + MEMORY_RETRY_NANOS) | 1 : muted.deadlineNanos();
     }
 
     /** The deadline has passed, and the loop has polled its sockets. */

@@ -451,7 +451,7 @@ public final class Leading implements EnsembleRole {
         }
         updateCapacity(nowMs, effects);
         catchUps.onTick(nowMs, effects);
-        if (nowMs >= nextPingMs) {
+        if (nowMs >= nextPingMs || learners.awaitsFirstConfirmation(nowMs)) {
             nextPingMs = nowMs + self.options().pingMs();
             if (leadership() != null) {
                 confirmation.update(learners.quorumFollowedAtMs(nowMs), clients.lastExpiryZxid(), history.committed());

@@ -38,6 +38,11 @@ final class Learners {
     /** Null if the leader writes no session markers. */
     private Leadership leadership;
 
+    /** The last learner that began to serve and gets confirmations, or null. */
+    private Learner joined;
+
+    private long joinedMs;
+
     private final EnsembleCapacity capacity;
 
     Learners(Self self) {
@@ -352,6 +357,10 @@ final class Learners {
         if (learner.phase() == Learner.Phase.SYNCHRONIZED && self.history().committed() >= learner.serveAfter()) {
             learner.serving(nowMs);
             self.history().recent().onServes(learner.sid());
+            if (leadership != null && learner.isOurs()) {
+                joined = learner;
+                joinedMs = nowMs;
+            }
             effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
         }
     }
@@ -386,6 +395,16 @@ final class Learners {
                     learner.link(),
                     QuorumPacket.of(PacketType.PING, zxid, learner.reports().confirmBefore(confirmedMs)));
         }
+    }
+
+    /** A server that has just joined may withhold responses until its first confirmation. That takes three PINGs, which should not wait for their interval. */
+    boolean awaitsFirstConfirmation(long nowMs) {
+        if (joined != null
+                && (joined.reports().hasConfirmed()
+                        || nowMs - joinedMs > 2 * self.options().pingMs())) {
+            joined = null;
+        }
+        return joined != null;
     }
 
     /** A learner that serves has answered a PING with its active sessions. */

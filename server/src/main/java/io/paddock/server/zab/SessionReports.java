@@ -24,6 +24,10 @@ final class SessionReports {
         timesMs.add(ms);
     }
 
+    boolean hasConfirmed() {
+        return confirmed > 0;
+    }
+
     boolean hasUnconfirmedBefore(long ms) {
         return timesMs.stream().filter(time -> time != NEVER).findFirst().orElse(ms) < ms;
     }

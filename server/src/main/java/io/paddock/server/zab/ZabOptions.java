@@ -73,6 +73,11 @@ public record ZabOptions(
         return Math.max(1, Math.min(PING_MS_MAX, tickMs / 8));
     }
 
+    /** A server whose last confirmed report is this old may be cut off. In a healthy ensemble it is up to 3 PINGs old, and 4 behind an observer master. */
+    public long confirmationTimeoutMs() {
+        return Math.max(silenceMs, 5 * pingMs());
+    }
+
     /** Of that time between two of its ticks, what a leader can hold against others. */
     long watchedMs(long betweenTicksMs) {
         return Math.min(betweenTicksMs, pingMs() + LATE_MS_MAX);

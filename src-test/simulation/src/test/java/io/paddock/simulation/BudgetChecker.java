@@ -44,6 +44,9 @@ final class BudgetChecker {
         /** Requests of a client that does not read its responses leave the limits that protect the other clients. */
         private boolean wasBlocked;
 
+        /** The server has withheld responses, so the socket does not show when it answered the requests. */
+        private boolean wasMuted;
+
         private boolean fullBeforeFlush;
         private long largeBytesOfFlush;
         /** Unread output that was sent while the socket was already full. */
@@ -79,7 +82,7 @@ final class BudgetChecker {
 
         /** A connection is paused only after the iteration in which it exceeds the limit, and may always have one request. */
         private int requestsWithinLimit() {
-            return Math.max(0, counted - framesOfIteration - 1);
+            return wasMuted ? 0 : Math.max(0, counted - framesOfIteration - 1);
         }
 
         /** Call before the responses of a flush. */
@@ -102,6 +105,9 @@ final class BudgetChecker {
                 return null;
             }
             counted -= request.counts ? 1 : 0;
+            if (wasMuted) {
+                return request.op;
+            }
             boolean large = bytes > ClientBudgets.LARGE_ABOVE_BYTES;
             if (request.op == OpCode.GET_DATA && unanswered.stream().noneMatch(Request::mayGoToReplica)) {
                 checkReadWaited(this, large);
@@ -114,6 +120,11 @@ final class BudgetChecker {
         }
 
         void onBlocked() {
+            wasBlocked = true;
+        }
+
+        void onMuted() {
+            wasMuted = true;
             wasBlocked = true;
         }
 
@@ -169,6 +180,7 @@ final class BudgetChecker {
 
     private void checkLargeRequests() {
         long sum = accounts.stream()
+                .filter(account -> !account.wasMuted)
                 .flatMap(account -> account.unanswered.stream())
                 .mapToLong(Request::bytes)
                 .filter(bytes -> bytes > ClientBudgets.LARGE_ABOVE_BYTES)

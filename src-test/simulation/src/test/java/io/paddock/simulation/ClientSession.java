@@ -46,6 +46,7 @@ final class ClientSession {
     private final CommittedHistory history;
     private final WatchChecker watches;
     private final ResponseChecker responses;
+    private final SessionTrust trust;
     private final ArrayDeque<Request> unanswered = new ArrayDeque<>();
 
     private long id;
@@ -77,6 +78,11 @@ final class ClientSession {
         this.history = world.workload().committed();
         this.watches = new WatchChecker(this, history);
         this.responses = new ResponseChecker(this, history);
+        this.trust = new SessionTrust(this, world, timeoutMs);
+    }
+
+    SessionTrust trust() {
+        return trust;
     }
 
     /** 0 until a server has opened the session. */

@@ -148,6 +148,11 @@ final class CommittedHistory {
         return sessionEnds.getOrDefault(sessionId, Long.MAX_VALUE) <= zxid;
     }
 
+    /** Whether {@link #catchUp} has passed a transaction with that zxid that ends a session. */
+    boolean hasEndedAt(long zxid) {
+        return sessionEnds.containsValue(zxid);
+    }
+
     boolean isCommitted(long zxid) {
         return witness.node(zxid).isPrefixOf(witness.committed());
     }

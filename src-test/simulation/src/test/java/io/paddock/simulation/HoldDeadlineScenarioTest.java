@@ -132,22 +132,18 @@ class HoldDeadlineScenarioTest {
     @Test
     void aSessionThatIsCreatedAfterItsDeadlineIsNotServed() {
         start(ClientStage.stage(3, 0, Variant.USUAL));
-        ClientSession client = clients.newClient(TIMEOUT_MS, ClientSession.ANYBODY);
+        ClientSession client = clients.newClient(TIMEOUT_MS / 2, ClientSession.ANYBODY);
         clients.network().cut(3, 1);
         client.connect(stage.peer(1), 0);
         stage.pass(50);
         clients.cutOff(1);
-        stage.pass(2 * TIMEOUT_MS / 3);
+        stage.pass(TIMEOUT_MS / 3);
         stage.mend();
         stage.leaderOf(1);
-        clients.settle();
-        if (client.isEstablished()) {
-            clients.pinging(client);
-            stage.pass(500);
-            clients.cutOff(1);
-            requireMarginBeforeExpiry(client);
+        stage.pass(CLOSING_MS);
+        if (client.socket() != null) {
+            throw new Broken("G4", client + " keeps its connection after its deadline");
         }
-        assertThat(client.socket()).isNull();
     }
 
     /** The sessions are older than their timeout, so only confirmed reports let the servers hold them. */

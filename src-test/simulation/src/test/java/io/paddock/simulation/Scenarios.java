@@ -21,6 +21,7 @@ final class Scenarios {
             ClientScenarioTest.class,
             LeaderChangeScenarioTest.class,
             HoldDeadlineScenarioTest.class,
+            SessionTrustScenarioTest.class,
             FencingScenarioTest.class,
             WaitingScenarioTest.class,
             LongLineScenarioTest.class,

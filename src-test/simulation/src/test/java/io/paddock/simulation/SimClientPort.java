@@ -274,6 +274,10 @@ final class SimClientPort {
                 case OUTSTANDING_LIMIT -> world.workload().reached(RarePath.CONNECTION_PAUSED);
                 case HANDSHAKE -> world.workload().reached(RarePath.REQUEST_BEFORE_SESSION);
                 case SLOW_CLIENT -> world.workload().reached(RarePath.READER_BLOCKED);
+                case UNCONFIRMED_SESSION -> {
+                    loop.onConnectionMuted();
+                    world.workload().reached(RarePath.CONNECTION_MUTED);
+                }
                 case OUTPUT_MEMORY -> {
                     loop.onReaderWaitsForMemory();
                     world.workload().reached(RarePath.OUTPUT_MEMORY_FULL);

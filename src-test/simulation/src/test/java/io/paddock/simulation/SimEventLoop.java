@@ -180,6 +180,12 @@ final class SimEventLoop {
         }
     }
 
+    void onConnectionMuted() {
+        channels.stream()
+                .filter(channel -> channel.connection != null && channel.connection.isMuted())
+                .forEach(channel -> channel.account.onMuted());
+    }
+
     void onReaderWaitsForMemory() {
         checker.onReaderWaitsForMemory(index);
     }
@@ -347,6 +353,7 @@ final class SimEventLoop {
         private void deliver() {
             while (!closing && !buffered.isEmpty() && connection.credit().tryTakeFrame(buffered.peek().length)) {
                 byte[] frame = buffered.remove();
+                socket.onTaken();
                 if (owner.onFrame(connection, frame, 0, frame.length) != null) {
                     close();
                 } else if (connectRead) {

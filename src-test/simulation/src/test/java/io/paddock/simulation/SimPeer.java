@@ -198,6 +198,15 @@ final class SimPeer implements Party {
         proposed = newEnsemble;
     }
 
+    long pausedUntilMs() {
+        return pausedUntilMs;
+    }
+
+    /** Whether every process of this server writes markers, confirms reports and holds connections. */
+    boolean alwaysKeepsConnections() {
+        return closesConnectionsChance == 0 && !standalone;
+    }
+
     boolean pauses() {
         return world.agenda().nowMs() < pausedUntilMs;
     }

@@ -158,8 +158,18 @@ final class SimSocket {
         return inputEnded;
     }
 
+    /** The session layer has taken a frame. */
+    void onTaken() {
+        if (!clientClosed) {
+            client.trust().onRequest(this);
+        }
+    }
+
     void send(byte[] frame) {
         if (!serverClosed) {
+            if (!clientClosed && client.isEstablished()) {
+                client.trust().onFrame(peer);
+            }
             output.add(frame);
             outputBytes += frame.length;
             scheduleRead();

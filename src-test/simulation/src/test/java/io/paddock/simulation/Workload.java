@@ -128,10 +128,14 @@ final class Workload {
         expiries.put(sessionId, new Expiry(nowMs, silentSinceMs));
     }
 
-    /** A leader proposes to expire the session. If that commits, no running server may be holding the session's connection now (G4). */
+    /** A leader proposes to expire the session. If that commits, no running server may be holding the session's connection now (G4), and
+     * its client may not trust it any more (G6). */
     void requireNotHeld(long sessionId, long zxid) {
         for (ClientSession session : sessions) {
             SimSocket socket = session.socket();
+            if (session.id() == sessionId) {
+                session.trust().onExpiryProposed(zxid);
+            }
             if (session.id() == sessionId
                     && session.isEstablished()
                     && !socket.isClosedByServer()

@@ -140,6 +140,7 @@ final class LimitReports implements LimitListener {
                     case SLOW_CLIENT -> Metric.HOLDS_FOR_SLOW_CLIENT;
                     case REQUEST_MEMORY -> Metric.HOLDS_FOR_REQUEST_MEMORY;
                     case OUTPUT_MEMORY -> Metric.HOLDS_FOR_OUTPUT_MEMORY;
+                    case UNCONFIRMED_SESSION -> Metric.HOLDS_FOR_UNCONFIRMED_SESSION;
                     case EVENT_BACKLOG -> Metric.HOLDS_FOR_EVENT_BACKLOG;
                     case WORK_BUDGET -> Metric.HOLDS_FOR_WORK_BUDGET;
                     case EARLIER_REQUEST -> Metric.HOLDS_FOR_EARLIER_REQUEST;

@@ -5,6 +5,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.flow.WriteBatcher;
 import io.paddock.server.replica.ClientConnection;
+import io.paddock.server.replica.ResponseLease;
 import java.util.List;
 
 /** One client connection: its identity, its phase and its parts. Owned by its event loop. */
@@ -28,7 +29,7 @@ public final class Connection {
         DISCONNECTED
     }
 
-    private final ClientConnection id = ClientConnection.newId();
+    private final ResponseLease id = new ResponseLease();
     private final ClientLink link;
     private final Credit credit;
     private final RequestQueue requests;
@@ -49,6 +50,8 @@ public final class Connection {
 
     /** The connection is in its shard's ready queue. */
     private boolean ready;
+
+    private boolean muted;
 
     public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
         this.link = link;
@@ -157,6 +160,23 @@ public final class Connection {
         boolean active = activityUnreported;
         activityUnreported = false;
         return active;
+    }
+
+    public ResponseLease lease() {
+        return id;
+    }
+
+    /** The lease has run out, so the output waits. */
+    public boolean isMuted() {
+        return muted;
+    }
+
+    public void setMuted(boolean value) {
+        muted = value;
+    }
+
+    public long unsentBytes() {
+        return output.buffer == null ? 0 : output.length();
     }
 
     public boolean isReady() {

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Collects a shard's output until the tree lock is released, then sends it and closes connections. Owned by the event loop. */
 public final class Outbox {
@@ -22,8 +23,16 @@ public final class Outbox {
     private final List<Connection> withOutput = new ArrayList<>();
     private final List<Connection> closing = new ArrayList<>();
 
+    private final Predicate<Connection> allowsOutput;
+
     public Outbox(int spareBytesMax) {
+        this(spareBytesMax, connection -> true);
+    }
+
+    /** @param allowsOutput if false, a flush leaves the connection's output in place until the connection is listed again by {@link #of} */
+    public Outbox(int spareBytesMax, Predicate<Connection> allowsOutput) {
         this.spareBytesMax = spareBytesMax;
+        this.allowsOutput = allowsOutput;
     }
 
     /** Returns the place for this connection's next bytes. Valid until {@link #flush}. */
@@ -45,6 +54,9 @@ public final class Outbox {
     }
 
     public void closeAfterFlush(Connection connection) {
+        if (connection.isMuted()) {
+            of(connection); // Its lease may have been extended since the last poll.
+        }
         closing.add(connection);
     }
 
@@ -69,6 +81,9 @@ public final class Outbox {
             return;
         }
         output.listed = false;
+        if (!allowsOutput.test(connection)) {
+            return;
+        }
         ClientLink link = connection.link();
         boolean socketWasFull = !link.isWritable();
         long bytes = output.length();

@@ -71,6 +71,7 @@ public final class DeferredReads {
         return connection.requests().hasWaitingWrite()
                 && (needsNoTree(read) || (read.decision() == null && NodeReads.serves(read.body())))
                 && connection.link().isWritable()
+                && !connection.isMuted()
                 && flow.allowsLargeResponse();
     }
 

@@ -252,6 +252,9 @@ public final class RequestOrder {
             }
             connection.credit().setBlocked(true);
             return false;
+        } else if (connection.isMuted()) {
+            connection.credit().setBlocked(true);
+            return false;
         } else if (work.isLockHoldFull() || (cursor.isBehind() && !tryDecidePing(read))) {
             ready.add(connection);
             return false;

@@ -1,0 +1,81 @@
+package io.paddock.server.session;
+
+import io.paddock.server.flow.FlowControl;
+import io.paddock.server.flow.Hold;
+import io.paddock.server.replica.ResponseLease;
+import io.paddock.server.session.connection.Connection;
+import io.paddock.server.session.connection.ShardClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The connections whose {@link ResponseLease} has run out. They stay open and their writes are still submitted, but their output waits until a leader
+ * confirms their sessions again. The replica does not signal that, so the shard polls.
+ *
+ * <p>Owned by the event loop.
+ */
+final class MutedConnections {
+
+    private static final long POLL_NANOS = 10_000_000;
+
+    /** Reads wait while a connection is muted, but watch events cannot. All connections together may withhold this many of a loop's buffers. */
+    private static final int LOOP_BUFFERS_MAX = 4;
+
+    private final ShardClock clock;
+    private final FlowControl flow;
+    private List<Connection> muted = new ArrayList<>();
+    private long nextPollNanos;
+
+    MutedConnections(ShardClock clock, FlowControl flow) {
+        this.clock = clock;
+        this.flow = flow;
+    }
+
+    /** Returns false, and mutes the connection, if its output must wait. The refusal of a connect request never waits. */
+    boolean allowsOutput(Connection connection) {
+        if (connection.sessionId() == 0 || connection.lease().allowsOutput(clock.nowMs())) {
+            return true;
+        }
+        if (!connection.isMuted()) {
+            connection.setMuted(true);
+            if (muted.isEmpty()) {
+                nextPollNanos = clock.nanos() + POLL_NANOS;
+            }
+            muted.add(connection);
+            flow.onHold(Hold.UNCONFIRMED_SESSION);
+        }
+        return false;
+    }
+
+    /** When to call {@link #poll}; 0 if there is no need. */
+    long deadlineNanos() {
+        return muted.isEmpty() ? 0 : nextPollNanos | 1;
+    }
+
+    /** Unmutes the connections whose lease was extended. If the others withhold too much, it closes those with at least the average. */
+    void poll(Consumer<Connection> onUnmuted, Consumer<Connection> close) {
+        if (muted.isEmpty() || clock.nanos() - nextPollNanos < 0) {
+            return;
+        }
+        nextPollNanos = clock.nanos() + POLL_NANOS;
+        long nowMs = clock.nowMs();
+        muted.removeIf(Connection::isDisconnected);
+        List<Connection> polled = muted;
+        muted = new ArrayList<>();
+        long bytes = 0;
+        for (Connection connection : polled) {
+            if (connection.lease().allowsOutput(nowMs)) {
+                connection.setMuted(false);
+                onUnmuted.accept(connection);
+            } else {
+                muted.add(connection);
+                bytes += connection.unsentBytes();
+            }
+        }
+        if (bytes > (long) LOOP_BUFFERS_MAX * flow.memory().loopBufferBytes()) {
+            long average = bytes / muted.size();
+            muted.stream().filter(each -> each.unsentBytes() >= average).forEach(close);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.paddock.simulation;
+
+import io.paddock.common.Zxid;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks G6 for one session, from what passes its sockets. A client trusts its session for two thirds of its timeout after each frame, and is assumed
+ * never to learn that a connection was closed. No expiry may be proposed within that time and then commit.
+ *
+ * <p>A server needs about the leader timeout to notice that it is cut off. So for a client that was idle before that, the session need only last for its
+ * timeout after the client's last earlier request.
+ */
+final class SessionTrust {
+
+    /** The interval of an event loop's reports, a late event loop and a late replica. */
+    private static final long REPORTING_MS = 400;
+
+    private final Object client;
+    private final SimWorld world;
+    private final int timeoutMs;
+
+    /** When a server took the recent requests, oldest first. */
+    private final ArrayDeque<Long> requestsMs = new ArrayDeque<>();
+    /** The last request that is too old to be in {@link #requestsMs}, or the connect request. */
+    private long reportedRequestMs;
+
+    private SimSocket socket;
+    private long lastFrameMs;
+    private long requiredUntilMs;
+    /** When each expiry was proposed, by zxid. */
+    private final Map<Long, Long> expiriesMs = new TreeMap<>();
+
+    SessionTrust(Object client, SimWorld world, int timeoutMs) {
+        this.client = client;
+        this.world = world;
+        this.timeoutMs = timeoutMs;
+    }
+
+    /** Until then the client trusts its session, without any allowance. */
+    long trustedUntilMs() {
+        return lastFrameMs + 2L * timeoutMs / 3;
+    }
+
+    /** A server takes a frame from the client's present connection. */
+    void onRequest(SimSocket from) {
+        if (from.equals(socket)) {
+            requestsMs.add(world.agenda().nowMs());
+        } else {
+            socket = from;
+            requestsMs.clear();
+            reportedRequestMs = world.agenda().nowMs();
+            lastFrameMs = reportedRequestMs; // For the connect response.
+        }
+    }
+
+    /** A server sends a frame on an established connection. */
+    void onFrame(SimPeer server) {
+        lastFrameMs = world.agenda().nowMs();
+        long noticedSinceMs = lastFrameMs - world.zabOptions().confirmationTimeoutMs() - REPORTING_MS;
+        while (!requestsMs.isEmpty() && requestsMs.peek() <= noticedSinceMs) {
+            reportedRequestMs = requestsMs.remove();
+        }
+        // A pause also delays the reports.
+        if (server.pausedUntilMs() <= noticedSinceMs
+                && world.workload().peers().values().stream().allMatch(SimPeer::alwaysKeepsConnections)) {
+            requiredUntilMs = Math.max(requiredUntilMs, Math.min(trustedUntilMs(), reportedRequestMs + timeoutMs));
+            expiriesMs.forEach((zxid, proposedMs) -> {
+                if (isTooEarly(proposedMs) && world.workload().committed().hasEndedAt(zxid)) {
+                    throw violation(zxid, proposedMs);
+                }
+                forbidIfTooEarly(zxid, proposedMs);
+            });
+        }
+    }
+
+    void onExpiryProposed(long zxid) {
+        expiriesMs.put(zxid, world.agenda().nowMs());
+        forbidIfTooEarly(zxid, world.agenda().nowMs());
+    }
+
+    private void forbidIfTooEarly(long zxid, long proposedMs) {
+        if (isTooEarly(proposedMs)) {
+            world.workload().committed().forbid(zxid, violation(zxid, proposedMs));
+        }
+    }
+
+    /** A leader's clock may be 10 % fast, and the server's 10 % slow. */
+    private boolean isTooEarly(long proposedMs) {
+        boolean clocksAgree = world.workload().peers().values().stream()
+                .allMatch(peer -> peer.clock().rate() == 1);
+        return proposedMs + (clocksAgree ? 0 : timeoutMs / 6) < requiredUntilMs;
+    }
+
+    private Broken violation(long zxid, long proposedMs) {
+        return new Broken(
+                "G6",
+                client + " trusts its session until " + requiredUntilMs + ", but " + Zxid.toHex(zxid)
+                        + " expires it at " + proposedMs);
+    }
+}
