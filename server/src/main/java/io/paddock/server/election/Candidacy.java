@@ -12,6 +12,9 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch) {
     /** A voter with an empty data directory, that may be new. */
     public static final Candidacy FRESH = new Candidacy(Kind.VOTER, -1, Vote.NO_EPOCH);
 
+    /** A voter with an empty tree that has not been part of any epoch. */
+    static final Candidacy EMPTY = new Candidacy(Kind.VOTER, 0, 0);
+
     public enum Kind {
         /** The only server there is, which is no member of an ensemble: nobody votes, and it leads from its start on. */
         ALONE,

@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Compares what peers say about the ensemble with what we know. Files that were edited one by one can leave two
- * configurations that decide without each other; then nobody may lead who hears from both sides (hazard H36).
+ * configurations that decide without each other; then a server leads only if the other side has no quorum without the server's
+ * supporters (hazard H36).
  *
  * <p>Owned by the replica thread.
  */
@@ -26,6 +27,8 @@ final class ConfigurationCheck {
     private final boolean changeable;
     /** The configurations that differ from ours, as their peers wrote them. */
     private final TreeMap<Long, String> foreign = new TreeMap<>();
+    /** The same, parsed. A configuration that cannot be read, or has been superseded by a reconfiguration, is missing. */
+    private final TreeMap<Long, Ensemble> lists = new TreeMap<>();
     /** Whether they could decide without ours, for all we know. */
     private final TreeMap<Long, Boolean> apart = new TreeMap<>();
     /** What is different, a sentence each, where it matters. */
@@ -45,6 +48,7 @@ final class ConfigurationCheck {
     void onHeard(long from, String text) {
         if (text == null || text.equals(ourText)) {
             foreign.remove(from);
+            lists.remove(from);
             apart.remove(from);
             complaints.remove(from);
             otherVersions.remove(from);
@@ -94,15 +98,27 @@ final class ConfigurationCheck {
         return List.copyOf(complaints.values());
     }
 
-    /** Whether none of the voters that are there has a configuration that can decide without ours. */
-    boolean mayLeadBeside(Quorums inForce, LongPredicate isThere) {
-        return inForce.voters().stream().noneMatch(voter -> isThere.test(voter) && apart.getOrDefault(voter, false));
+    /** Whether no present voter has a configuration that could form a quorum without this server's supporters. */
+    boolean mayLeadBeside(Quorums inForce, LongPredicate isPresent, LongPredicate supports) {
+        return inForce.voters().stream().noneMatch(voter -> isPresent.test(voter) && isRival(voter, supports));
+    }
+
+    private boolean isRival(long voter, LongPredicate supports) {
+        Ensemble theirs = lists.get(voter);
+        return apart.getOrDefault(voter, false) && (theirs == null || theirs.isQuorum(supports.negate()));
+    }
+
+    /** Whether that leader has another configuration whose quorums all overlap ours, and these servers are a quorum of it. */
+    boolean isQuorumInCompatibleListOf(long leader, LongPredicate servers) {
+        Ensemble theirs = lists.get(leader);
+        return theirs != null && !apart.getOrDefault(leader, true) && theirs.isQuorum(servers);
     }
 
     private void compare(long from, String text) {
         boolean isApart;
         String complaint;
         otherVersions.remove(from);
+        lists.remove(from);
         try {
             Ensemble theirs = EnsembleText.read(text);
             if (changeable && theirs.version() != ours.version()) {
@@ -112,6 +128,7 @@ final class ConfigurationCheck {
             }
             String difference = difference(theirs);
             isApart = !ours.sharesQuorumsWith(theirs);
+            lists.put(from, theirs);
             noteVersion(theirs);
             if (!difference.isEmpty()) {
                 otherVersions.put(from, theirs.version());
@@ -120,7 +137,7 @@ final class ConfigurationCheck {
                     ? ""
                     : difference
                             + (isApart
-                                    ? ". The two could form separate quorums (split brain), so this server will not lead"
+                                    ? ". The two could form separate quorums (split brain), so this server will not lead while that is possible"
                                     : "");
         } catch (MalformedRecord e) {
             isApart = false; // Servers of other makes may say more than we read, and that is no reason not to lead.

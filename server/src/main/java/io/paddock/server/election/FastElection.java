@@ -6,10 +6,12 @@ import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.LongPredicate;
 
 /**
  * Fast leader election, as one peer takes part in it. It answers other peers in every state; between {@link #start} and
@@ -20,13 +22,16 @@ import java.util.function.BiPredicate;
  *
  * <ol>
  *   <li>Votes are counted within one round. Whoever is behind joins the newest round it hears of and forgets what it heard.
- *   <li>Within a round a vote only improves, so it settles; then all who hear each other agree.
+ *   <li>Within a round a vote only improves, or changes once to the candidate whose turn it is, so it settles; then all who hear each other agree.
  *   <li>A vote counts for another peer only if that peer was heard itself in this round, and does not follow somebody
  *       (hazard H18): a server that has just died is not confirmed by old messages.
  *   <li>So a vote for somebody who is not heard is given up after a while, with the whole round: it cannot get worse within
  *       one. Its candidate may be gone, or have come back without its data.
  *       A round in which the vote of somebody was missed is given up likewise: it may never be told again in that one.
  *   <li>A bare quorum waits for better votes a moment, but not longer than until every peer that can be reached agrees.
+ *   <li>A vote is no promise to follow: the voter may count by another member list, or miss the other votes. So a server that was elected
+ *       in vain leads again only when all reachable voters support it, or when a quorum reports that it follows (hazard H51).
+ *   <li>If the candidate with the best vote does not become the leader, the voters take turns ({@link CandidateRotation}).
  * </ol>
  *
  * <p>Owned by the replica thread.
@@ -57,17 +62,31 @@ public final class FastElection {
     private Candidacy candidacy;
     /** Null unless this server has no data and may be new. */
     private NewEnsemble newEnsemble;
+    /** Null unless this server has no history although every quorum needs it. */
+    private EmptyVoterGuard emptyVoter;
+
+    private final CandidateRotation rotation;
+    /** The only candidate for which this server gives up its own vote in this round; empty if the best vote wins. */
+    private OptionalLong turn = OptionalLong.empty();
+    /** Whether this server was elected and got no quorum of followers, since it last served. */
+    private boolean electedInVain;
 
     /** What peers said in this round. */
     private final TreeMap<Long, Heard> heard = new TreeMap<>();
     /** What peers that already have a leader said, in whatever round. */
     private final TreeMap<Long, Heard> settled = new TreeMap<>();
 
+    /** The last message of each server that got a response, since this server last sent its vote to all voters. */
+    private final TreeMap<Long, Heard> responded = new TreeMap<>();
+
     /** The round of a voter that was last heard looking while we could not take its vote. */
     private final TreeMap<Long, Long> missed = new TreeMap<>();
 
     /** Voters that look and have no data to vote with. */
     private final TreeSet<Long> voteless = new TreeSet<>();
+
+    /** Voters whose last message was no vote for a server of our list. A voter that has a leader, any leader, does not abstain. */
+    private final TreeSet<Long> abstaining = new TreeSet<>();
 
     private final TreeSet<Long> unreachable = new TreeSet<>();
 
@@ -97,6 +116,7 @@ public final class FastElection {
             Oracle oracle) {
         this.oracle = oracle;
         this.sid = sid;
+        this.rotation = new CandidateRotation(sid);
         this.options = options;
         this.deciders = deciders;
         this.current = ensemble;
@@ -150,6 +170,8 @@ public final class FastElection {
         List<String> obstacles = new ArrayList<>(configurations.complaints());
         if (newEnsemble != null) {
             obstacles.add(newEnsemble.obstacle());
+        } else if (emptyVoter != null) {
+            obstacles.add(emptyVoter.obstacle());
         } else if (candidacy != null && candidacy.blank()) {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (zkServer-initialize.sh --force --myid=" + sid
@@ -200,6 +222,11 @@ public final class FastElection {
         newEnsemble = candidacy.equals(Candidacy.FRESH)
                 ? new NewEnsemble(sid, deciders, options.newcomersMs(), options.finalizeWaitMs())
                 : null;
+        if (!candidacy.equals(Candidacy.EMPTY) || current.voters().size() == 1 || current.decidesWithout(sid)) {
+            emptyVoter = null;
+        } else if (emptyVoter == null) {
+            emptyVoter = new EmptyVoterGuard(sid, current.voters(), options, nowMs);
+        }
         if (candidacy.kind() != Candidacy.Kind.VOTER) {
             round = -1; // It has none of its own: it says what it hears, for somebody may know already that it is to
             // vote.
@@ -217,15 +244,27 @@ public final class FastElection {
     }
 
     private void beginRound(long nowMs, ElectionEffects effects) {
-        round++;
-        heard.clear();
+        enterRound(round + 1, nowMs);
         propose(candidacy.vote(sid), nowMs, effects);
         judge(nowMs);
+    }
+
+    private void enterRound(long newRound, long nowMs) {
+        round = newRound;
+        heard.clear();
+        turn = rotates(nowMs) ? rotation.candidateOf(round, deciders, nowMs) : OptionalLong.empty();
     }
 
     /** The leader that was elected is established in this epoch: newcomers must hear the same from all (hazard H16). */
     public void onEstablished(long epoch) {
         decided = new Vote(decided.leader(), decided.zxid(), epoch);
+        electedInVain = false;
+        rotation.reset();
+    }
+
+    /** This server was elected, but no quorum followed it. */
+    public void onNotFollowed() {
+        electedInVain = true;
     }
 
     /** This server follows as a voter. It may have found its leader as an observer, and a voter that rejoins may need its answer for a quorum. */
@@ -277,11 +316,22 @@ public final class FastElection {
         quietSinceMs.replace(from, nowMs);
         boolean theyLook = n.state() == PeerState.LOOKING;
         if (!deciders.isVoter(from)) {
-            if (theyLook && (looks() || state != PeerState.LOOKING)) {
-                // Answers are not answered, or two peers that know each other for strangers would never stop (H23).
-                effects.notify(from, looks() ? lookingNotification() : settledNotification(round));
+            // Answers are not answered, or two peers that know each other for strangers would never stop (H23).
+            if (theyLook && looks()) {
+                respond(from, n, effects);
+            } else if (theyLook && state != PeerState.LOOKING) {
+                effects.notify(from, settledNotification(round));
             }
             return;
+        }
+        if (n.state() == PeerState.OBSERVING
+                || (theyLook && (n.vote().zxid() == -1 || !deciders.isVoter(n.vote().leader())))) {
+            abstaining.add(from);
+        } else {
+            abstaining.remove(from);
+        }
+        if (emptyVoter != null) {
+            emptyVoter.onHeard(from, n.vote(), nowMs);
         }
         if (theyLook && (!looks() || candidacy.blank())) {
             missed.put(from, n.round());
@@ -304,17 +354,22 @@ public final class FastElection {
         }
         // A voter answers others always: if those answered back they would never stop (H23).
         if (theyLook && n.round() < round && candidacy.kind() == Candidacy.Kind.VOTER) {
-            effects.notify(from, lookingNotification());
+            respond(from, n, effects);
         }
         if (!theyLook && n.round() != round) {
             heard.remove(from); // It has gone on: what it said in this round holds no longer.
+        }
+        if (n.state() == PeerState.FOLLOWING || n.state() == PeerState.LEADING) {
+            settled.put(from, Heard.of(n));
+        } else {
+            settled.remove(from);
         }
         if (!deciders.isVoter(n.vote().leader()) || hopesInVain(n)) {
             return;
         }
         switch (n.state()) {
             case LOOKING -> onLooking(from, n, nowMs, effects);
-            case FOLLOWING, LEADING -> onSettled(from, n);
+            case FOLLOWING, LEADING -> onSettled(from, n, nowMs);
             case OBSERVING -> {} // Observers have no say.
         }
     }
@@ -331,14 +386,17 @@ public final class FastElection {
         if (beginsAnew(nowMs)) {
             return;
         }
-        if (decideAtMs >= 0 && !mayBeElected()) {
-            decideAtMs = -1; // Somebody was heard meanwhile who has another configuration.
-        } else if (decideAtMs >= 0 && nowMs >= decideAtMs) {
+        judge(nowMs); // Some obstacles end with time.
+        if (!looks()) {
+            return;
+        }
+        if (decideAtMs >= 0 && nowMs >= decideAtMs) {
             decide(proposal, round);
         } else if (decideAtMs < 0 && winsByOracle(nowMs)) {
             decide(proposal, round);
             outcome = new ElectionOutcome.Elected(sid, true);
-        } else if ((votesForUnheard() || hasMissed()) && nowMs - proposedAtMs > options.unheardMsMax()) {
+        } else if ((votesForUnheard() || hasMissed() || rotates(nowMs))
+                && nowMs - proposedAtMs > options.unheardMsMax()) {
             beginRound(nowMs, effects);
         } else if (nowMs >= resendAtMs) {
             resendMs = Math.min(2 * resendMs, options.resendMsMax());
@@ -351,6 +409,7 @@ public final class FastElection {
         return oracle.exists()
                 && proposal.leader() == sid
                 && !candidacy.blank()
+                && mayDecide(nowMs)
                 && mayLead()
                 && oracle.deciders(deciders, voter -> mayAnswer(voter, nowMs)).isQuorum(this::supports);
     }
@@ -403,32 +462,40 @@ public final class FastElection {
         if (candidacy.blank() || n.vote().zxid() == -1 || n.round() < round) {
             return;
         }
-        if (n.round() > round) {
+        rotation.onVote(from, deciders, nowMs);
+        Vote own = candidacy.vote(sid);
+        if (n.vote().leader() == sid && beats(n.vote(), own)) {
+            // The vote claims a history that this server had before a restart. Only a new round withdraws it.
             round = n.round();
-            heard.clear();
-            Vote own = candidacy.vote(sid);
-            propose(beats(n.vote(), own) ? n.vote() : own, nowMs, effects);
-        } else if (beats(n.vote(), proposal)) {
+            beginRound(nowMs, effects);
+            return;
+        }
+        if (n.round() > round) {
+            enterRound(n.round(), nowMs);
+            propose(prefers(n.vote(), own) ? n.vote() : own, nowMs, effects);
+        } else if (prefers(n.vote(), proposal)) {
             propose(n.vote(), nowMs, effects);
         } else if (beats(proposal, n.vote())) {
             // It does not know our vote: ours was lost on the way. The next time to tell all is far.
-            effects.notify(from, lookingNotification());
+            respond(from, n, effects);
         }
         heard.put(from, Heard.of(n));
         judge(nowMs);
     }
 
-    private void onSettled(long from, Notification n) {
+    private void onSettled(long from, Notification n, long nowMs) {
         Heard news = Heard.of(n);
         long leader = n.vote().leader();
         if (n.round() == round) {
             heard.put(from, news);
-            if (isQuorumOf(heard, news, Heard::sameLeader) && leadsItself(heard, leader, n.round())) {
-                decide(n.vote(), round);
-                return;
-            }
         }
-        settled.put(from, news);
+        if (!mayDecide(nowMs)) {
+            return;
+        }
+        if (n.round() == round && isQuorumOf(heard, news, Heard::sameLeader) && leadsItself(heard, leader, round)) {
+            decide(n.vote(), round);
+            return;
+        }
         // Whatever the oracle says here: to follow is always safe, and to lead beside it is not.
         boolean mayLeadAlone = leader == from && oracle.decidesAmong(current);
         if ((mayLeadAlone || isQuorumOf(settled, news, Heard::supports)) && leadsItself(settled, leader, n.round())) {
@@ -441,7 +508,9 @@ public final class FastElection {
         // Whom others follow already need not please those who are only proposed: the proposal may be long dead, and a
         // leader knows.
         Quorums asked = wanted.vote().leader() == sid ? deciders : current;
-        return asked.isQuorum(voter -> votes.containsKey(voter) && same.test(votes.get(voter), wanted));
+        LongPredicate agrees = voter -> votes.containsKey(voter) && same.test(votes.get(voter), wanted);
+        return asked.isQuorum(agrees)
+                || configurations.isQuorumInCompatibleListOf(wanted.vote().leader(), agrees);
     }
 
     /** A leader must say itself that it leads: otherwise peers would elect a dead one from each other's reports. */
@@ -451,6 +520,13 @@ public final class FastElection {
         }
         Heard own = votes.get(leader);
         return own != null && own.state() == PeerState.LEADING;
+    }
+
+    private boolean prefers(Vote offered, Vote held) {
+        if (turn.isEmpty()) {
+            return beats(offered, held);
+        }
+        return offered.leader() == turn.getAsLong() && held.leader() != offered.leader() && !held.isAheadOf(offered);
     }
 
     private boolean beats(Vote challenger, Vote champion) {
@@ -471,7 +547,7 @@ public final class FastElection {
 
     /** Is there a quorum for what we propose, and does anybody remain whose vote could still change it? */
     private void judge(long nowMs) {
-        if (!looks() || candidacy.blank() || !mayBeElected()) {
+        if (!looks() || candidacy.blank() || !mayDecide(nowMs) || !mayBeElected()) {
             decideAtMs = -1;
             return;
         }
@@ -496,8 +572,41 @@ public final class FastElection {
         return own != null && own.state() != PeerState.FOLLOWING;
     }
 
+    private boolean mayDecide(long nowMs) {
+        return emptyVoter == null || emptyVoter.mayDecide(unreachable::contains, nowMs);
+    }
+
+    /** An empty voter always votes for the best history, which may be the only one with the acknowledged writes. */
+    private boolean rotates(long nowMs) {
+        return emptyVoter == null && candidacy.votes() && rotation.isActive(deciders, nowMs);
+    }
+
     private boolean mayLead() {
-        return configurations.mayLeadBeside(deciders, voter -> heard.containsKey(voter) || settled.containsKey(voter));
+        return (emptyVoter == null || emptyVoter.mayLead())
+                && (!electedInVain || willBeFollowed())
+                && configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
+    }
+
+    private boolean willBeFollowed() {
+        return deciders.isQuorum(this::followsUs)
+                || deciders.voters().stream().allMatch(voter -> backsUs(voter) || unreachable.contains(voter));
+    }
+
+    /** What a voter reported counts beyond the round and the election, because its next message may be late. */
+    private boolean isPresent(long voter) {
+        return !abstaining.contains(voter) && !unreachable.contains(voter);
+    }
+
+    private boolean followsUs(long voter) {
+        return voter == sid || namesUs(settled.get(voter));
+    }
+
+    private boolean backsUs(long voter) {
+        return followsUs(voter) || namesUs(heard.get(voter));
+    }
+
+    private boolean namesUs(Heard report) {
+        return report != null && report.vote().leader() == sid;
     }
 
     /**
@@ -526,7 +635,19 @@ public final class FastElection {
         outcome = new ElectionOutcome.Elected(vote.leader());
     }
 
+    /**
+     * Sends this server's vote to another looking server, once for each message. A server whose list lacks ours responds to every vote and
+     * never changes its own, so the two would otherwise exchange votes as fast as the network allows (hazard H23).
+     */
+    private void respond(long to, Notification n, ElectionEffects effects) {
+        Heard message = Heard.of(n);
+        if (!message.equals(responded.put(to, message))) {
+            effects.notify(to, lookingNotification());
+        }
+    }
+
     private void tellAll(ElectionEffects effects) {
+        responded.clear();
         Notification notification = lookingNotification();
         for (long voter : deciders.voters()) {
             if (voter != sid) {

@@ -37,6 +37,11 @@ public record Vote(long leader, long zxid, long peerEpoch) {
         return zxid != other.zxid ? zxid > other.zxid : leader > other.leader;
     }
 
+    /** Whether this candidate's history is later than the other's, whatever their sids. */
+    boolean isAheadOf(Vote other) {
+        return peerEpoch != other.peerEpoch ? peerEpoch > other.peerEpoch : zxid > other.zxid;
+    }
+
     @Override
     public String toString() {
         return leader == Long.MIN_VALUE ? "nobody" : leader + " with epoch " + peerEpoch + " and " + Zxid.toHex(zxid);

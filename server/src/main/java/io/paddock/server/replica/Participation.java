@@ -387,6 +387,9 @@ final class Participation {
             lookAtMs = nowMs + (failures == 0 ? 0 : pauseMs / 2 + random.nextInt((int) pauseMs));
             lookingForLeader = false;
             election.suspend();
+            if (last instanceof Establishing) {
+                election.onNotFollowed();
+            }
             if (looking.silent() != Looking.NOBODY) {
                 election.onReachable(looking.silent(), false, nowMs, world); // Its vote is not waited for.
             }

@@ -63,15 +63,17 @@ class ObstaclesTest {
         hear(2, EnsembleText.write(ensemble(5)));
         assertThat(election.complaints().get(0))
                 .contains("server.4=h4:1:2:participant is only there", "server.5=h5:1:2:participant is only there")
-                .endsWith("The two could form separate quorums (split brain), so this server will not lead");
+                .endsWith(
+                        "The two could form separate quorums (split brain), so this server will not lead while that is possible");
     }
 
     @Test
     void theSameVotersWithOtherWeightsAreToldAsTheReason() {
         hear(2, EnsembleText.write(ensemble(3)).replace("version", "group.1=1:2:3\nweight.2=5\nversion"));
         assertThat(election.complaints())
-                .containsExactly("server 2 has a different configuration: the groups or weights differ."
-                        + " The two could form separate quorums (split brain), so this server will not lead");
+                .containsExactly(
+                        "server 2 has a different configuration: the groups or weights differ."
+                                + " The two could form separate quorums (split brain), so this server will not lead while that is possible");
     }
 
     @Test
@@ -133,7 +135,7 @@ class ObstaclesTest {
         FastElection third = new FastElection(3, three, three, EnsembleText.write(three), ElectionOptions.DEFAULTS);
         third.start(new Candidacy(Candidacy.Kind.VOTER, 5, 1), 0, NOBODY);
         Notification ours = Notification.of(PeerState.LOOKING, new Vote(3, 5, 1), 1, EnsembleText.write(three));
-        Notification theirs = Notification.of(PeerState.LOOKING, new Vote(3, 5, 1), 1, configuration);
+        Notification theirs = Notification.of(PeerState.LOOKING, new Vote(2, 5, 1), 1, configuration);
         third.onNotification(1, ours, 10, NOBODY);
         third.onNotification(2, theirs, 10, NOBODY);
         for (long ms = 20; ms < 2_000; ms += 20) {

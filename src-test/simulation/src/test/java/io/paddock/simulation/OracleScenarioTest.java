@@ -10,7 +10,14 @@ class OracleScenarioTest {
 
     private final Stage stage = Stage.of(Members.majority(2, 1), 0, new Variant(ObserverOptions.DEFAULTS, 1));
 
+    /** The first start needs both voters. Server 1 then restarts without the other. */
     private Probe firstLeadsAlone() {
+        if (stage.peer(1).currentEpochOnDisk() == 0) {
+            stage.boot(1, 2);
+            stage.leaderOf(1, 2);
+            stage.peer(1).kill("test");
+            stage.peer(2).kill("test");
+        }
         stage.boot(1);
         return stage.session(stage.leaderOf(1));
     }

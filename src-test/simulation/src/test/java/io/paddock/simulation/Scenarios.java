@@ -16,6 +16,8 @@ final class Scenarios {
             SynchronizationScenarioTest.class,
             DiskScenarioTest.class,
             ElectionScenarioTest.class,
+            MemberListScenarioTest.class,
+            HeavyVoterScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
             ClientScenarioTest.class,

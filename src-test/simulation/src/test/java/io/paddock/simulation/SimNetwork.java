@@ -102,6 +102,9 @@ final class SimNetwork {
     private final TreeMap<Long, Way> closedBehindCut = new TreeMap<>();
 
     private final TreeSet<Way> blocked = new TreeSet<>();
+    /** Names that a server cannot resolve (true), or resolves to an old address (false). */
+    private final TreeMap<Way, Boolean> wrongNames = new TreeMap<>();
+
     private final TreeMap<Way, Long> lastNotificationMs = new TreeMap<>();
     /** What was said last on each way. */
     private final TreeMap<Way, byte[]> lastNotifications = new TreeMap<>();
@@ -173,6 +176,23 @@ final class SimNetwork {
         blocked.clear();
     }
 
+    /**
+     * One server cannot open connections to the other. An election connection is always opened by the server with the higher sid.
+     *
+     * @param failsAtOnce true if the lookup fails; false if it gives an old address, where nothing responds
+     */
+    void misresolve(long from, long to, boolean failsAtOnce) {
+        wrongNames.put(new Way(from, to), failsAtOnce);
+    }
+
+    void resolve(long from, long to) {
+        wrongNames.remove(new Way(from, to));
+    }
+
+    void resolveAll() {
+        wrongNames.clear();
+    }
+
     boolean isCut(long from, long to) {
         return cut.contains(new Way(from, to));
     }
@@ -213,6 +233,12 @@ final class SimNetwork {
             }
             return;
         }
+        if (wrongNames.containsKey(new Way(Math.max(way.from, way.to), Math.min(way.from, way.to)))) {
+            if (wrongNames.getOrDefault(way, false)) {
+                peers.get(way.from).reachable(way.to, false);
+            }
+            return;
+        }
         Party to = peers.get(way.to);
         if (to.isUp()) {
             to.hear(way.from, Notification.read(bytes));
@@ -230,7 +256,11 @@ final class SimNetwork {
     void dial(long from, long to, Predicate<Party> listens) {
         agenda.after(delayMs(), () -> {
             Party acceptor = peers.get(to);
-            if (isCut(from, to) || isCut(to, from) || blocked.contains(new Way(from, to))) {
+            Boolean failsAtOnce = wrongNames.get(new Way(from, to));
+            if (failsAtOnce != null) {
+                agenda.after(
+                        failsAtOnce ? 0 : DIAL_TIMEOUT_MS, () -> peers.get(from).dialFailed());
+            } else if (isCut(from, to) || isCut(to, from) || blocked.contains(new Way(from, to))) {
                 agenda.after(DIAL_TIMEOUT_MS, () -> peers.get(from).dialFailed());
             } else if (!listens.test(acceptor)) {
                 agenda.after(delayMs(), () -> peers.get(from).dialFailed());

@@ -42,6 +42,9 @@ final class SimPeer implements Party {
     /** What was proposed behind them, as far as it knows; the same without a change. */
     private Ensemble proposed;
 
+    /** The list that an operator will write into its file; null if no edit is planned. */
+    private Ensemble planned;
+
     /** The last one; null before the first. */
     private SimProcess process;
 
@@ -207,6 +210,14 @@ final class SimPeer implements Party {
         return closesConnectionsChance == 0 && !standalone;
     }
 
+    void planEdit(Ensemble later) {
+        planned = later;
+    }
+
+    Ensemble planned() {
+        return planned;
+    }
+
     boolean pauses() {
         return world.agenda().nowMs() < pausedUntilMs;
     }
@@ -254,7 +265,7 @@ final class SimPeer implements Party {
     private void start() throws IOException {
         RecoveryOptions options = new RecoveryOptions(
                 false,
-                !wiped || ensemble.decidesWithout(sid) && ensemble.isVoter(sid),
+                !wiped || ensemble.isVoter(sid),
                 true,
                 false,
                 world.recentMax(),
@@ -280,7 +291,8 @@ final class SimPeer implements Party {
         ghosts.found(found, state.lastZxid());
         storage.recovered(found);
         EpochFiles.Epochs epochs = storage.loadEpochs(state.lastZxid());
-        wiped = state.lastZxid() == -1;
+        // A voter that every quorum needs starts with an empty tree, but has its data again only in its first epoch.
+        wiped = state.lastZxid() == -1 || (wiped && epochs.current() == 0);
         up = true;
         world.network().begun(sid);
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "

@@ -363,7 +363,7 @@ final class SimStorage {
             force();
             epochFiles.write(accepted, current);
             quarantine().liftIfRestored();
-            if (restored) {
+            if (restored || (currentEpoch == 0 && current > 0)) {
                 restored = false;
                 peer.hasDataAgain();
             }

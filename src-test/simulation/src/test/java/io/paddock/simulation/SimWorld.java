@@ -36,10 +36,31 @@ record SimWorld(
         return others && alone && victim.owesNothing();
     }
 
+    /**
+     * Whether a voter that every quorum needs may lose its disk. A voter that can be elected must have all that is committed, and all
+     * voters must know its epochs.
+     */
+    boolean othersRestoreIndispensable(SimPeer victim) {
+        List<SimPeer> others = ensemble.voters().stream()
+                .map(workload.peers()::get)
+                .filter(peer -> peer != victim)
+                .toList();
+        return !membersChange
+                && victim.planned() == null
+                && variant.favourite() == 0
+                && !ensemble.decidesWithout(victim.sid())
+                && victim.owesNothing()
+                && workload.peers().values().stream()
+                        .allMatch(peer -> !peer.isBlank() && peer.currentEpochOnDisk() == victim.acceptedEpochOnDisk())
+                && others.stream().allMatch(peer -> ensemble.weight(peer.sid()) > 0)
+                && others.stream().anyMatch(peer -> witness.committed().isPrefixOf(peer.durable()));
+    }
+
     /** Those that decide, and those that somebody knows to be proposed. */
     private List<Ensemble> membersInForce() {
         if (!membersChange) {
-            return List.of(ensemble);
+            Ensemble planned = workload.peers().get(1L).planned();
+            return planned == null ? List.of(ensemble) : List.of(ensemble, planned);
         }
         List<Ensemble> all = new ArrayList<>(List.of(witness.members()));
         workload.peers().values().stream()

@@ -45,6 +45,9 @@ final class Simulation {
     private final List<Vigil> vigils = new ArrayList<>();
     private final SimWorld world;
     private MemberShuffle shuffle;
+    /** Null in a run in which no file is edited. */
+    private Rollout rollout;
+
     /** Null in a run without space limits. */
     private SpaceFaults space;
 
@@ -162,12 +165,25 @@ final class Simulation {
         if (observers == 0 && change.chance(0.25)) {
             return changing(seed, voters, Variant.of(more, false), change, choice, told);
         }
+        Luck edits = new Luck(seed ^ 0xed17);
+        if (voters > 1 && edits.chance(0.2)) {
+            return rolling(seed, ensemble, edits, choice, told);
+        }
         Simulation simulation = new Simulation(seed, ensemble, Variant.of(more, Oracle.suits(ensemble)), told);
         if (voters == 1 && observers == 0 && more.chance(0.8)) {
             simulation.peer(1).runStandalone();
         }
         simulation.faults(FaultPlan.of(choice.fork()));
         simulation.clients(choice);
+        return simulation;
+    }
+
+    private static Simulation rolling(long seed, Ensemble ensemble, Luck edits, Luck choice, Trace.Told told) {
+        Simulation simulation = new Simulation(seed, ensemble, Variant.USUAL, told);
+        simulation.faults(FaultPlan.of(choice.fork()));
+        simulation.clients(choice);
+        simulation.rollout = new Rollout(simulation, edits);
+        simulation.rollout.start();
         return simulation;
     }
 
@@ -388,7 +404,8 @@ final class Simulation {
         SimPeer victim = any();
         victim.kill("its disk is replaced");
         agenda.after(1_000, () -> {
-            if (world.survivesWithout(victim) && world.witness().committed().height > 0) {
+            boolean survives = world.survivesWithout(victim) || world.othersRestoreIndispensable(victim);
+            if (survives && world.witness().committed().height > 0) {
                 victim.wipe();
             }
             victim.rebootLater();
@@ -424,6 +441,9 @@ final class Simulation {
             peer.storage().losePowerAfter(-1);
             peer.clock().jumpWall(0);
             peer.boot();
+        }
+        if (rollout != null) {
+            rollout.requireLeaderThenComplete();
         }
         trace.line(0, () -> "all faults end");
         long start = agenda.nowMs();
@@ -563,7 +583,7 @@ final class Simulation {
         return true;
     }
 
-    private void expect(String property, long ms, BooleanSupplier condition, String complaint) {
+    void expect(String property, long ms, BooleanSupplier condition, String complaint) {
         if (!runUntil(ms, condition)) {
             StringBuilder roles = new StringBuilder();
             peers.values()

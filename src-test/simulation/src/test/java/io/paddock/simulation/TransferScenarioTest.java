@@ -87,8 +87,8 @@ class TransferScenarioTest {
     @Test
     void withoutANameTheLeaderSkipsAFollowerThatHangs() {
         SimPeer leader = thirdLeads();
-        for (int round = 0; round < 2; round++) {
-            long hangs = leader.sid() == 1 ? 2 : 1;
+        for (int round = 0; round < 6; round++) {
+            long hangs = 1 + (leader.sid() + round / 3) % 3;
             long healthy = 6 - hangs - leader.sid();
             stage.peer(hangs).pause(2_000);
             assertThat(awaitEnd(transfer(leader, LeaderTransfer.ANY)).successor())
@@ -123,8 +123,10 @@ class TransferScenarioTest {
     @Test
     void aTransferWorksAgainstThePreferenceOfTheOracle() {
         stage = Stage.of(Members.majority(2, 0), 0, new Variant(ObserverOptions.DEFAULTS, 1));
-        stage.boot(1);
-        stage.leaderOf(1);
+        stage.boot(1, 2);
+        stage.leaderOf(1, 2);
+        stage.peer(2).kill("test");
+        stage.await("server 1 leads alone", stage.peer(1)::leads);
         stage.boot(2);
 
         assertThat(awaitEnd(transfer(stage.leaderOf(1, 2), LeaderTransfer.ANY)).successor())

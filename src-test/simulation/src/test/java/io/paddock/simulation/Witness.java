@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.Quorums;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Proposal;
 import java.util.ArrayDeque;
@@ -61,6 +62,7 @@ final class Witness {
     }
 
     private final TreeMap<Long, Long> leaders = new TreeMap<>();
+    private final TreeMap<Long, Ensemble> listsByEpoch = new TreeMap<>();
     /** The configurations that ever had an established leader. */
     private final List<Ensemble> deciding = new ArrayList<>();
     /** By which what was committed last was committed. */
@@ -273,6 +275,7 @@ final class Witness {
             throw new Broken("S1", peer + " and " + other + " lead epoch " + role.epoch());
         }
         established++;
+        listsByEpoch.put(role.epoch(), peer.deciders());
         GhostNode before = committedBefore(role.epoch());
         if (!before.isPrefixOf(peer.logged())) {
             throw new Broken(
@@ -327,12 +330,20 @@ final class Witness {
         if (!committed.isPrefixOf(node)) {
             throw new Broken("S5", leader + " commits " + node + " beside " + committed);
         }
-        Ensemble members = membersChange ? followChanges(leader, node) : leader.deciders();
+        Ensemble members = membersChange ? followChanges(leader, node) : decidersOf(leader, node);
         requireOnDisks(leader, node, members);
         judgeRequests(committed, node);
         committed = node;
         quorums = members;
         durableChanged();
+    }
+
+    /** A follower that commits early relies on its leader's quorum, also if its own file has another list. */
+    private Ensemble decidersOf(SimPeer committer, GhostNode node) {
+        return committer.replicaRole() instanceof Following following
+                        && parties.get(following.leaderSid()) instanceof SimPeer
+                ? listsByEpoch.floorEntry(Zxid.epoch(node.zxid)).getValue()
+                : committer.deciders();
     }
 
     /** Each change needs a quorum of those before and one of those after it. Returns who decides behind that node. */

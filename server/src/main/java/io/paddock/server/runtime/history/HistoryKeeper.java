@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.history;
 
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
@@ -136,10 +137,13 @@ public final class HistoryKeeper {
     }
 
     /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
-    public String disown(String reason) {
-        if (!config.ensemble().ensemble().decidesWithout(config.serverId())) {
+    public String disown(long leader, String reason) {
+        Ensemble members = config.ensemble().ensemble();
+        // A leader that is a quorum alone may have started with a new disk. This server may then have the only correct
+        // data.
+        if (!members.decidesWithout(config.serverId()) || members.isQuorum(sid -> sid == leader)) {
             return declare(
-                    () -> quarantine.declare(reason),
+                    () -> quarantine.declareDisputed(reason),
                     "To use the other servers' data, move this server's data aside and restart it. If this"
                             + " server has the correct data, stop the other servers and remove " + quarantine.marker()
                             + " before you restart it.");

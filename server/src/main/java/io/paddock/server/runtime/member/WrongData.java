@@ -36,7 +36,7 @@ final class WrongData {
                 + ", but the other servers have long followed server " + leader + " in epoch " + epoch
                 + ": the data belongs to another ensemble, or the other servers were restored to older data";
         String next = ".\n  This server exits, because the others would lose their data if it won an election. ";
-        onFailure.failed("paddock-replica", new StorageFailure(finding + next + history.disown(finding), null));
+        onFailure.failed("paddock-replica", new StorageFailure(finding + next + history.disown(leader, finding), null));
         throw new IllegalStateException("this server does not belong to the ensemble");
     }
 

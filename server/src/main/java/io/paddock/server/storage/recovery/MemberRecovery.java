@@ -80,7 +80,7 @@ public final class MemberRecovery {
                 reason = e.finding();
                 quarantine.declare(reason);
             }
-        } else if (!othersRestore) {
+        } else if (!othersRestore || Quarantine.isDisputed(reason)) {
             throw Damage.quarantined(quarantine.marker(), reason);
         } else {
             quarantine.declareUnproven(reason); // What is restored from now on would prove nothing of the time before.

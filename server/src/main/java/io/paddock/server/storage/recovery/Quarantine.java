@@ -37,6 +37,7 @@ public final class Quarantine {
 
     private static final String DIVERGED = "The trees differ after ";
     private static final String UNPROVEN = "The data on disk could not be verified. ";
+    private static final String DISPUTED = "An operator must decide which data is correct: ";
     private static final String UNFINISHED = ".tmp";
     private static final int REASON_BYTES_MAX = 16 << 10;
 
@@ -82,6 +83,15 @@ public final class Quarantine {
         } catch (NumberFormatException e) {
             return -1;
         }
+    }
+
+    /** The data differs from the leader's, and either may be correct. The server will not start until an operator has decided. */
+    public void declareDisputed(String reason) throws IOException {
+        declare(DISPUTED + reason);
+    }
+
+    static boolean isDisputed(String reason) {
+        return reason.startsWith(DISPUTED);
     }
 
     /** On disk when it returns. The first reason stays. */

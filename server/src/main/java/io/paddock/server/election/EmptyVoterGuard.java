@@ -1,0 +1,65 @@
+package io.paddock.server.election;
+
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+
+/**
+ * Restrains a voter that has no history although every quorum needs it, because of weights, groups or an ensemble of two (hazard H19).
+ *
+ * <p>The other voters cannot elect a leader that would restore this voter, so it must vote although it may have lost its disk. No quorum
+ * then protects the acknowledged writes. The best remaining history is on some other voter, so this voter waits for the votes of all voters.
+ * It does not lead once a voter has reported transactions.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class EmptyVoterGuard {
+
+    /**
+     * A voter that accepts connections exists, and gets this many times the usual wait to respond. It may be unable to resolve this server's
+     * new address until a DNS cache expires.
+     */
+    private static final int REACHABLE_WAIT_FACTOR = 24;
+
+    private final ElectionOptions options;
+    private final long startedMs;
+    private final TreeSet<Long> unheard;
+    private final TreeSet<Long> withData = new TreeSet<>();
+
+    /** When the last voter sent its first message. A first message may be stale, so the voter gets time to send another. */
+    private long lastNewcomerMs;
+
+    EmptyVoterGuard(long sid, List<Long> voters, ElectionOptions options, long nowMs) {
+        this.options = options;
+        this.startedMs = nowMs;
+        this.lastNewcomerMs = nowMs;
+        this.unheard = new TreeSet<>(voters);
+        unheard.remove(sid);
+    }
+
+    void onHeard(long voter, Vote vote, long nowMs) {
+        if (unheard.remove(voter)) {
+            lastNewcomerMs = nowMs;
+        }
+        if (vote.zxid() > 0) {
+            withData.add(voter);
+        }
+    }
+
+    boolean mayDecide(LongPredicate isUnreachable, long nowMs) {
+        int factor = unheard.stream().allMatch(isUnreachable::test) ? 1 : REACHABLE_WAIT_FACTOR;
+        return nowMs - lastNewcomerMs >= options.finalizeWaitMs()
+                && (unheard.isEmpty() || (nowMs - startedMs) / factor >= options.newcomersMs());
+    }
+
+    boolean mayLead() {
+        return withData.isEmpty();
+    }
+
+    String obstacle() {
+        return mayLead()
+                ? "this server has no data and every quorum needs it, so it waits for the votes of all voters"
+                : "this server has no data but the voters " + withData + " do, so it will not lead"
+                        + " (if none of them can lead, copy the newest data directory to this server)";
+    }
+}

@@ -1,0 +1,83 @@
+package io.paddock.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.election.Notification;
+import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Server 1 belongs to every quorum, and loses its disk (H19). */
+class HeavyVoterScenarioTest {
+
+    @Test
+    void aVoterThatIsAQuorumAloneWaitsForTheOthersData() {
+        Stage stage = afterDiskLoss(10);
+        stage.peer(2).pause(2_000);
+        stage.peer(3).pause(2_000);
+        stage.boot(1);
+        requireDataEverywhere(stage);
+    }
+
+    /** Server 1 and the slow server 2 would be a quorum, but only server 3 still has the last write. */
+    @Test
+    void anEmptyVoterThatEveryQuorumNeedsWaitsForAllVoters() {
+        Stage stage = ensemble(2);
+        stage.peer(2).kill("test");
+        stage.done(stage.session(stage.leaderOf(1, 3)).create("/a"));
+        stage.peer(1).wipe();
+        stage.peer(3).pause(3_000);
+        stage.boot(1, 2);
+        requireDataEverywhere(stage);
+    }
+
+    /** Server 2 still votes for the history that server 1 had before. */
+    @Test
+    void anEmptyVoterDoesNotAcceptVotesForItsLostHistory() {
+        Stage stage = afterDiskLoss(10);
+        stage.pass(1_000);
+        stage.peer(2).kill("test");
+        stage.boot(2);
+        Vote lost = new Vote(1, stage.peer(2).durable().zxid, stage.peer(2).currentEpochOnDisk() + 1);
+        stage.boot(1);
+        stage.simulation().world().network().notify(1, 2, Notification.of(PeerState.LOOKING, lost, 50, ""));
+        requireDataEverywhere(stage);
+    }
+
+    /** No server votes for a server without weight, so no leader can restore the data. */
+    @Test
+    void anEmptyVoterDoesNotLeadServersWithDataAndNoWeight() {
+        Stage stage =
+                Stage.of(Members.weighted(Members.majority(2, 0), new TreeMap<>(Map.of(2L, 0L))), 0, Variant.USUAL);
+        stage.boot(1, 2);
+        stage.done(stage.session(stage.leaderOf(1, 2)).create("/a"));
+        stage.pass(200);
+        stage.peer(1).wipe();
+        stage.boot(1);
+        stage.pass(20_000);
+        assertThat(stage.peer(1).serves()).isFalse();
+    }
+
+    private static Stage ensemble(long weight) {
+        Stage stage =
+                Stage.of(Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, weight))), 0, Variant.USUAL);
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        return stage;
+    }
+
+    private static Stage afterDiskLoss(long weight) {
+        Stage stage = ensemble(weight);
+        stage.done(stage.session(stage.peer(2)).create("/a"));
+        stage.pass(200);
+        stage.peer(1).wipe();
+        return stage;
+    }
+
+    private static void requireDataEverywhere(Stage stage) {
+        stage.leaderOf(1, 2, 3);
+        assertThat(stage.simulation().peers().values()).allMatch(peer -> stage.has(peer, "/a"));
+    }
+}
