@@ -56,6 +56,18 @@ final class EmptyVoterGuard {
         return withData.isEmpty();
     }
 
+    /** Returns what this server's decision may have cost if it is a quorum alone, or an empty string. */
+    String warning() {
+        if (!mayLead()) {
+            return "This server is a quorum by itself and has no data. It takes the newest data of the voters "
+                    + withData + ". Writes that only this server had acknowledged are lost";
+        }
+        return unheard.isEmpty()
+                ? ""
+                : "This server has no data and starts a new ensemble by itself, because the voters " + unheard
+                        + " do not respond. If they have data, stop this server, empty its data directory and start them first";
+    }
+
     String obstacle() {
         return mayLead()
                 ? "this server has no data and every quorum needs it, so it waits for the votes of all voters"

@@ -197,6 +197,11 @@ public final class FastElection {
         return obstacles;
     }
 
+    /** Returns how the last election may have lost acknowledged writes, or an empty string. */
+    public String dataLossWarning() {
+        return emptyVoter != null && current.isQuorum(voter -> voter == sid) ? emptyVoter.warning() : "";
+    }
+
     private boolean wasHeard(long voter) {
         return heard.containsKey(voter)
                 || settled.containsKey(voter)
@@ -240,6 +245,7 @@ public final class FastElection {
         settled.clear();
         heard.clear();
         newEnsemble = null;
+        emptyVoter = null;
         decide(new Vote(leader, candidacy.zxid(), candidacy.currentEpoch()), round);
     }
 
@@ -325,7 +331,8 @@ public final class FastElection {
             return;
         }
         if (n.state() == PeerState.OBSERVING
-                || (theyLook && (n.vote().zxid() == -1 || !deciders.isVoter(n.vote().leader())))) {
+                || (theyLook
+                        && (n.vote().zxid() == -1 || !deciders.isVoter(n.vote().leader())))) {
             abstaining.add(from);
         } else {
             abstaining.remove(from);

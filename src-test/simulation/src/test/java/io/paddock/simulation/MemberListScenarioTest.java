@@ -107,7 +107,8 @@ class MemberListScenarioTest {
         stage.pass(10_000);
         assertThat(stage.peer(2).serves() || stage.peer(3).serves()).isFalse();
         stage.peer(1).vanish();
-        stage.await("an election", () -> stage.peer(2).listens() || stage.peer(3).listens());
+        stage.await(
+                "an election", () -> stage.peer(2).listens() || stage.peer(3).listens());
     }
 
     /** Servers 1 and 2 are a quorum of their own list, though not of the list of server 3. A rollout waits for server 3 to serve. */

@@ -67,6 +67,9 @@ final class RoleLog {
         } else {
             tell(from, to, nowNanos);
         }
+        if (to.serves() && !election.dataLossWarning().isEmpty()) {
+            LOG.warn("{}", election.dataLossWarning());
+        }
         if (to.serves()) {
             reason = "";
             told = "";

@@ -77,6 +77,7 @@ public final class Damage {
         return new DamagedData("The data is quarantined by " + marker + ": " + reason.strip() + ".\n"
                 + "  This server stopped rather than serve that data. Compare it with the data of the"
                 + " other servers. If it is correct, remove " + marker
-                + " and restart; otherwise restore the newest intact copy or backup.");
+                + " and restart; otherwise restore the newest intact copy or backup, or move"
+                + " " + marker.getParent() + " aside to take the data of the other servers.");
     }
 }

@@ -43,6 +43,15 @@ class MemberRecoveryTest {
     }
 
     @Test
+    void disputedDataStaysInPlaceUntilAnOperatorDecides() throws Exception {
+        snapshot(0);
+        log(1, 2, 3);
+        quarantine.declareDisputed("the leader has other data");
+        assertThatThrownBy(() -> run(true)).hasMessageContaining("An operator must decide");
+        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "paddock.quarantine", "snapshot.0");
+    }
+
+    @Test
     void theQuarantineIsRememberedUntilEverythingHasCome() throws Exception {
         damage();
         run(true);

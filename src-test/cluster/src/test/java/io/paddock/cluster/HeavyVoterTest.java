@@ -1,0 +1,118 @@
+package io.paddock.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.TestEnsemble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Server 1 has the weight 10 beside two servers with the weight 1, and comes back with an empty disk. */
+class HeavyVoterTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    Path directory;
+
+    private TestEnsemble ensemble;
+
+    @BeforeEach
+    void write() throws Exception {
+        ensemble = TestEnsemble.of(
+                directory,
+                Collections.nCopies(3, Installation.paddock()),
+                0,
+                setup -> setup.shortLived()
+                        .config("tickTime", "200")
+                        .config("initLimit", "10")
+                        .config("group.1", "1:2:3")
+                        .config("weight.1", "10"));
+        ensemble.start(LIMIT);
+        for (long sid : ensemble.sids()) {
+            try (Client client = Client.open(ensemble.server(sid).connectString())) {
+                client.blocking().create(NewNode.persistent("/from" + sid).data("kept"));
+            }
+        }
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        ensemble.close();
+    }
+
+    @Test
+    void theHeavyVoterWaitsForPausedServersAndGetsTheirData() throws Exception {
+        loseDisk(1);
+        ensemble.server(2).hang();
+        ensemble.server(3).hang();
+        ensemble.server(1).begin();
+        // This line comes after the wait for unreachable voters would have ended.
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(1).log()).contains("so it waits for the votes of all voters"));
+        ensemble.server(2).goOn();
+        ensemble.server(3).goOn();
+
+        ensemble.awaitServing(LIMIT);
+
+        assertThat(read(1, "/from2")).isEqualTo("kept");
+        assertThat(ensemble.server(1).log()).contains("Writes that only this server had acknowledged are lost");
+    }
+
+    @Test
+    void aLateServerKeepsItsDataUntilAnOperatorDecides() throws Exception {
+        ensemble.server(1).kill();
+        ensemble.server(2).kill();
+        ensemble.server(3).kill();
+        ensemble.start(LIMIT); // The data is now from a later epoch than that of a new ensemble.
+        ensemble.server(2).kill();
+        ensemble.server(3).kill();
+        loseDisk(1);
+        ensemble.server(1).begin();
+        ensemble.awaitServing(1, LIMIT);
+        assertThat(ensemble.server(1).log()).contains("starts a new ensemble by itself");
+
+        ensemble.server(2).begin();
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(2).isAlive()).isFalse());
+        assertThat(ensemble.server(2).startAndAwaitExit()).isNotZero();
+        assertThat(ensemble.server(2).log()).contains("An operator must decide which data is correct");
+
+        loseDisk(1);
+        Files.delete(data(2).resolve("paddock.quarantine"));
+        ensemble.server(2).begin();
+        ensemble.server(3).begin();
+        Eventually.eventually(
+                LIMIT, () -> assertThat(ensemble.server(2).ask("srvr")).isNotEmpty());
+        ensemble.server(1).begin();
+        ensemble.awaitServing(LIMIT);
+        assertThat(read(1, "/from2")).isEqualTo("kept");
+    }
+
+    private void loseDisk(long sid) throws IOException {
+        if (ensemble.server(sid).isAlive()) {
+            ensemble.server(sid).kill();
+        }
+        Files.move(data(sid), Files.createTempDirectory(directory, "lost").resolve("version-2"));
+    }
+
+    private Path data(long sid) {
+        return ensemble.directoryOf(sid).resolve("data/version-2");
+    }
+
+    private String read(long sid, String path) throws Exception {
+        try (Client client = Client.open(ensemble.server(sid).connectString())) {
+            return client.blocking().getData(path).text();
+        }
+    }
+}
