@@ -44,39 +44,44 @@ final class EnsembleCapacity {
         for (long voter : self.quorums().voters()) {
             treeBytes = Math.min(treeBytes, of(voter).treeBytes());
         }
-        DiskLevel ofQuorum = bestLevel(sid -> sid == self.sid());
+        DiskLevel ofQuorum = connectedLevel();
         return new Capacity(treeBytes, ofQuorum != null && ofQuorum.isWorseThan(own.disk()) ? ofQuorum : own.disk());
     }
 
-    /** Returns a follower under which the ensemble would accept more writes, or null. */
-    Learner betterLeader() {
-        DiskLevel own = self.capacity().get().disk();
-        DiskLevel ofOthers = own == DiskLevel.NORMAL ? null : bestLevel(sid -> false);
-        if (ofOthers == null || !own.isWorseThan(ofOthers)) {
-            return null;
-        }
-        return learners.all().stream()
-                .filter(learner -> LeaderTransfer.understands(learner)
-                        && self.quorums().weight(learner.sid()) > 0
-                        && reaches(learner.sid(), ofOthers))
-                .findFirst()
-                .orElse(null);
+    /** Whether the ensemble would refuse writes under that leader, which it would accept under another. */
+    boolean wouldRestrictAsLeader(long sid) {
+        DiskLevel level = levelOf(sid);
+        DiskLevel ofQuorum = level == DiskLevel.NORMAL ? null : connectedLevel();
+        return ofQuorum != null && level.isWorseThan(ofQuorum);
     }
 
-    /** Returns null if the connected followers and those that count anyway are no quorum. */
-    private DiskLevel bestLevel(LongPredicate countsAnyway) {
-        Quorums deciders = learners.deciders(self.quorums());
+    /** The best level of any quorum, if all voters connect. A voter that has not reported to this leader may have space. */
+    DiskLevel attainableLevel() {
+        DiskLevel level = bestLevel(self.quorums(), sid -> true);
+        return level == null ? DiskLevel.DELETES_ONLY : level;
+    }
+
+    /** The best level of a synchronized quorum, with or without the leader; null if there is no such quorum. */
+    private DiskLevel connectedLevel() {
+        return bestLevel(learners.deciders(self.quorums()), this::isSynchronized);
+    }
+
+    private DiskLevel bestLevel(Quorums deciders, LongPredicate counts) {
         for (DiskLevel level : DiskLevel.values()) {
-            if (deciders.isQuorum(sid -> countsAnyway.test(sid) || reaches(sid, level))) {
+            if (deciders.isQuorum(sid -> counts.test(sid) && !levelOf(sid).isWorseThan(level))) {
                 return level;
             }
         }
         return null;
     }
 
-    private boolean reaches(long sid, DiskLevel level) {
-        return !of(sid).disk().isWorseThan(level)
-                && learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
+    private boolean isSynchronized(long sid) {
+        return sid == self.sid()
+                || learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
+    }
+
+    private DiskLevel levelOf(long sid) {
+        return (sid == self.sid() ? self.capacity().get() : of(sid)).disk();
     }
 
     private Capacity of(long sid) {

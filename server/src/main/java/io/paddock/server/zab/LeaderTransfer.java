@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  */
 public final class LeaderTransfer {
 
-    /** In place of a server id: the first follower that is ready becomes the successor. */
+    /** In place of a server id: the first follower that is ready and has disk space becomes the successor. */
     public static final long ANY = Looking.NOBODY;
 
     /** Writes wait at most this long for a transfer that does not finish. */
@@ -144,7 +144,7 @@ public final class LeaderTransfer {
         if (unsuitable != null) {
             return "server " + requested + " " + unsuitable;
         } else if (learners.all().stream().noneMatch(this::isCandidate)) {
-            return "no follower is a synchronized voter that supports leadership transfer";
+            return "no follower is a synchronized voter that supports leadership transfer and has disk space";
         } else if (!isQuorumWith(LeaderTransfer::understands)) {
             return "the synchronized voters that support leadership transfer are not a quorum";
         }
@@ -167,6 +167,8 @@ public final class LeaderTransfer {
             return "is not a synchronized follower";
         } else if (!follower.understandsTransfer()) {
             return "runs ZooKeeper or an older Paddock release, which does not support leadership transfer";
+        } else if (learners.capacity().wouldRestrictAsLeader(sid)) {
+            return "has too little disk space to lead";
         }
         return null;
     }

@@ -53,9 +53,9 @@ public final class Leading implements EnsembleRole {
     private LeaderTransfer transfer;
 
     /** As of the last tick. */
-    private Capacity capacity;
+    private final EnforcedCapacity capacity;
 
-    /** No transfer because of a full disk starts before this time, so a transfer that keeps failing delays few writes. */
+    /** Once writes no longer wait for disk space, no transfer because of a full disk starts before this time. So a transfer that keeps failing delays few writes. */
     private long nextDiskTransferMs;
 
     Leading(Self self, long epoch, Learners learners, long nowMs, EnsembleEffects effects) {
@@ -78,7 +78,7 @@ public final class Leading implements EnsembleRole {
         this.disk = new LeaderDisk(self, nowMs);
         this.catchUps = new CatchUpThrottle(self, learners);
         this.nextPingMs = nowMs;
-        this.capacity = learners.capacity().decide();
+        this.capacity = new EnforcedCapacity(learners.capacity(), nowMs);
         this.nextDiskTransferMs = nowMs;
     }
 
@@ -129,10 +129,13 @@ public final class Leading implements EnsembleRole {
     /**
      * Whether more should be proposed before some is committed. All that is outstanding may wait in each link, and a link that holds too
      * much is ended (hazard H47): without this a burst of long writes would cost a leader all of its followers. Nor
-     * may these run too far ahead of its own disk, or of a voter that catches up.
+     * may these run too far ahead of its own disk, or of a voter that catches up. Requests also wait while a quorum with more disk space may come.
      */
     public boolean hasRoom() {
-        return !history.hasTooMuchOutstanding() && !history.lag().holdsWritesBack() && catchUps.allowsWrite();
+        return !history.hasTooMuchOutstanding()
+                && !history.lag().holdsWritesBack()
+                && catchUps.allowsWrite()
+                && !capacity.isWaiting();
     }
 
     public int waitingSyncs() {
@@ -464,22 +467,21 @@ public final class Leading implements EnsembleRole {
     }
 
     private void updateCapacity(long nowMs, EnsembleEffects effects) {
-        Learner better = nowMs < nextDiskTransferMs || !accepts()
-                ? null
-                : learners.capacity().betterLeader();
-        if (better != null) {
-            nextDiskTransferMs = nowMs + self.options().initLimitMs();
-            transferTo(better.sid(), nowMs, effects).markAsCausedByDisk();
-        }
         if (transfer == null) { // Writes wait during a transfer, and the successor may have space for them.
-            capacity = learners.capacity().decide();
+            capacity.update(nowMs, clients);
         }
-        learners.announceCapacity(capacity, effects);
+        boolean mayTransfer = accepts() && (capacity.isWaiting() || nowMs >= nextDiskTransferMs);
+        if (mayTransfer && learners.capacity().wouldRestrictAsLeader(self.sid())) {
+            transferTo(LeaderTransfer.ANY, nowMs, effects).markAsCausedByDisk();
+            nextDiskTransferMs =
+                    transfer == null ? nowMs : nowMs + self.options().initLimitMs();
+        }
+        learners.announceCapacity(capacity.get(), effects);
     }
 
     @Override
     public Capacity capacity() {
-        return capacity;
+        return capacity.get();
     }
 
     /** No event says that the oracle agrees now: what waits for a follower that is gone is looked at again. */

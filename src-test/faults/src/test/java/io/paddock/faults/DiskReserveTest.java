@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class DiskReserveTest {
 
     private static final long MB = 1 << 20;
     private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration LEADER_WAIT = Duration.ofMillis(2_900);
 
     @TempDir
     private Path directory;
@@ -139,14 +141,7 @@ class DiskReserveTest {
         List<Integer> ports = FreePorts.some(6);
         List<EmbeddedServer> members = new ArrayList<>();
         for (int sid = 3; sid >= 1; sid--) {
-            Configuration configuration =
-                    configuration("data" + sid).set("initLimit", "10").set("syncLimit", "5");
-            for (int peer = 0; peer < 3; peer++) {
-                configuration.set("server." + (peer + 1), "127.0.0.1:" + ports.get(peer) + ":" + ports.get(3 + peer));
-            }
-            Files.writeString(
-                    Files.createDirectories(directory.resolve("data" + sid)).resolve("myid"), "" + sid);
-            members.add(start(configuration, new QuotaDisk(sid == 1 ? 8 * MB : 1024 * MB)));
+            members.add(start(member(sid, ports), new QuotaDisk(sid == 1 ? 8 * MB : 1024 * MB)));
         }
         EmbeddedServer small = members.get(2);
         eventually(SOON, () -> assertThat(members).allMatch(EmbeddedServer::isServing));
@@ -161,6 +156,61 @@ class DiskReserveTest {
             eventually(SOON, () -> assertThat(usage(small).level()).isEqualTo(DiskLevel.NORMAL));
             leak.assertLockIsHeld();
         }
+    }
+
+    @Test
+    void noWriteIsRefusedWhenTheDiskOfTheLeaderFillsWhileAServerRestarts() throws Exception {
+        List<Integer> ports = FreePorts.some(6);
+        List<QuotaDisk> disks = List.of(disk, new QuotaDisk(24 * MB), new QuotaDisk(24 * MB));
+        for (int sid = 1; sid <= 3; sid++) {
+            start(member(sid, ports), disks.get(sid - 1));
+        }
+        eventually(SOON, () -> assertThat(servers).allMatch(EmbeddedServer::isServing));
+        int leader = 0;
+        while (!FourLetterWord.ask(port(servers.get(leader)), "srvr").contains("Mode: leader")) {
+            leader++;
+        }
+        EmbeddedServer full = servers.get(leader);
+        int absent = (leader + 1) % 3;
+        try (RawClient client = RawClient.open(port(servers.get((leader + 2) % 3)))) {
+            client.connect(Requests.connectNew(DiskLeak.SESSION_TIMEOUT_MS));
+            servers.get(absent).kill();
+            long filledNanos = System.nanoTime();
+            disks.get(leader).fillUpTo(MB);
+            eventually(SOON, () -> assertThat(usage(full).level()).isEqualTo(DiskLevel.DELETES_ONLY));
+            FutureTask<EmbeddedServer> restart =
+                    new FutureTask<>(() -> start(member(absent + 1, ports), disks.get(absent)));
+            new Thread(restart, "restart").start();
+            try {
+                for (int i = 0;
+                        i < 200 || FourLetterWord.ask(port(full), "srvr").contains("Mode: leader");
+                        i++) {
+                    int err = client.call(Op.CREATE, Requests.create("/n" + i, new byte[10], 0))
+                            .err();
+                    // On a slow machine the restart may outlast the leader's wait.
+                    if (System.nanoTime() - filledNanos < LEADER_WAIT.toNanos()) {
+                        assertThat(err).as("create %d", i).isZero();
+                    }
+                }
+            } finally {
+                restart.get();
+            }
+            eventually(
+                    SOON,
+                    () -> assertThat(DiskLeak.tryCreate(port(restart.get()), false))
+                            .isZero());
+        }
+    }
+
+    private Configuration member(int sid, List<Integer> ports) throws IOException {
+        Configuration configuration =
+                configuration("data" + sid).set("initLimit", "10").set("syncLimit", "5");
+        for (int peer = 0; peer < 3; peer++) {
+            configuration.set("server." + (peer + 1), "127.0.0.1:" + ports.get(peer) + ":" + ports.get(3 + peer));
+        }
+        Files.writeString(
+                Files.createDirectories(directory.resolve("data" + sid)).resolve("myid"), "" + sid);
+        return configuration;
     }
 
     private Configuration configuration(String name) {

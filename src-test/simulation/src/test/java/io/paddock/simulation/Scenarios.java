@@ -32,6 +32,7 @@ final class Scenarios {
             TransferScenarioTest.class,
             SpaceScenarioTest.class,
             SpaceBypassScenarioTest.class,
+            FullDiskScenarioTest.class,
             OracleScenarioTest.class);
 
     private Scenarios() {}

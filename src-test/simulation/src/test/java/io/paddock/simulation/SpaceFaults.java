@@ -9,6 +9,7 @@ import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.LeaderTransfer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -106,10 +107,38 @@ final class SpaceFaults {
         requireAgreement(simulation);
         for (int attempt = 0; attempt < 20; attempt++) {
             if (tryDeleteAllAndCreate()) {
+                requireWritesWithOneFullDisk();
                 return;
             }
         }
         throw new Broken("Q7", "an operator cannot keep a connection");
+    }
+
+    /** Fills one disk that a quorum can do without, while a server restarts or the leadership moves (Q9). */
+    private void requireWritesWithOneFullDisk() {
+        SimPeer leader = peers.stream().filter(SimPeer::leads).findFirst().orElse(null);
+        SimPeer full = leader == null || luck.chance(0.5) ? anyPeer() : leader;
+        if (leader == null
+                || !BothEnsembles.inForce(leader.ensemble(), leader.proposed()).isQuorum(sid -> sid != full.sid())) {
+            return;
+        }
+        SteadyWriter writer = new SteadyWriter(simulation, luck.fork(), leader);
+        DiskLevel level = luck.chance(0.5) ? DiskLevel.NO_GROWTH : DiskLevel.DELETES_ONLY;
+        simulation.agenda().after(luck.between(0, 500), () -> full.space().setDisk(level));
+        simulation.run(luck.between(0, 500));
+        if (luck.chance(0.7)) {
+            SimPeer restarted = anyPeer();
+            restarted.kill("to restart beside a full disk");
+            simulation.agenda().after(luck.between(20, 500), restarted::boot);
+        } else {
+            leader.deliver(() -> leader.replica().transferLeadership(LeaderTransfer.ANY));
+        }
+        writer.finishAfter(4_000);
+        heal();
+    }
+
+    private SimPeer anyPeer() {
+        return simulation.peer(luck.between(1, peers.size()));
     }
 
     /** All servers must be connected. They must agree on the best capacity that they can have (Q5), and then keep their leader (Q6). */
@@ -134,6 +163,9 @@ final class SpaceFaults {
         }
         SimPeer leader = peers.stream().filter(SimPeer::leads).findFirst().orElseThrow();
         Capacity expected = leader.space().isOlderRelease() ? null : bestCapacity(simulation, leader);
+        if (expected != null && leader.space().capacity().disk().isWorseThan(expected.disk())) {
+            return false; // It announces that level only while writes wait for its successor.
+        }
         return peers.stream()
                 .filter(peer -> !peer.space().isOlderRelease() && !followsOlderRelease(simulation, peer))
                 .allMatch(peer -> Objects.equals(peer.process().space().enforced(), expected));

@@ -1,0 +1,52 @@
+package io.paddock.server.zab;
+
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
+
+/**
+ * The capacity that a leader enforces and announces (decision 0033). It follows the {@link EnsembleCapacity}, except that a worse disk level takes
+ * effect late if a leadership transfer or a voter that joins could avoid it. Requests wait meanwhile, so the full disk gets no more of them.
+ *
+ * <p>Owned by the replica thread.
+ */
+final class EnforcedCapacity {
+
+    /** Deletes and new sessions wait behind the other requests, so the wait must be short. */
+    private static final long WAIT_MS_MAX = 3_000;
+
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private final EnsembleCapacity ensemble;
+    private Capacity capacity = Capacity.UNLIMITED;
+    private long waitingSinceMs = NEVER;
+
+    EnforcedCapacity(EnsembleCapacity ensemble, long nowMs) {
+        this.ensemble = ensemble;
+        update(nowMs, ClientSide.NOBODY);
+    }
+
+    Capacity get() {
+        return capacity;
+    }
+
+    /** Whether requests must wait for a quorum with more disk space. */
+    boolean isWaiting() {
+        return waitingSinceMs != NEVER;
+    }
+
+    void update(long nowMs, ClientSide clients) {
+        Capacity present = ensemble.decide();
+        DiskLevel attainable = ensemble.attainableLevel();
+        // A level that is enforced already starts no wait, so a voter that stays away delays requests only once.
+        DiskLevel accepted = attainable.isWorseThan(capacity.disk()) ? attainable : capacity.disk();
+        long sinceMs = isWaiting() ? waitingSinceMs : nowMs;
+        boolean waits = present.disk().isWorseThan(accepted) && nowMs - sinceMs < waitMs(clients);
+        waitingSinceMs = waits ? sinceMs : NEVER;
+        capacity = waits ? new Capacity(present.treeBytes(), accepted) : present;
+    }
+
+    /** A client may have been idle for a third of its session timeout when it sends a write, and gives up its connection after two thirds. */
+    private static long waitMs(ClientSide clients) {
+        return Math.min(WAIT_MS_MAX, clients.shortestSessionTimeoutMs() / 3);
+    }
+}
