@@ -3,6 +3,7 @@ package io.paddock.faults;
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Reply;
@@ -59,14 +60,16 @@ class SlowReaderTest {
     }
 
     @Test
-    void anAnswerBeyondAnyMemoryEndsTheConnectionAndNothingElse() throws IOException {
+    void aResponseBeyondAnyMemoryFailsItsRequestAndNothingElse() throws IOException {
         try (ServerProcess server = Servers.quick(directory).start();
                 OtherClient other = OtherClient.of(server.port());
                 RawClient greedy = RawClient.session(server.port())) {
             other.client().call(Op.CREATE, Requests.create("/big", new byte[BIG], 0));
             Requests.Part part = new Requests.Part(Op.GET_DATA, Requests.read("/big", false));
             greedy.send(Op.MULTI_READ, Requests.multi(Collections.nCopies(40_000, part)));
-            greedy.awaitEnd();
+            assertThat(greedy.receiveReply().err()).isEqualTo(ErrorCode.MARSHALLING_ERROR.code());
+            assertThat(greedy.call(Op.EXISTS, Requests.read("/big", false)).err())
+                    .isZero();
             other.isServed();
             assertThat(Printed.by(server).errors()).isEmpty();
         }
