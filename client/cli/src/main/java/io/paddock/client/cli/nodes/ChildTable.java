@@ -11,6 +11,7 @@ import io.paddock.client.cli.output.Style;
 import io.paddock.client.cli.output.View;
 import io.paddock.client.cli.subtree.ChildStats;
 import io.paddock.client.cli.subtree.Siblings;
+import io.paddock.client.compound.RequestWindow;
 import io.paddock.common.Stat;
 import java.io.IOException;
 import java.time.Instant;
@@ -66,11 +67,10 @@ final class ChildTable {
         }
         Map<String, NodeData> known =
                 ChildStats.read(in.client(), path, children.names().size(), false);
+        RequestWindow window = new RequestWindow(in.client());
         Siblings<Optional<Stat>> rows = Siblings.of(path, children.names(), child -> {
             NodeData node = known.get(child.substring(child.lastIndexOf('/') + 1));
-            return node == null
-                    ? in.client().exists(child)
-                    : CompletableFuture.completedFuture(Optional.of(node.stat()));
+            return node == null ? window.stat(child) : CompletableFuture.completedFuture(Optional.of(node.stat()));
         });
         while (rows.hasNext() && !output.isBroken()) {
             rows.readAhead(AHEAD);

@@ -14,7 +14,6 @@ import io.paddock.client.cli.subtree.AllChildren;
 import io.paddock.client.cli.subtree.Step;
 import io.paddock.client.cli.subtree.Walk;
 import java.util.Iterator;
-import java.util.concurrent.CompletableFuture;
 
 /** {@code ls}. */
 public final class LsCommand implements Command {
@@ -79,9 +78,7 @@ public final class LsCommand implements Command {
             in.blocking().getData(path, in.connection().watches().watcher(WatchKind.DATA));
         }
         Watcher watcher = in.connection().watches().watcher(WatchKind.CHILD);
-        Walk<Children> walk = watched
-                ? Walk.of(in.client(), at -> watchedChildren(in, at, watcher), Children::names, 16)
-                : Walk.ofChildren(in.client());
+        Walk<Children> walk = watched ? Walk.watching(in.client(), watcher) : Walk.ofChildren(in.client());
         walk.run(path, new Walk.Visitor<Children>() {
             @Override
             public boolean visit(Step step, Children children) {
@@ -105,9 +102,5 @@ public final class LsCommand implements Command {
                 return output.isBroken();
             }
         });
-    }
-
-    private static CompletableFuture<Children> watchedChildren(Invocation in, String path, Watcher watcher) {
-        return in.client().getChildren(path, watcher);
     }
 }

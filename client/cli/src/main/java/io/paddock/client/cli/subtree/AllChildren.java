@@ -4,6 +4,7 @@ import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.client.compound.RequestWindow;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,11 +18,19 @@ public final class AllChildren {
 
     /** Fails if the names would take more than half of the heap */
     public static Children of(Client client, String path) throws CommandFailure, InterruptedException {
+        try (RequestWindow window = new RequestWindow(client)) {
+            return of(client, window, path, 0);
+        }
+    }
+
+    /** The same for a znode with about this many children, within the window of a larger operation. */
+    static Children of(Client client, RequestWindow window, String path, int children)
+            throws CommandFailure, InterruptedException {
         long bytesLeft = Runtime.getRuntime().maxMemory() / 2;
-        ChildPage page = client.blocking().await(client.getChildPage(path));
+        ChildPage page = client.blocking().await(window.page(path, children, null));
         List<String> names = new ArrayList<>(page.names());
         while (page.next() != null) {
-            page = client.blocking().await(page.next().read());
+            page = client.blocking().await(window.page(path, children, page.next()));
             for (String name : page.names()) {
                 names.add(name);
                 bytesLeft -= NAME_OVERHEAD_BYTES + name.length();

@@ -9,9 +9,9 @@ import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.ErrorTexts;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.subtree.ExportedNode.Edition;
+import io.paddock.client.compound.RequestWindow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -20,9 +20,6 @@ import java.util.concurrent.CompletableFuture;
  * <p>Owned by the thread that exports.
  */
 final class ExportRun {
-
-    /** Each may carry a megabyte of data. */
-    private static final int AHEAD = 32;
 
     private static final int SHOWN_MAX = 20;
 
@@ -51,11 +48,7 @@ final class ExportRun {
 
     void walk(Receiver receiver) throws CommandFailure, InterruptedException {
         Progress progress = new Progress(output, "export");
-        Walk<Content> walk = Walk.paged(client, this::read, Content::names, AHEAD);
-        if (earlier == null) {
-            walk.readLeavesWithData((path, leaf) ->
-                    client.getAcl(path).thenApply(acl -> new Content(new Children(List.of(), leaf.stat()), leaf, acl)));
-        }
+        Walk<Content> walk = Walk.of(client, this::read, earlier == null ? Walk.DataUse.ALL : Walk.DataUse.SOME);
         try {
             walk.run(root, new Walk.Visitor<>() {
                 @Override
@@ -63,7 +56,7 @@ final class ExportRun {
                     if (step.path().equals("/zookeeper") && step.parent() != null) {
                         return false; // The server's own.
                     }
-                    take(step.path(), content, receiver);
+                    take(walk.window(), step.path(), content, receiver);
                     progress.show(nodes, expected, nodes);
                     return true;
                 }
@@ -91,14 +84,19 @@ final class ExportRun {
         }
     }
 
-    private void take(String path, Content content, Receiver receiver) throws InterruptedException {
+    private void take(RequestWindow window, String path, Content content, Receiver receiver)
+            throws InterruptedException {
         try {
             String relative = relative(path);
             ExportedNode node = content.isRead() ? null : earlier.take(relative, content.edition());
             if (node != null) {
                 reused++;
             } else {
-                node = exported(relative, content.isRead() ? content : readAnew(path, content));
+                node = exported(
+                        relative,
+                        content.isRead()
+                                ? content
+                                : client.blocking().await(readAll(window, path, content.children, null)));
             }
             receiver.take(node);
             nodes++;
@@ -120,28 +118,19 @@ final class ExportRun {
         return root.equals("/") ? path : path.equals(root) ? "/" : path.substring(root.length());
     }
 
-    private CompletableFuture<Content> read(String path, CompletableFuture<Children> listing) {
-        if (earlier == null) {
-            return readAll(path, listing);
-        }
-        return listing.thenCompose(children -> {
-            boolean known = earlier.seemsToHold(relative(path), Edition.of(children.stat()));
-            CompletableFuture<Children> there = CompletableFuture.completedFuture(children);
-            boolean isLong =
-                    children.names().size() >= KeptLists.COUNTED_NAMES_MIN; // The walk may have no room for it.
-            return known || isLong ? there.thenApply(Content::unread) : readAll(path, there);
-        });
+    private CompletableFuture<Content> read(RequestWindow window, String path, Children children, NodeData data) {
+        boolean known = earlier != null && earlier.seemsToHold(relative(path), Edition.of(children.stat()));
+        return known
+                ? CompletableFuture.completedFuture(Content.unread(children))
+                : readAll(window, path, children, data);
     }
 
-    private CompletableFuture<Content> readAll(String path, CompletableFuture<Children> children) {
-        CompletableFuture<NodeData> data = client.getData(path);
-        CompletableFuture<NodeAcl> acl = client.getAcl(path);
-        return children.thenCombine(data, (names, node) -> new Content(names, node, null))
-                .thenCombine(acl, (content, list) -> new Content(content.children, content.data, list));
-    }
-
-    private Content readAnew(String path, Content content) throws InterruptedException {
-        return client.blocking().await(readAll(path, CompletableFuture.completedFuture(content.children)));
+    /** @param known null unless the data is already read */
+    private static CompletableFuture<Content> readAll(
+            RequestWindow window, String path, Children children, NodeData known) {
+        CompletableFuture<NodeData> data =
+                known == null ? window.data(path, children.stat()) : CompletableFuture.completedFuture(known);
+        return data.thenCombine(window.acl(path), (read, acl) -> new Content(children, read, acl));
     }
 
     /** Everything was read and written. */
@@ -188,10 +177,6 @@ final class ExportRun {
 
         Edition edition() {
             return Edition.of(children.stat());
-        }
-
-        List<String> names() {
-            return children.names();
         }
     }
 

@@ -71,11 +71,11 @@ public final class TreeCommand implements Command {
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         int depthMax = in.number("L", Integer.MAX_VALUE);
         Output output = in.pagedOutput();
-        Walk.ofChildren(in.client()).run(in.path(), new Walk.Visitor<>() {
+        Walk.ofChildren(in.client(), depthMax).run(in.path(), new Walk.Visitor<>() {
             @Override
             public boolean visit(Step step, Children children) {
                 output.show(new Branch(step, children.stat()));
-                return step.depth() < depthMax;
+                return true;
             }
 
             @Override

@@ -1,33 +1,38 @@
 package io.paddock.client.cli.subtree;
 
-import io.paddock.client.ChildPage;
 import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
+import io.paddock.client.Watcher;
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.client.compound.RequestWindow;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Stat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
- * Goes through a subtree, parents before their children and siblings by name, and reads ahead: so many znodes that come next
- * are asked for at once, so that a large tree takes as long as its bytes and not as its round trips. Only what is to come is
- * kept, and of that mostly the names. A znode that vanishes meanwhile is passed over.
+ * Visits a subtree, parents before their children and siblings by name. It reads the next znodes ahead, so a large tree does not cost a round trip
+ * per znode. A znode that vanishes meanwhile is skipped.
  *
- * <p>Owned by the thread that runs it.
+ * <p>The walk reads the stat of a znode first, so that a {@link RequestWindow} can limit the bytes in flight. It does not read a long listing or
+ * large data ahead, because they would wait in the shell's heap.
+ *
+ * <p>Owned by the thread that runs it. It runs once.
  *
  * @param <T> what is read of each znode
  */
 public final class Walk<T> {
 
     private static final int AHEAD = 128;
+    private static final int AHEAD_CHILDREN_MAX = 999;
+    private static final int AHEAD_DATA_BYTES_MAX = 64 << 10;
 
     /** While waiting leaves take more heap than this, the walk fetches no more of them in bulk. */
     private static final int LEAF_BYTES_MAX = 8 << 20;
@@ -35,19 +40,42 @@ public final class Walk<T> {
     private static final int LEAF_OVERHEAD_BYTES = 200;
 
     private final Client client;
-    private final Function<String, CompletableFuture<Optional<T>>> aheadReader;
-    private final BlockingReader<T> reader;
-    private final Function<T, List<String>> names;
-    private final KeptLists<T> lists;
-    private final int ahead;
+    private final RequestWindow window;
+    private final Reader<T> reader;
+    private final DataUse dataUse;
+    private final int depthMax;
 
-    /** Reads the rest of a leaf whose stat came with those of its siblings; null if every znode needs its own read. */
-    private BiFunction<String, NodeData, CompletableFuture<T>> leafReader;
-
-    private boolean withLeafData;
+    /** Null unless each znode gets a child watch. */
+    private final Watcher watcher;
 
     /** The heap of the leaves that wait for their turn. */
     private long leafBytes;
+
+    /** Of how many znodes the reader needs the data. */
+    enum DataUse {
+        NONE,
+        SOME,
+        ALL
+    }
+
+    /** Reads what the visitor needs of a znode. Any thread may call it. */
+    @FunctionalInterface
+    interface Reader<T> {
+
+        /** @param data null unless the walk has already read the data */
+        CompletableFuture<T> read(RequestWindow window, String path, Children children, NodeData data);
+    }
+
+    /** The names are null if only the stat was read ahead. */
+    private record Read<T>(Stat stat, List<String> names, T node) {}
+
+    /** The data is null if the server has sent only the stat. */
+    private record Leaf(Stat stat, NodeData data) {
+
+        int heapBytes() {
+            return LEAF_OVERHEAD_BYTES + (data == null ? 0 : stat.dataLength());
+        }
+    }
 
     /** What happens at each znode. */
     @FunctionalInterface
@@ -67,69 +95,42 @@ public final class Walk<T> {
         }
     }
 
-    /** Reads a znode whose turn has come. */
-    private interface BlockingReader<T> {
-        T read(String path) throws CommandFailure, InterruptedException;
-    }
-
-    /** @param aheadReader gives an empty result for a znode that only {@code reader} can read */
-    private Walk(
-            Client client,
-            Function<String, CompletableFuture<Optional<T>>> aheadReader,
-            BlockingReader<T> reader,
-            Function<T, List<String>> names,
-            int ahead) {
+    private Walk(Client client, Reader<T> reader, DataUse dataUse, int depthMax, Watcher watcher) {
         this.client = client;
-        this.aheadReader = aheadReader;
+        this.window = new RequestWindow(client);
         this.reader = reader;
-        this.names = names;
-        this.lists = new KeptLists<>(node -> names.apply(node).size());
-        this.ahead = ahead;
+        this.dataUse = dataUse;
+        this.depthMax = depthMax;
+        this.watcher = watcher;
     }
 
     /** A walk that reads the children of each znode, with its stat. */
     public static Walk<Children> ofChildren(Client client) {
-        return paged(client, (path, children) -> children, Children::names, AHEAD);
+        return ofChildren(client, Integer.MAX_VALUE);
     }
 
-    /** A walk that reads what the function does, so many znodes ahead. */
-    public static <T> Walk<T> of(
-            Client client, Function<String, CompletableFuture<T>> reader, Function<T, List<String>> names, int ahead) {
-        return new Walk<>(
-                client,
-                path -> reader.apply(path).thenApply(Optional::of),
-                path -> client.blocking().await(reader.apply(path)),
-                names,
-                ahead);
+    /** The same, but the znodes at this depth are not listed and appear to have no children. */
+    static Walk<Children> ofChildren(Client client, int depthMax) {
+        return new Walk<>(client, Walk::childrenOnly, DataUse.NONE, depthMax, null);
     }
 
-    /** A walk that lists the children in pages, and passes them to the function. A list of several pages is not read ahead. */
-    static <T> Walk<T> paged(
-            Client client,
-            BiFunction<String, CompletableFuture<Children>, CompletableFuture<T>> reader,
-            Function<T, List<String>> names,
-            int ahead) {
-        Walk<T> walk = new Walk<>(
-                client,
-                path -> {
-                    CompletableFuture<ChildPage> first = client.getChildPage(path);
-                    return reader.apply(path, first.thenApply(page -> new Children(page.names(), page.stat())))
-                            .thenCombine(
-                                    first, (node, page) -> page.next() == null ? Optional.of(node) : Optional.empty());
-                },
-                path -> client.blocking()
-                        .await(reader.apply(path, CompletableFuture.completedFuture(AllChildren.of(client, path)))),
-                names,
-                ahead);
-        walk.leafReader = (path, leaf) ->
-                reader.apply(path, CompletableFuture.completedFuture(new Children(List.of(), leaf.stat())));
-        return walk;
+    /** A walk that also sets a child watch on each znode. It reads each listing in one response. */
+    public static Walk<Children> watching(Client client, Watcher watcher) {
+        return new Walk<>(client, Walk::childrenOnly, DataUse.NONE, Integer.MAX_VALUE, watcher);
     }
 
-    /** Lets the data of leaves come with their stats, where the server offers that. */
-    void readLeavesWithData(BiFunction<String, NodeData, CompletableFuture<T>> withData) {
-        leafReader = withData;
-        withLeafData = true;
+    static <T> Walk<T> of(Client client, Reader<T> reader, DataUse dataUse) {
+        return new Walk<>(client, reader, dataUse, Integer.MAX_VALUE, null);
+    }
+
+    private static CompletableFuture<Children> childrenOnly(
+            RequestWindow window, String path, Children children, NodeData data) {
+        return CompletableFuture.completedFuture(children);
+    }
+
+    /** Returns the window for further requests of the visitor. */
+    RequestWindow window() {
+        return window;
     }
 
     /**
@@ -138,10 +139,15 @@ public final class Walk<T> {
      * @throws RefusedException if there is no such znode, or one cannot be read
      */
     public void run(String path, Visitor<T> visitor) throws CommandFailure, InterruptedException {
-        Step root = Step.root(path);
-        Deque<Siblings<Optional<T>>> toCome = new ArrayDeque<>();
+        try (window) {
+            visitAll(Step.root(path), visitor);
+        }
+    }
+
+    private void visitAll(Step root, Visitor<T> visitor) throws CommandFailure, InterruptedException {
+        Deque<Siblings<Read<T>>> toCome = new ArrayDeque<>();
         try {
-            visit(root, reader.read(path), visitor, toCome);
+            visit(root, stat(root.path()).thenApply(stat -> new Read<>(stat, null, null)), visitor, toCome);
         } catch (RefusedException e) {
             if (e instanceof RefusedException.NoNode) {
                 throw e;
@@ -155,7 +161,7 @@ public final class Walk<T> {
             if (visitor.isDone()) {
                 return;
             }
-            Siblings<Optional<T>> siblings = toCome.peek();
+            Siblings<Read<T>> siblings = toCome.peek();
             if (!siblings.hasNext()) {
                 toCome.remove();
                 continue;
@@ -163,7 +169,7 @@ public final class Walk<T> {
             readAhead(toCome);
             Step step = siblings.peek();
             try {
-                visit(step, inTurn(step, siblings.take()), visitor, toCome);
+                visit(step, siblings.take(), visitor, toCome);
             } catch (RefusedException.NoNode e) {
                 // It is gone.
             } catch (RefusedException e) {
@@ -172,52 +178,101 @@ public final class Walk<T> {
         }
     }
 
-    private T inTurn(Step step, CompletableFuture<Optional<T>> readAhead) throws CommandFailure, InterruptedException {
-        Optional<T> kept = client.blocking().await(readAhead);
-        kept.ifPresent(lists::release);
-        return kept.isPresent() ? kept.get() : reader.read(step.path());
-    }
-
-    private void visit(Step step, T node, Visitor<T> visitor, Deque<Siblings<Optional<T>>> toCome)
+    private void visit(Step step, CompletableFuture<Read<T>> ahead, Visitor<T> visitor, Deque<Siblings<Read<T>>> toCome)
             throws CommandFailure, InterruptedException {
-        if (visitor.visit(step, node)) {
-            List<String> below = names.apply(node);
-            if (below.isEmpty()) {
-                return; // Most have none: nothing is kept for them.
-            }
-            Map<String, NodeData> leaves = leaves(step, below.size());
-            toCome.addFirst(new Siblings<>(step, below, path -> {
-                NodeData leaf = leaves.remove(path.substring(path.lastIndexOf('/') + 1));
-                if (leaf == null) {
-                    return aheadReader.apply(path).thenApply(read -> read.flatMap(lists::keep));
-                }
-                leafBytes -= heapBytes(leaf);
-                return leafReader.apply(path, leaf).thenApply(Optional::of);
-            }));
+        Read<T> read = client.blocking().await(ahead);
+        if (read.names == null) {
+            read = readInTurn(step, read.stat);
         }
+        if (!visitor.visit(step, read.node) || read.names.isEmpty()) {
+            return;
+        }
+        int depth = step.depth() + 1;
+        Map<String, Leaf> leaves = leaves(step, read.names.size());
+        toCome.addFirst(new Siblings<>(step, read.names, path -> {
+            Leaf leaf = leaves.remove(path.substring(path.lastIndexOf('/') + 1));
+            if (leaf == null) {
+                return stat(path).thenCompose(stat -> readIfSmall(path, depth, stat, null));
+            }
+            leafBytes -= leaf.heapBytes();
+            return readIfSmall(path, depth, leaf.stat, leaf.data);
+        }));
     }
 
-    /** Returns, by name, the children that need no listing. */
-    private Map<String, NodeData> leaves(Step parent, int children) throws InterruptedException {
-        Map<String, NodeData> leaves = new HashMap<>();
-        if (leafReader != null && leafBytes < LEAF_BYTES_MAX) {
-            ChildStats.read(client, parent.path(), children, withLeafData).forEach((name, child) -> {
-                if (child.stat().numChildren() == 0) {
-                    leaves.put(name, child);
-                    leafBytes += heapBytes(child);
-                }
-            });
+    private CompletableFuture<Stat> stat(String path) {
+        return window.stat(path)
+                .thenApply(stat ->
+                        stat.orElseThrow(() -> RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.EXISTS, path)));
+    }
+
+    private boolean isListed(int depth, Stat stat) {
+        return watcher != null || (stat.numChildren() > 0 && depth < depthMax);
+    }
+
+    private CompletableFuture<Read<T>> readIfSmall(String path, int depth, Stat stat, NodeData data) {
+        CompletableFuture<Read<T>> later = CompletableFuture.completedFuture(new Read<>(stat, null, null));
+        if (dataUse != DataUse.NONE && data == null && stat.dataLength() > AHEAD_DATA_BYTES_MAX) {
+            return later;
+        } else if (!isListed(depth, stat)) {
+            return readRest(path, new Children(List.of(), stat), data);
+        } else if (stat.numChildren() > AHEAD_CHILDREN_MAX) {
+            return later;
+        } else if (watcher != null) {
+            return listAndWatch(path, stat).thenCompose(children -> readRest(path, children, null));
         }
+        return window.page(path, stat.numChildren(), null)
+                .thenCompose(page ->
+                        page.next() == null ? readRest(path, new Children(page.names(), page.stat()), null) : later);
+    }
+
+    private Read<T> readInTurn(Step step, Stat stat) throws CommandFailure, InterruptedException {
+        String path = step.path();
+        Children children;
+        if (!isListed(step.depth(), stat)) {
+            children = new Children(List.of(), stat);
+        } else if (watcher != null) {
+            children = client.blocking().await(listAndWatch(path, stat));
+        } else {
+            children = AllChildren.of(client, window, path, stat.numChildren());
+        }
+        return client.blocking().await(readRest(path, children, null));
+    }
+
+    private CompletableFuture<Children> listAndWatch(String path, Stat stat) {
+        return window.list(path, stat.numChildren(), () -> client.getChildren(path, watcher), Children::names);
+    }
+
+    private CompletableFuture<Read<T>> readRest(String path, Children children, NodeData data) {
+        return reader.read(window, path, children, data)
+                .thenApply(node -> new Read<>(children.stat(), children.names(), node));
+    }
+
+    /** Returns, by name, the children that need no listing. Their data comes in bulk too, if their stats show that it is small. */
+    private Map<String, Leaf> leaves(Step parent, int count) throws InterruptedException {
+        Map<String, Leaf> leaves = new HashMap<>();
+        if (watcher != null || leafBytes >= LEAF_BYTES_MAX) {
+            return leaves;
+        }
+        Map<String, NodeData> stats = ChildStats.read(client, parent.path(), count, false);
+        long dataBytes = stats.values().stream()
+                .mapToLong(child -> child.stat().dataLength())
+                .sum();
+        Map<String, NodeData> withData = dataUse == DataUse.ALL && !stats.isEmpty() && dataBytes <= RequestWindow.BYTES
+                ? ChildStats.read(client, parent.path(), count, true)
+                : Map.of();
+        (withData.isEmpty() ? stats : withData).forEach((name, child) -> {
+            if (child.stat().numChildren() == 0) {
+                Leaf leaf = new Leaf(child.stat(), withData.isEmpty() ? null : child);
+                leaves.put(name, leaf);
+                leafBytes += leaf.heapBytes();
+            }
+        });
         return leaves;
     }
 
-    private static int heapBytes(NodeData leaf) {
-        return LEAF_OVERHEAD_BYTES + (leaf.data() == null ? 0 : leaf.data().length);
-    }
-
-    private void readAhead(Deque<Siblings<Optional<T>>> toCome) {
-        int left = ahead;
-        for (Siblings<Optional<T>> siblings : toCome) {
+    private void readAhead(Deque<Siblings<Read<T>>> toCome) {
+        int left = AHEAD;
+        for (Siblings<Read<T>> siblings : toCome) {
             if (left <= 0) {
                 return;
             }

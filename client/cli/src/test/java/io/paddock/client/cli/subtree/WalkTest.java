@@ -1,48 +1,81 @@
 package io.paddock.client.cli.subtree;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.client.Children;
 import io.paddock.client.Client;
+import io.paddock.common.Stat;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
+/** The root has the children 0, 1 and 2. Each of them has {@link #grandchildren} leaves. */
 class WalkTest {
 
-    private static final List<String> FOLDERS =
-            IntStream.range(10, 30).mapToObj(Integer::toString).toList();
+    private final List<String> events = new ArrayList<>();
+    private int grandchildren;
 
-    private final List<String> read = new ArrayList<>();
+    @Test
+    void shortListingsAreReadAhead() throws Exception {
+        grandchildren = 999;
+        visitFolders(Walk.ofChildren(client()));
+        assertThat(events).containsExactly("list /", "/", "list /0", "list /1", "list /2", "/0", "/1", "/2");
+    }
 
-    @ParameterizedTest(name = "20 lists of {0}, {1} ahead: {2} are read again")
-    @CsvSource({"999, 128, 0", "20000, 128, 0", "100000, 128, 16", "100000, 4, 0"})
-    void listsThatHaveNoRoomAreReadAgainInTheirTurn(int names, int ahead, int again) throws Exception {
-        List<String> visited = new ArrayList<>();
-        Walk.of(waitingClient(), path -> read(path, names), list -> list, ahead).run("/", (step, list) -> {
-            visited.add(step.path() + ":" + list.size());
-            return step.path().equals("/");
+    @Test
+    void longListingsAreReadInTheirTurn() throws Exception {
+        grandchildren = 1_000;
+        visitFolders(Walk.ofChildren(client()));
+        assertThat(events).containsExactly("list /", "/", "list /0", "/0", "list /1", "/1", "list /2", "/2");
+    }
+
+    @Test
+    void leavesAreNotListed() throws Exception {
+        visitFolders(Walk.ofChildren(client()));
+        assertThat(events).containsExactly("list /", "/", "/0", "/1", "/2");
+    }
+
+    @Test
+    void znodesAtTheDepthLimitAreNotListed() throws Exception {
+        grandchildren = 1_000;
+        visitFolders(Walk.ofChildren(client(), 1));
+        assertThat(events).containsExactly("list /", "/", "/0", "/1", "/2");
+    }
+
+    private void visitFolders(Walk<Children> walk) throws Exception {
+        walk.run("/", (step, children) -> {
+            events.add(step.path());
+            return step.parent() == null;
         });
-
-        assertThat(visited.subList(1, visited.size()))
-                .isEqualTo(
-                        FOLDERS.stream().map(name -> "/" + name + ":" + names).toList());
-        assertThat(read).hasSize(1 + FOLDERS.size() + again);
     }
 
-    private CompletableFuture<List<String>> read(String path, int names) {
-        read.add(path);
-        return CompletableFuture.completedFuture(path.equals("/") ? FOLDERS : Collections.nCopies(names, "child"));
+    private Stat stat(String path) {
+        return new Stat(0, 0, 0, 0, 0, 0, 0, 0, 0, path.equals("/") ? 3 : grandchildren, 0);
     }
 
-    /** It is only asked to wait for futures that are done. */
-    private static Client waitingClient() {
+    private Children list(String path) {
+        events.add("list " + path);
+        Stat stat = stat(path);
+        return new Children(
+                IntStream.range(0, stat.numChildren())
+                        .mapToObj(Integer::toString)
+                        .toList(),
+                stat);
+    }
+
+    private Client client() {
         return (Client) Proxy.newProxyInstance(
-                Client.class.getClassLoader(), new Class<?>[] {Client.class}, InvocationHandler::invokeDefault);
+                Client.class.getClassLoader(),
+                new Class<?>[] {Client.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "exists" -> completedFuture(Optional.of(stat((String) arguments[0])));
+                    case "getChildren" -> completedFuture(list((String) arguments[0]));
+                    default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+                });
     }
 }
