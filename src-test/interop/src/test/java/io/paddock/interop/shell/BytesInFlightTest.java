@@ -11,7 +11,11 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.network.InFlightMeter;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +30,7 @@ class BytesInFlightTest {
 
     private static final long IN_FLIGHT_BYTES_MAX = 1 << 20;
     private static final int LARGE_ZNODES = 80;
+    private static final int LARGE_BYTES = 400_000;
     private static final int PARENTS = 40;
 
     @TempDir
@@ -83,11 +88,51 @@ class BytesInFlightTest {
         assertThat(meter.takePeakBytes()).isLessThan(IN_FLIGHT_BYTES_MAX * 3 / 2);
     }
 
+    @Test
+    void theShellCopiesLargeZnodesAFewAtATime() throws Exception {
+        createLargeZnodes();
+        Path file = directory.resolve("large.jsonl");
+
+        assertThat(shell("export /large " + file)).startsWith("Exported 81 znodes");
+        assertThat(shell("import " + file)).isEqualTo("Created 0, replaced 0, 81 are the same\n");
+        assertThat(shell("find /large", "du /large", "tree /large", "ls -l /large"))
+                .hasLineCount(4 * 81);
+
+        // A file of empty znodes brings no data by which the import could limit its reads.
+        List<String> empty = new ArrayList<>();
+        for (String line : Files.readAllLines(file)) {
+            empty.add(line.replace("x".repeat(LARGE_BYTES), ""));
+        }
+        Files.write(directory.resolve("empty.jsonl"), empty);
+        assertThat(shell("import --overwrite " + directory.resolve("empty.jsonl")))
+                .contains("replaced 80");
+        Files.write(file, Files.readAllLines(file).subList(0, 22));
+        assertThat(shell("import " + file + " /copy")).startsWith("Created 21");
+    }
+
+    @Test
+    void theShellReadsLongListingsAFewAtATime() throws Exception {
+        createLongListings();
+
+        assertThat(shell("find /lists")).hasLineCount(1 + PARENTS * 11);
+        assertThat(shell("ls -R -w /lists")).hasLineCount(1 + PARENTS * 11);
+        assertThat(shell("du /lists")).hasLineCount(1 + PARENTS);
+        assertThat(shell("export --dry-run /lists unused")).startsWith("Would export 441 znodes");
+    }
+
+    private String shell(String... commands) throws IOException {
+        ShellOutcome outcome =
+                ShellKind.PADDOCK.run(directory, List.of(commands), "-q", "-e", "-server", meter.connectString());
+        assertThat(outcome.exitCode()).as(outcome.err()).isZero();
+        assertBounded(List.of(commands).toString());
+        return outcome.out();
+    }
+
     private void createLargeZnodes() throws Exception {
         for (int i = 0; i < LARGE_ZNODES; i++) {
             client.blocking()
                     .create(NewNode.persistent("/large/" + i)
-                            .data(new byte[400_000])
+                            .data("x".repeat(LARGE_BYTES))
                             .withParents());
             if (i % 16 == 15) {
                 displaceCommittedLog();

@@ -52,6 +52,11 @@ public final class Json {
         }
     }
 
+    /** Returns a parser for any number of values. */
+    public static JsonParser parser(java.io.Reader text) throws IOException {
+        return FACTORY.createParser(text);
+    }
+
     /** Writes a list of strings. */
     public static void strings(JsonGenerator json, Collection<String> values) throws IOException {
         json.writeStartArray();

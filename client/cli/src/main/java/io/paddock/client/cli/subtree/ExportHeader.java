@@ -32,25 +32,29 @@ record ExportHeader(String root) {
         }
     }
 
-    private static ExportHeader read(JsonParser json) throws IOException {
-        int version = 0;
-        String root = null;
-        if (json.nextToken() != JsonToken.START_OBJECT) {
-            throw new IOException("no object");
+    /** Reads the next value. Other fields are ignored, because they cannot change what is stored. */
+    static ExportHeader read(JsonParser json) throws IOException {
+        String expected = "expected a header such as {\"export\":1,\"root\":\"/app\"}";
+        JsonToken first = json.nextToken();
+        if (first == JsonToken.START_ARRAY) {
+            throw new IOException("the file is a JSON array; " + expected + ". jq '.[]' unpacks an array");
+        } else if (first != JsonToken.START_OBJECT) {
+            throw new IOException("this is not an export; " + expected);
         }
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
-            String field = json.currentName();
-            json.nextToken();
-            if (field.equals("export")) {
-                version = json.getIntValue();
-            } else if (field.equals("root")) {
-                root = json.getText();
-            } else {
-                json.skipChildren();
+        Long version = null;
+        String root = null;
+        JsonFields fields = new JsonFields(json);
+        while (fields.next()) {
+            switch (fields.name()) {
+                case "export" -> version = fields.number();
+                case "root" -> root = fields.path();
+                default -> json.skipChildren();
             }
         }
-        if (version != VERSION || root == null) {
-            throw new IOException("another version");
+        if (version == null || root == null) {
+            throw new IOException("\"" + (version == null ? "export" : "root") + "\" is missing; " + expected);
+        } else if (version != VERSION) {
+            throw new IOException("\"export\" is " + version + "; this release reads only version " + VERSION);
         }
         return new ExportHeader(root);
     }

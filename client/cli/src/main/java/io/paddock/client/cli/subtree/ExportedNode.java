@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A znode as a line of an export: {@code
@@ -27,6 +28,9 @@ import java.util.List;
  * @param ephemeral true if it belonged to a session; it is kept for readers, not for imports
  */
 record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, boolean ephemeral) {
+
+    private static final String ACL_EXAMPLE = "a list such as [{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]";
+    private static final List<String> SCHEMES = List.of("world", "auth", "digest", "ip", "sasl", "x509");
 
     /**
      * What changes with every change of data or list, also if the znode is deleted and created again. The times are for a server that
@@ -89,10 +93,14 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
 
     /** @throws IOException if the line is no such thing; the message says why */
     static ExportedNode parse(String line) throws IOException {
-        return Json.read(line, ExportedNode::read);
+        return Json.read(line, json -> {
+            json.nextToken();
+            return read(json);
+        });
     }
 
-    private static ExportedNode read(JsonParser json) throws IOException {
+    /** Reads the value that starts at the current token. An unknown field is an error, because ignoring a misspelled field stores wrong data. */
+    static ExportedNode read(JsonParser json) throws IOException {
         String path = null;
         String data = null;
         boolean base64 = false;
@@ -101,26 +109,29 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         Long ctime = null;
         Long mtime = null;
         boolean ephemeral = false;
-        List<Acl> acl = new ArrayList<>();
-        require(json.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
-        while (json.nextToken() == JsonToken.FIELD_NAME) {
-            String field = json.currentName();
-            json.nextToken();
-            switch (field) {
-                case "path" -> path = json.getText();
-                case "data" -> data = json.currentToken() == JsonToken.VALUE_NULL ? null : json.getText();
-                case "encoding" -> base64 = json.getText().equals("base64");
-                case "mzxid" -> mzxid = json.getText();
-                case "aclVersion" -> aclVersion = json.getIntValue();
-                case "ctime" -> ctime = json.getLongValue();
-                case "mtime" -> mtime = json.getLongValue();
-                case "ephemeral" -> ephemeral = json.getBooleanValue();
-                case "acl" -> readAcl(json, acl);
-                default -> json.skipChildren();
+        List<Acl> acl = null;
+        require(json.currentToken() == JsonToken.START_OBJECT, "expected a JSON object");
+        JsonFields fields = new JsonFields(json);
+        while (fields.next()) {
+            switch (fields.name()) {
+                case "path" -> path = fields.path();
+                case "data" ->
+                    data = fields.isNull()
+                            ? null
+                            : fields.text("a string or null; write JSON as a string, with \\\" for its quotes");
+                case "encoding" -> base64 = fields.oneOf("base64", "utf-8").equals("base64");
+                case "mzxid" -> mzxid = fields.text("a string such as \"0x1f\"");
+                case "aclVersion" -> aclVersion = fields.int32();
+                case "ctime" -> ctime = fields.number();
+                case "mtime" -> mtime = fields.number();
+                case "ephemeral" -> ephemeral = fields.bool();
+                case "acl" -> acl = readAcl(json, fields);
+                default ->
+                    throw fields.unknown("path, data, encoding, acl, ephemeral, mzxid, aclVersion, ctime or mtime");
             }
         }
-        require(path != null && path.startsWith("/"), "it has no path");
-        require(!acl.isEmpty(), "it has no acl");
+        require(path != null, "\"path\" is missing");
+        require(acl != null, "\"acl\" is missing; expected " + ACL_EXAMPLE);
         return new ExportedNode(path, bytes(data, base64), acl, edition(mzxid, aclVersion, ctime, mtime), ephemeral);
     }
 
@@ -130,7 +141,7 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
             boolean known = mzxid != null && ctime != null && mtime != null;
             return known ? new Edition(Long.decode(mzxid), aclVersion, ctime, mtime) : null;
         } catch (NumberFormatException e) {
-            throw new IOException("its mzxid is not a number");
+            throw new IOException("\"mzxid\" is not a number such as \"0x1f\"");
         }
     }
 
@@ -141,29 +152,52 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         try {
             return base64 ? Base64.getDecoder().decode(data) : data.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new IOException("its data is not valid base64");
+            throw new IOException("\"data\" is not valid base64; for text, remove \"encoding\"");
         }
     }
 
-    private static void readAcl(JsonParser json, List<Acl> acl) throws IOException {
-        require(json.currentToken() == JsonToken.START_ARRAY, "its acl is not a list");
-        while (json.nextToken() == JsonToken.START_OBJECT) {
-            String scheme = null;
-            String id = null;
-            int permissions = 0;
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String field = json.currentName();
-                json.nextToken();
-                switch (field) {
-                    case "scheme" -> scheme = json.getText();
-                    case "id" -> id = json.getText();
-                    case "perms" -> permissions = json.getIntValue();
-                    default -> json.skipChildren();
-                }
-            }
-            require(scheme != null && id != null, "an acl entry has no scheme or id");
-            acl.add(new Acl(permissions, new AuthId(scheme, id)));
+    private static List<Acl> readAcl(JsonParser json, JsonFields znode) throws IOException {
+        if (json.currentToken() != JsonToken.START_ARRAY) {
+            throw znode.invalid(ACL_EXAMPLE);
         }
+        List<Acl> acl = new ArrayList<>();
+        while (json.nextToken() == JsonToken.START_OBJECT) {
+            acl.add(readAclEntry(new JsonFields(json)));
+        }
+        require(
+                json.currentToken() == JsonToken.END_ARRAY,
+                "\"acl\" has an entry that is no object; expected " + ACL_EXAMPLE);
+        require(!acl.isEmpty(), "\"acl\" is empty; expected " + ACL_EXAMPLE);
+        return acl;
+    }
+
+    private static Acl readAclEntry(JsonFields fields) throws IOException {
+        String scheme = null;
+        String id = null;
+        Integer permissions = null;
+        while (fields.next()) {
+            switch (fields.name()) {
+                case "scheme" -> scheme = readScheme(fields);
+                case "id" -> id = fields.text("a string");
+                case "perms" -> permissions = fields.int32();
+                default -> throw fields.unknown("scheme, id or perms");
+            }
+        }
+        require(scheme != null, "\"scheme\" is missing in an entry of \"acl\"");
+        require(id != null, "\"id\" is missing in an entry of \"acl\"");
+        require(permissions != null, "\"perms\" is missing in an entry of \"acl\"");
+        require(!scheme.equals("world") || id.equals("anyone"), "\"id\" must be \"anyone\" in the scheme \"world\"");
+        return new Acl(permissions, new AuthId(scheme, id));
+    }
+
+    /** A server may have custom schemes, so only a misspelled built-in scheme is an error here. */
+    private static String readScheme(JsonFields fields) throws IOException {
+        String scheme = fields.text("a string");
+        String plain = scheme.strip().toLowerCase(Locale.ROOT);
+        if (!plain.equals(scheme) && SCHEMES.contains(plain)) {
+            throw fields.invalid("\"" + plain + "\"");
+        }
+        return scheme;
     }
 
     private static void require(boolean condition, String otherwise) throws IOException {

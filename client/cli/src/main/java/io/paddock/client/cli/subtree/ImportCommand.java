@@ -7,12 +7,11 @@ import io.paddock.client.cli.command.CommandSpec;
 import io.paddock.client.cli.command.Invocation;
 import io.paddock.client.cli.command.PathCheck;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * {@code import}: makes the znodes of an export. What is there already and the same is left alone, so that an import that was
+ * {@code import}: checks a whole export, and then creates its znodes. What is there already and the same is left alone, so that an import that was
  * interrupted is resumed by doing it again.
  */
 public final class ImportCommand implements Command {
@@ -33,19 +32,27 @@ public final class ImportCommand implements Command {
     @Override
     public void run(Invocation in) throws CommandFailure, InterruptedException {
         Path file = Path.of(in.word(0));
+        String destination = in.count() > 1 ? PathCheck.valid(in.word(1)) : null;
         ImportRun run = null;
-        try (LineFile lines = LineFile.open(file)) {
-            ExportHeader header = ExportHeader.parse(lines.next());
-            String root = in.count() > 1 ? PathCheck.valid(in.word(1)) : header.root();
-            run = new ImportRun(in.client(), in.output(), root, in.has("overwrite"), in.has("dry-run"));
-            run.take(lines, Files.size(file));
+        try (ImportFile source = ImportFile.open(file)) {
+            ImportCheck.run(source, in.output());
+            try (ExportReader export = source.read()) {
+                String root = destination == null ? export.header().root() : destination;
+                run = new ImportRun(in.client(), in.output(), root, in.has("overwrite"), in.has("dry-run"));
+                run.take(export, source.size());
+            }
         } catch (NoSuchFileException e) {
             throw new CommandFailure("There is no file " + file + ".");
         } catch (IOException e) {
             if (run != null) {
+                run.countAnswered();
                 show(in, run);
             }
-            throw new CommandFailure("The import cannot be read from " + file + ": " + e.getMessage());
+            if (Thread.interrupted()) {
+                throw new InterruptedException(); // Ctrl-C has closed the file.
+            }
+            throw new CommandFailure("The import cannot be read from " + file + ": " + e.getMessage()
+                    + (run == null ? ". Nothing was imported." : ""));
         } catch (ClientException | IllegalArgumentException | InterruptedException e) {
             if (run != null) {
                 run.countAnswered();

@@ -2,19 +2,19 @@ package io.paddock.client.cli.subtree;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
-import io.paddock.client.NodeAcl;
-import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
-import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.ErrorTexts;
-import io.paddock.client.cli.command.PathCheck;
 import io.paddock.client.cli.output.Output;
+import io.paddock.client.compound.RequestWindow;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.Stat;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * One import: compares the lines with what is there, and creates what is missing. It does so a batch at a time, first all reads
@@ -32,6 +32,8 @@ final class ImportRun {
     private static final int WRITES_MAX = 2 * BATCH;
 
     private final Client client;
+    private final RequestWindow window;
+    private final SequenceCounters counters;
     private final Output output;
     private final String root;
     private final boolean overwrite;
@@ -41,18 +43,26 @@ final class ImportRun {
     private final Deque<Write> writes = new ArrayDeque<>();
     private long batchBytes;
 
+    /** The data of {@link #writes}, which stays in the heap until the response arrives. */
+    private long writeBytes;
+
     /** What is not created, and so what is below it cannot be; null for nothing. */
     private String leftOut;
 
     /** What the export says of a znode, and what is there now. */
-    private record Line(
-            String path, ExportedNode wanted, CompletableFuture<NodeData> data, CompletableFuture<NodeAcl> acl) {}
+    private record Line(String path, ExportedNode wanted, CompletableFuture<Existing> existing) {}
+
+    /** How a znode compares with its line, and the versions that were compared. */
+    private record Existing(boolean sameData, int version, boolean sameAcl, int aclVersion) {}
 
     /** A change on its way. */
-    private record Write(CompletableFuture<?> answer, Runnable onDone) {}
+    private record Write(
+            CompletableFuture<?> answer, long bytes, Runnable onDone, Function<RefusedException, String> refusal) {}
 
     ImportRun(Client client, Output output, String root, boolean overwrite, boolean dry) {
         this.client = client;
+        this.window = new RequestWindow(client);
+        this.counters = new SequenceCounters(client, window);
         this.output = output;
         this.root = root;
         this.overwrite = overwrite;
@@ -60,35 +70,22 @@ final class ImportRun {
     }
 
     /** All lines behind the header; the file has so many bytes. */
-    void take(LineFile file, long fileBytes) throws IOException, InterruptedException {
+    void take(ExportReader file, long fileBytes) throws IOException, InterruptedException {
         Progress progress = new Progress(output, "import");
-        try {
-            for (ExportedNode node = next(file); node != null; node = next(file)) {
+        long znodes = 0;
+        try (window) {
+            for (ExportedNode node = file.next(); node != null; node = file.next()) {
                 read(node);
-                if (lines.size() >= BATCH || batchBytes >= BATCH_BYTES) {
+                if (counters.isFull()) {
+                    finish();
+                } else if (lines.size() >= BATCH || batchBytes >= BATCH_BYTES) {
                     decide();
                 }
-                progress.show(file.position(), fileBytes, file.number() - 1);
+                progress.show(file.position(), fileBytes, ++znodes);
             }
             finish();
         } finally {
             progress.end();
-        }
-    }
-
-    /** Null when none is left. */
-    private ExportedNode next(LineFile file) throws IOException, InterruptedException {
-        try {
-            String line = file.next();
-            if (line == null) {
-                return null;
-            }
-            ExportedNode node = ExportedNode.parse(line);
-            PathCheck.valid(node.path());
-            return node;
-        } catch (IOException | CommandFailure e) {
-            finish(); // So that the counts say what was done.
-            throw new IOException("line " + file.number() + ": " + e.getMessage(), e);
         }
     }
 
@@ -107,6 +104,16 @@ final class ImportRun {
     private void finish() throws InterruptedException {
         decide();
         settle(0);
+        for (SequenceCounters.Advance advance : counters.advanceAll()) {
+            writes.add(new Write(
+                    advance.result(),
+                    0,
+                    () -> advance.result().join().ifPresent(this::warn),
+                    refusal -> "create -s below " + advance.parent()
+                            + " may fail, because its sequence counter cannot be advanced: "
+                            + ErrorTexts.text(refusal)));
+        }
+        settle(0);
     }
 
     private void read(ExportedNode wanted) {
@@ -115,14 +122,47 @@ final class ImportRun {
         if (wanted.ephemeral()) {
             counts.ephemerals++;
         } else {
-            batchBytes += wanted.data() == null ? 0 : wanted.data().length;
-            lines.add(new Line(path, wanted, client.getData(path), client.getAcl(path)));
+            batchBytes += bytesOf(path, wanted);
+            lines.add(new Line(path, wanted, readExisting(path, wanted)));
+            if (!dry && !wanted.path().equals("/")) {
+                counters.note(path);
+            }
         }
+    }
+
+    private static long bytesOf(String path, ExportedNode node) {
+        // The response to a create repeats the path.
+        return 2 * RequestWindow.bytesOf(path, 0) + dataLength(node) + RequestWindow.bytesOf(node.acl());
+    }
+
+    private static int dataLength(ExportedNode node) {
+        return node.data() == null ? 0 : node.data().length;
+    }
+
+    /** Reads the data only if it has the wanted length, so an import reads no more data than its file has. */
+    private CompletableFuture<Existing> readExisting(String path, ExportedNode wanted) {
+        return window.stat(path).thenCompose(found -> {
+            Stat stat = found.orElseThrow(() -> RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.EXISTS, path));
+            CompletableFuture<Boolean> sameData = stat.dataLength() == dataLength(wanted)
+                    ? window.data(path, stat).thenApply(read -> Arrays.equals(read.data(), wanted.data()))
+                    : CompletableFuture.completedFuture(false);
+            return sameData.thenCombine(
+                    window.acl(path),
+                    (same, acl) -> new Existing(
+                            same,
+                            stat.version(),
+                            acl.acl().equals(wanted.acl()),
+                            acl.stat().aversion()));
+        });
     }
 
     /** The whole batch. */
     private void decide() throws InterruptedException {
         batchBytes = 0;
+        client.blocking()
+                .await(CompletableFuture.allOf(
+                                lines.stream().map(Line::existing).toArray(CompletableFuture<?>[]::new))
+                        .exceptionally(anyFailure -> null));
         while (!lines.isEmpty()) {
             Line line = lines.remove();
             try {
@@ -147,15 +187,17 @@ final class ImportRun {
         } else {
             NewNode node =
                     NewNode.persistent(line.path).data(line.wanted.data()).acl(line.wanted.acl());
-            write(client.create(node), () -> counts.created++);
+            write(
+                    line,
+                    window.send(bytesOf(line.path, line.wanted), () -> client.create(node)),
+                    () -> counts.created++);
         }
     }
 
     private void compare(Line line) throws InterruptedException {
-        NodeData data = client.blocking().await(line.data);
-        NodeAcl acl = client.blocking().await(line.acl);
-        boolean sameData = Arrays.equals(data.data(), line.wanted.data());
-        boolean sameAcl = acl.acl().equals(line.wanted.acl());
+        Existing existing = client.blocking().await(line.existing);
+        boolean sameData = existing.sameData;
+        boolean sameAcl = existing.sameAcl;
         if (sameData && sameAcl) {
             counts.same++;
         } else if (!overwrite) {
@@ -166,42 +208,50 @@ final class ImportRun {
         } else if (dry) {
             counts.replaced++;
         } else {
-            replace(line, sameData ? null : data, sameAcl ? null : acl);
+            replace(line, existing);
         }
     }
 
-    /** Replaces data and list, unless they are null here. They count as one. */
-    private void replace(Line line, NodeData data, NodeAcl acl) throws InterruptedException {
+    /** Replaces the data and the ACL where they differ. They count as one change. */
+    private void replace(Line line, Existing existing) throws InterruptedException {
         CompletableFuture<Stat> nothing = CompletableFuture.completedFuture(null);
-        CompletableFuture<Stat> first =
-                data == null ? nothing : client.setData(line.path, line.wanted.data(), data.version());
-        CompletableFuture<Stat> second = acl == null
-                ? nothing
-                : client.setAcl(line.path, line.wanted.acl(), acl.stat().aversion());
-        write(first.thenCombine(second, (one, other) -> one), () -> counts.replaced++);
+        CompletableFuture<Stat> both = window.send(bytesOf(line.path, line.wanted), () -> {
+            CompletableFuture<Stat> first =
+                    existing.sameData ? nothing : client.setData(line.path, line.wanted.data(), existing.version);
+            CompletableFuture<Stat> second =
+                    existing.sameAcl ? nothing : client.setAcl(line.path, line.wanted.acl(), existing.aclVersion);
+            return first.thenCombine(second, (one, other) -> one);
+        });
+        write(line, both, () -> counts.replaced++);
     }
 
-    private void write(CompletableFuture<?> answer, Runnable onDone) throws InterruptedException {
-        writes.add(new Write(answer, onDone));
+    private void write(Line line, CompletableFuture<?> answer, Runnable onDone) throws InterruptedException {
+        Write write = new Write(answer, bytesOf(line.path, line.wanted), onDone, ErrorTexts::text);
+        writes.add(write);
+        writeBytes += write.bytes;
         settle(WRITES_MAX);
     }
 
-    /** Until no more than so many changes are on their way. */
+    /** Until no more than so many changes, and the bytes of one batch, are on their way. */
     private void settle(int open) throws InterruptedException {
-        while (writes.size() > open) {
+        while (writes.size() > open || writeBytes > BATCH_BYTES) {
             Write write = writes.peek();
             try {
                 client.blocking().await(write.answer);
                 write.onDone.run();
             } catch (RefusedException e) {
-                fail(ErrorTexts.text(e));
+                fail(write.refusal.apply(e));
             }
-            writes.remove();
+            writeBytes -= writes.remove().bytes;
         }
     }
 
     private void fail(String why) {
         counts.failures++;
+        warn(why);
+    }
+
+    private void warn(String why) {
         if (counts.mayTell()) {
             output.error(why);
         }

@@ -2,15 +2,16 @@ package io.paddock.client.cli.subtree;
 
 import io.paddock.common.TextFile;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * The lines of an export, and where each ended in bytes; also after an editor or a spreadsheet has saved it. Owned by who reads
@@ -18,26 +19,39 @@ import java.nio.file.Path;
  */
 final class LineFile implements AutoCloseable {
 
-    private final BufferedInputStream in;
+    /** A line is in the heap several times: as bytes, as text, and as the data of a znode. */
+    private static final long LINE_BYTES_MAX = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+
+    private static final Pattern CELL_START = Pattern.compile("\"\\{\\s*\"\"");
+
+    private final InputStream in;
+    private final Charset charset;
+
+    /** The bytes of a code unit: 1 in UTF-8, 2 in UTF-16. */
+    private final int unitBytes;
+
+    private final byte[] buffer = new byte[1 << 16];
+    private int start;
+    private int end;
     private long position;
     private int number;
     private boolean complete = true;
 
-    private LineFile(BufferedInputStream in) {
+    private LineFile(InputStream in, Charset charset) {
         this.in = in;
+        this.charset = charset;
+        this.unitBytes = charset.equals(StandardCharsets.UTF_8) ? 1 : 2;
     }
 
     static LineFile open(Path file) throws IOException {
-        BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+        return open(Files.newInputStream(file));
+    }
+
+    /** Takes ownership of the stream. */
+    static LineFile open(InputStream bytes) throws IOException {
+        BufferedInputStream in = new BufferedInputStream(bytes);
         try {
-            Charset charset = TextFile.begin(in, StandardCharsets.UTF_8);
-            if (charset.equals(StandardCharsets.UTF_8)) {
-                return new LineFile(in);
-            }
-            // An editor wrote this, so it has a size that editors bear.
-            byte[] text = new String(in.readAllBytes(), charset).getBytes(StandardCharsets.UTF_8);
-            in.close();
-            return new LineFile(new BufferedInputStream(new ByteArrayInputStream(text)));
+            return new LineFile(in, TextFile.begin(in, StandardCharsets.UTF_8));
         } catch (IOException e) {
             in.close();
             throw e;
@@ -68,21 +82,27 @@ final class LineFile implements AutoCloseable {
     private byte[] nextBytes() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         boolean blank = true;
-        for (int b = in.read(); b >= 0; b = in.read()) {
-            position++;
-            if (b != '\n' && b != '\r') {
-                line.write(b);
-                blank &= b == ' ' || b == '\t';
-                continue;
+        while (fill()) {
+            int from = start;
+            for (; start < end && !isLineEnd(unit()); start += unitBytes) {
+                blank &= unit() == ' ' || unit() == '\t';
             }
-            if (b == '\r') {
-                skipLineFeed();
+            start = Math.min(start, end);
+            line.write(buffer, from, start - from);
+            position += start - from;
+            if (line.size() > LINE_BYTES_MAX) {
+                number++;
+                throw new IOException("it is longer than " + Size.of(LINE_BYTES_MAX)
+                        + ", which does not fit into the shell's heap; raise ZK_CLIENT_HEAP (in MB)");
             }
-            number++;
-            if (!blank) {
-                return line.toByteArray();
+            if (start < end) {
+                skipLineEnd();
+                number++;
+                if (!blank) {
+                    return line.toByteArray();
+                }
+                line.reset();
             }
-            line.reset();
         }
         if (blank) {
             return null;
@@ -92,33 +112,59 @@ final class LineFile implements AutoCloseable {
         return line.toByteArray();
     }
 
-    private void skipLineFeed() throws IOException {
-        in.mark(1);
-        if (in.read() == '\n') {
-            position++;
-        } else {
-            in.reset();
+    /** Returns false at the end of the file. Only the last buffer can end with half a code unit. */
+    private boolean fill() throws IOException {
+        if (start == end) {
+            start = 0;
+            end = in.readNBytes(buffer, 0, buffer.length);
+        }
+        return start < end;
+    }
+
+    /** Returns the next code unit, or -1 if the file ends inside it. */
+    private int unit() {
+        int first = buffer[start] & 0xff;
+        if (unitBytes == 1) {
+            return first;
+        } else if (start + 1 == end) {
+            return -1;
+        }
+        int second = buffer[start + 1] & 0xff;
+        return charset == StandardCharsets.UTF_16BE ? first << 8 | second : second << 8 | first;
+    }
+
+    private static boolean isLineEnd(int unit) {
+        return unit == '\n' || unit == '\r';
+    }
+
+    private void skipLineEnd() throws IOException {
+        boolean carriageReturn = unit() == '\r';
+        skipUnit();
+        if (carriageReturn && fill() && unit() == '\n') {
+            skipUnit();
         }
     }
 
-    private static String text(byte[] line) throws IOException {
+    private void skipUnit() {
+        start += unitBytes;
+        position += unitBytes;
+    }
+
+    private String text(byte[] line) throws IOException {
         if (line == null) {
             return null;
         }
         try {
-            return unquoted(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(line))
-                    .toString());
+            return unquoted(charset.newDecoder().decode(ByteBuffer.wrap(line)).toString());
         } catch (CharacterCodingException e) {
-            throw new TextFile.NotInEncoding(StandardCharsets.UTF_8);
+            throw new TextFile.NotInEncoding(charset);
         }
     }
 
     /** A spreadsheet puts a cell with quotes into quotes, and doubles those inside. No line of an export begins with one. */
     private static String unquoted(String line) {
         String cell = line.strip();
-        boolean quoted = cell.startsWith("\"{") && cell.endsWith("}\"");
+        boolean quoted = cell.endsWith("}\"") && CELL_START.matcher(cell).lookingAt();
         return quoted ? cell.substring(1, cell.length() - 1).replace("\"\"", "\"") : line;
     }
 

@@ -7,7 +7,6 @@ import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
-import io.paddock.client.RefusedException;
 import io.paddock.client.cli.output.Format;
 import io.paddock.client.cli.output.Output;
 import io.paddock.client.cli.output.StreamSink;
@@ -24,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,15 +54,6 @@ class ImportRunTest {
                 .isEqualTo("Created 2, replaced 0, 0 are the same, 3 without an answer\n");
     }
 
-    @Test
-    void aPathThatCannotBeNamesItsLineAndWhatIsBeforeItIsMade() {
-        assertThatThrownBy(() -> take("/a", "/b//c", "/d"))
-                .isInstanceOf(IOException.class)
-                .hasMessage("line 3: Invalid path string \"/b//c\" caused by empty node name specified @3");
-        assertThat(created).containsExactly("/copy/a");
-        assertThat(run.counts().created).isEqualTo(1);
-    }
-
     private void take(String... paths) throws IOException, InterruptedException {
         Path file = folder.resolve("export");
         StringBuilder text = new StringBuilder(new ExportHeader("/").line());
@@ -70,9 +61,8 @@ class ImportRunTest {
             text.append(new ExportedNode(path, null, Acl.OPEN, null, false).line());
         }
         Files.writeString(file, text);
-        try (LineFile lines = LineFile.open(file)) {
-            ExportHeader.parse(lines.next());
-            run.take(lines, Files.size(file));
+        try (ExportReader export = ExportReader.open(Files.newInputStream(file))) {
+            run.take(export, Files.size(file));
         }
     }
 
@@ -84,9 +74,7 @@ class ImportRunTest {
 
     private Object answer(Object proxy, Method method, Object[] arguments) throws Throwable {
         return switch (method.getName()) {
-            case "getData", "getAcl" ->
-                CompletableFuture.failedFuture(
-                        RefusedException.of(ErrorCode.NO_NODE.code(), OpCode.GET_DATA, (String) arguments[0]));
+            case "exists" -> CompletableFuture.completedFuture(Optional.empty());
             case "create" -> create(((NewNode) arguments[0]).path());
             case "isCallbackThread" -> false;
             default -> InvocationHandler.invokeDefault(proxy, method, arguments);

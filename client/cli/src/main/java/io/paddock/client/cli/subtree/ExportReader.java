@@ -1,0 +1,118 @@
+package io.paddock.client.cli.subtree;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+import io.paddock.client.cli.output.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
+
+/**
+ * Reads an export as a sequence of JSON objects, each on one line or on several. Every error names its line.
+ *
+ * <p>Owned by the thread that reads.
+ */
+final class ExportReader implements AutoCloseable {
+
+    private final LineFile lines;
+    private final JsonParser json;
+    private final ExportHeader header;
+
+    /** The line in which the current znode starts; 0 outside a znode. */
+    private int firstLine;
+
+    private ExportReader(LineFile lines) throws IOException {
+        this.lines = lines;
+        this.json = Json.parser(new LineByLine());
+        try {
+            this.header = ExportHeader.read(json);
+        } catch (IOException e) {
+            throw withLine(e);
+        }
+    }
+
+    /** Reads the header. Takes ownership of the stream. */
+    static ExportReader open(InputStream in) throws IOException {
+        LineFile lines = LineFile.open(in);
+        try {
+            return new ExportReader(lines);
+        } catch (IOException e) {
+            lines.close();
+            throw e;
+        }
+    }
+
+    ExportHeader header() {
+        return header;
+    }
+
+    /** Returns null at the end of the file. */
+    ExportedNode next() throws IOException {
+        try {
+            firstLine = 0;
+            if (json.nextToken() == null) {
+                return null;
+            }
+            firstLine = lines.number();
+            return ExportedNode.read(json);
+        } catch (IOException e) {
+            throw withLine(e);
+        }
+    }
+
+    /** Returns the error for the znode that was read last. */
+    IOException error(String problem) {
+        return new IOException("line " + firstLine + ": " + problem);
+    }
+
+    private IOException withLine(IOException e) {
+        String problem = e.getMessage();
+        if (e instanceof JsonEOFException) {
+            problem = "the file ends inside a JSON object; it may be truncated";
+        } else if (e instanceof JsonProcessingException syntax) {
+            // The parser's own locations do not count blank lines.
+            problem = "invalid JSON: "
+                    + syntax.getOriginalMessage().replaceFirst(" \\((for|start marker) [^(]*\\[Source.*", "");
+        }
+        int line = Math.max(1, lines.number());
+        String start = firstLine == 0 || firstLine == line ? "" : " (the znode starts in line " + firstLine + ")";
+        return new IOException("line " + line + ": " + problem + start, e);
+    }
+
+    /** Returns the bytes that were read. */
+    long position() {
+        return lines.position();
+    }
+
+    @Override
+    public void close() throws IOException {
+        json.close();
+    }
+
+    /** Never returns text of two lines in one call, so the parser is always in the line that was read last. */
+    private final class LineByLine extends Reader {
+
+        private Reader line = Reader.nullReader();
+
+        @Override
+        public int read(char[] to, int offset, int length) throws IOException {
+            int count = line.read(to, offset, length);
+            if (count >= 0) {
+                return count;
+            }
+            String next = lines.next();
+            if (next == null) {
+                return -1;
+            }
+            line = new StringReader(next + "\n");
+            return line.read(to, offset, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            lines.close();
+        }
+    }
+}

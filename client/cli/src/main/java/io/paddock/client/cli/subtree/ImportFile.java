@@ -1,0 +1,83 @@
+package io.paddock.client.cli.subtree;
+
+import io.paddock.common.PrivateFiles;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The file of an import, which is read more than once. It stays open, so an editor that replaces it after the check changes nothing. A pipe is
+ * first copied to a temporary file that only its owner can read.
+ *
+ * <p>Owned by the thread that imports.
+ */
+final class ImportFile implements AutoCloseable {
+
+    private final FileChannel channel;
+
+    private ImportFile(FileChannel channel) {
+        this.channel = channel;
+    }
+
+    static ImportFile open(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException("it is a directory");
+        } else if (Files.isRegularFile(file)) {
+            return new ImportFile(FileChannel.open(file));
+        }
+        try (InputStream pipe = Files.newInputStream(file)) {
+            return new ImportFile(copy(pipe));
+        }
+    }
+
+    /** On Unix the copy has no name once it is open, so it does not outlive a shell that is killed. */
+    private static FileChannel copy(InputStream pipe) throws IOException {
+        Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+        Path file = directory.resolve("zkcli-import-" + UUID.randomUUID());
+        FileChannel copy = null;
+        try {
+            copy = FileChannel.open(
+                    file,
+                    Set.of(
+                            StandardOpenOption.CREATE_NEW,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE,
+                            StandardOpenOption.DELETE_ON_CLOSE),
+                    PrivateFiles.fileAttributes(file));
+            pipe.transferTo(Channels.newOutputStream(copy));
+            return copy;
+        } catch (IOException e) {
+            if (copy != null) {
+                copy.close();
+            }
+            throw new IOException(
+                    "cannot copy it to " + directory + " for the check (" + e + "); import a regular file instead", e);
+        }
+    }
+
+    /** Starts at the beginning. The previous reader must not be used again. */
+    ExportReader read() throws IOException {
+        return ExportReader.open(new FilterInputStream(Channels.newInputStream(channel.position(0))) {
+            @Override
+            public void close() {
+                // The channel stays open for the next reader.
+            }
+        });
+    }
+
+    long size() throws IOException {
+        return channel.size();
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
