@@ -232,6 +232,9 @@ public final class Console implements WebPages {
                                 visit.requests(),
                                 parameters.text("overwrite", "").equals("true"))
                         .run(body);
+            case "sequence" ->
+                SequenceCounter.advance(
+                        visit.requests(), parameters.path(), parameters.number("steps", 0), importBytesMax);
             case "delete" ->
                 visit.delete(new String(body, StandardCharsets.UTF_8)
                         .lines()

@@ -37,6 +37,8 @@ final class PageFiles {
             Map.entry("search.js", SCRIPT),
             Map.entry("transfer.js", SCRIPT),
             Map.entry("export-file.js", SCRIPT),
+            Map.entry("json-objects.js", SCRIPT),
+            Map.entry("sequence.js", SCRIPT),
             Map.entry("plot.js", SCRIPT));
 
     /** Nothing but these files, no frame around them, and no text that becomes a program. */

@@ -1,6 +1,7 @@
-/** The file format of the shell's `export` and `import` commands: a header line, then one JSON line per znode, parents first. */
+/** The file format of the shell's `export` and `import` commands: a header, then one JSON object per znode, parents first. */
 import { bytes, count } from './dom.js';
 import { decode } from './bytes.js';
+import { valuesOf } from './json-objects.js';
 
 /** The page holds a whole file in memory. */
 export const FILE_BYTES_MAX = 256 << 20;
@@ -8,6 +9,9 @@ export const FILE_BYTES_MAX = 256 << 20;
 /** The server's rules for paths: no empty or relative name, and no control, surrogate or private character. */
 const INVALID_PATH = /^(?!\/)|\/\/|[^/]\/$|\/\.\.?(\/|$)|[\u0000-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/;
 const LONE_SURROGATE = /\p{Surrogate}/u;
+const ZNODE_FIELDS = ['path', 'data', 'encoding', 'acl', 'ephemeral', 'mzxid', 'aclVersion', 'ctime', 'mtime'];
+const ACL_FIELDS = ['scheme', 'id', 'perms'];
+const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'];
 const UTF8 = new TextEncoder();
 
 export const isValidPath = path => !INVALID_PATH.test(path);
@@ -23,18 +27,14 @@ export async function readExport(file) {
   if (file.size > FILE_BYTES_MAX) {
     throw new Error(`The file has ${bytes(file.size)}, and the console imports at most ${bytes(FILE_BYTES_MAX)}. Use import in zkCli.sh.`);
   }
-  const lines = textOf(new Uint8Array(await file.arrayBuffer())).split(/\r\n?|\n/);
-  const first = lines.findIndex(line => line.trim() !== '');
-  const root = rootOf(lines[first]);
+  const values = valuesOf(textOf(new Uint8Array(await file.arrayBuffer())).split(/\r\n?|\n/));
+  const root = rootOf(values.next().value);
   const znodes = [];
   const seen = new Map();
   const missingParents = new Map();
-  for (let index = first + 1; index < lines.length; index++) {
-    if (lines[index].trim() === '') {
-      continue;
-    }
+  for (const value of values) {
     try {
-      const znode = { line: index + 1, ...znodeOf(objectOf(lines[index])) };
+      const znode = { line: value.line, ...znodeOf(objectOf(value)) };
       const { path, line } = znode;
       require(!seen.has(path), () => `the path ${quote(path)} is already on line ${count(seen.get(path))}`);
       require(!missingParents.has(path), () => `${quote(path)} must come before its child on line ${count(missingParents.get(path))}`);
@@ -45,7 +45,7 @@ export async function readExport(file) {
       }
       znodes.push(znode);
     } catch (problem) {
-      throw new Error(`Line ${count(index + 1)}: ${problem.message}.`);
+      throw new Error(`Line ${count(problem.line ?? value.fieldLines.get(problem.field) ?? value.line)}: ${problem.message}.`);
     }
   }
   require(znodes.length > 0, () => 'The file has a header but no znodes.');
@@ -63,57 +63,87 @@ function textOf(content) {
   }
 }
 
-function rootOf(line) {
+function rootOf(value) {
   let header;
   try {
-    header = objectOf(line);
+    header = objectOf(value);
   } catch {
     header = {};
   }
   require(header.export === 1 && typeof header.root === 'string' && isValidPath(header.root),
-    () => 'This is not an export file. Its first line must be a header such as {"export":1,"root":"/app"}.');
+    () => 'This is not an export file. It must start with a header such as {"export":1,"root":"/app"}.');
   return header.root;
 }
 
-function objectOf(line) {
-  // A spreadsheet quotes a cell that contains quotes, and doubles them.
-  const cell = line.trim();
-  const json = cell.startsWith('"{') && cell.endsWith('}"') ? cell.slice(1, -1).replaceAll('""', '"') : cell;
-  let value;
+function objectOf({ text, duplicate }) {
+  let object;
   try {
-    value = JSON.parse(json);
+    object = JSON.parse(text);
   } catch (problem) {
     throw new Error(`expected a JSON object (${problem.message})`);
   }
-  require(json.startsWith('{'), () => 'expected a JSON object');
-  return value;
+  require(text.startsWith('{'), () => 'expected a JSON object');
+  if (duplicate !== undefined) {
+    throw Object.assign(new Error(`${quote(duplicate.name)} appears twice; remove one`), { line: duplicate.line });
+  }
+  return object;
 }
 
-function znodeOf({ path, data = null, encoding = 'utf-8', acl, ephemeral = false }) {
-  require(typeof path === 'string' && isValidPath(path), () => `"path" is ${quote(path)}; expected a znode path such as "/a/b"`);
-  require(data === null || isText(data), () => `"data" is ${quote(data)}; expected a Unicode string or null`);
-  require(encoding === 'utf-8' || encoding === 'base64', () => `"encoding" is ${quote(encoding)}; expected "base64" or no such field`);
-  require(typeof ephemeral === 'boolean', () => `"ephemeral" is ${quote(ephemeral)}; expected true or false`);
-  require(Array.isArray(acl) && acl.length > 0 && acl.every(isAclEntry),
-    () => `"acl" is ${quote(acl)}; expected a list such as [{"scheme":"world","id":"anyone","perms":31}]`);
+function znodeOf(object) {
+  requireKnownFields(object, ZNODE_FIELDS);
+  const { path, data = null, encoding = 'utf-8', acl, ephemeral = false } = object;
+  requireField('path', path, typeof path === 'string' && isValidPath(path), 'a znode path such as "/a/b"');
+  requireField('data', data, data === null || isText(data), 'a Unicode string or null');
+  requireField('encoding', encoding, encoding === 'utf-8' || encoding === 'base64', '"base64" or no such field');
+  requireField('ephemeral', ephemeral, typeof ephemeral === 'boolean', 'true or false');
+  requireField('acl', acl, Array.isArray(acl) && acl.length > 0 && acl.every(entry => entry?.constructor === Object),
+    'a list such as [{"scheme":"world","id":"anyone","perms":31}]');
+  acl.forEach(checkAclEntry);
+  return { path, data: data !== null && encoding === 'base64' ? bytesOf(data) : data, acl, ephemeral };
+}
+
+/** A server may have custom schemes, so only a misspelled built-in scheme is an error here. */
+function checkAclEntry(entry) {
+  requireKnownFields(entry, ACL_FIELDS);
+  const { scheme, id, perms } = entry;
+  requireField('scheme', scheme, isText(scheme), 'a string');
+  const plain = scheme.trim().toLowerCase();
+  requireField('scheme', scheme, plain === scheme || !SCHEMES.includes(plain), quote(plain));
+  requireField('id', id, isText(id), 'a string');
+  requireField('id', id, scheme !== 'world' || id === 'anyone', '"anyone" in the scheme "world"');
+  requireField('perms', perms, typeof perms === 'number' && perms === (perms | 0), 'a whole number');
+}
+
+/** The browser's decoder skips white space, and so would take plain words for base64. */
+function bytesOf(base64) {
   try {
-    return { path, data: data !== null && encoding === 'base64' ? decode(data) : data, acl, ephemeral };
+    require(!/\s/.test(base64), () => 'white space');
+    return decode(base64);
   } catch {
-    throw new Error('"data" is not valid base64');
+    throw Object.assign(new Error('"data" is not valid base64'), { field: 'data' });
   }
 }
 
+/** Ignoring a misspelled field would store wrong data. */
+function requireKnownFields(object, known) {
+  const field = Object.keys(object).find(name => !known.includes(name));
+  require(field === undefined, () => `${quote(field)} is not a known field; expected one of ${known.join(', ')}`, field);
+}
+
+function requireField(field, value, isValid, expected) {
+  require(isValid, () => `"${field}" is ${quote(value)}; expected ${expected}`, field);
+}
+
 const isText = value => typeof value === 'string' && !LONE_SURROGATE.test(value);
-const isAclEntry = entry => isText(entry?.scheme) && isText(entry.id) && entry.perms === (entry.perms | 0);
 
 function quote(value) {
   const text = JSON.stringify(value) ?? 'missing';
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }
 
-function require(condition, message) {
+function require(condition, message, field) {
   if (!condition) {
-    throw new Error(message());
+    throw Object.assign(new Error(message()), { field });
   }
 }
 

@@ -2,6 +2,7 @@
 import { el, bytes, count, counted } from './dom.js';
 import { field, question } from './dialogs.js';
 import { FILE_BYTES_MAX, createRecord, isValidPath, readExport, sortedLines } from './export-file.js';
+import { advanceCounter, numbersByParent } from './sequence.js';
 import { ask, request, streamLines } from './server.js';
 import { nameOf } from './tree.js';
 
@@ -177,10 +178,29 @@ async function runImport(all, root, overwrite, progress, signal) {
     done += paths.length;
     progress(`${count(done)} of ${znodes(persistent.length)} done. Cancel keeps them.`);
   }
+  const counters = await advanceCounters(persistent, root, progress, signal);
   const ephemerals = all.length - persistent.length;
   return [
     el('p', {}, summary(), ephemerals > 0 && ` Skipped ${counted(ephemerals, 'ephemeral znode', 'ephemeral znodes')}.`),
     counts.refused > 0 && el('p', { className: 'problem' }, `Not imported: ${znodes(counts.refused)}.`),
     problemList(problems, counts.refused),
+    problemList(counters.slice(0, PROBLEMS_SHOWN), counters.length),
   ];
+}
+
+/** Returns the parents whose counter stays too low, each with the reason. */
+async function advanceCounters(imported, root, progress, signal) {
+  const problems = [];
+  for (const [parent, numbers] of numbersByParent(imported.filter(({ path }) => path !== '/').map(({ path }) => join(root, path)))) {
+    signal.throwIfAborted();
+    progress(`Advancing the sequence counter of ${parent}`);
+    const problem = await advanceCounter(parent, numbers, signal).catch(refusal => {
+      signal.throwIfAborted();
+      return `A sequential create may fail, because the sequence counter cannot be advanced: ${refusal.message}`;
+    });
+    if (problem) {
+      problems.push([parent, problem]);
+    }
+  }
+  return problems;
 }

@@ -342,6 +342,14 @@ class ConsoleInBrowserTest {
                 "Line 3: \"path\" is \"/../a\"",
                 start + "{\"path\":\"/a\",\"data\":\"?\",\"encoding\":\"base64\"," + acl,
                 "Line 3: \"data\" is not valid base64",
+                start + "{\"path\":\"/a\",\n\"Data\":\"new\"," + acl,
+                "Line 4: \"Data\" is not a known field",
+                start + "{\"path\":\"/a\",\"data\":\"old\",\"data\":\"new\"," + acl,
+                "Line 3: \"data\" appears twice",
+                start + "{\"path\":\"/a\",\"data\":\"some text\",\"encoding\":\"base64\"," + acl,
+                "Line 3: \"data\" is not valid base64",
+                start + "{\"path\":\"/a\"," + acl.replace("perms", "perm"),
+                "Line 3: \"perm\" is not a known field",
                 start + "{\"path\":\"/a/b\"," + acl + "{\"path\":\"/a\"," + acl,
                 "Line 4: \"/a\" must come before its child on line 3",
                 start + "{\"path\":\"/a\",\"data\":\"" + "x".repeat(1 << 20) + "\"," + acl,
@@ -357,6 +365,36 @@ class ConsoleInBrowserTest {
                         browser.value(
                                 "import('./export-file.js').then(m => m.readExport({ size: 300 << 20 })).catch(e => e.message)"))
                 .contains("The file has 300 MB, and the console imports at most 256 MB");
+    }
+
+    @Test
+    void aPrettyFileIsImportedAndSequentialNamesContinueAfterIt() throws Exception {
+        create("/pretty-anchor", "here");
+        go("/pretty-anchor");
+        browser.sees(DETAILS, "here");
+        browser.logIn();
+        StringBuilder file = new StringBuilder("{\n  \"export\": 1,\n  \"root\": \"/queue\"\n}\n");
+        for (String path : List.of("/", "/far", "/far/n-0007000000", "/n-0000000003", "/n-0000004999")) {
+            file.append("{\n  \"path\": \"").append(path).append("\",\n").append("""
+                      "data": "} \\" {",
+                      "acl": [
+                        { "scheme": "world", "id": "anyone", "perms": 31 }
+                      ]
+                    }
+                    """);
+        }
+
+        importFile(
+                file.toString().getBytes(StandardCharsets.UTF_8), "/queue", "The sequence counter is 1, too far below");
+
+        try (Client client = Client.open(server.connectString())) {
+            assertThat(client.blocking().getChildren("/queue").names()).hasSize(3);
+            assertThat(client.blocking().getData("/queue").text()).isEqualTo("} \" {");
+            assertThat(client.blocking()
+                            .create(NewNode.persistent("/queue/n-").sequential())
+                            .name())
+                    .isEqualTo("n-0000005000");
+        }
     }
 
     private static void importFile(byte[] content, String destination, String result) throws IOException {
