@@ -22,7 +22,7 @@ import java.util.function.Function;
 /**
  * The operations of a {@link Client}, each waiting for its result: the same words, the same order, the same failures,
  * thrown here. In a callback of the client every method throws {@link IllegalStateException} and does nothing; an interrupt
- * ends the waiting, not the operation.
+ * ends the waiting, not the operation. Only a {@linkplain NewNode#protectedSequential protected create} is undone.
  */
 public final class BlockingClient {
 

@@ -218,7 +218,7 @@ public interface Client extends AutoCloseable {
      * its list of children, {@link AddWatchMode#PERSISTENT_RECURSIVE} of the znode and all below it, without {@link
      * WatchEvent.Kind#CHILDREN_CHANGED}. After a reconnect it is set again, and a server of Paddock tells what has happened
      * meanwhile, in its order. Where it does not know that any more, and with other servers, the watcher gets {@link
-     * WatchEvent.Kind#EVENTS_MISSED}.
+     * WatchEvent.Kind#EVENTS_MISSED}. So does a watcher whose client has 32 MiB of events waiting for its callbacks.
      */
     CompletableFuture<Watch> addWatch(String path, AddWatchMode mode, Watcher watcher);
 

@@ -11,6 +11,8 @@ public class ClientFuture<T> extends CompletableFuture<T> {
 
     private final Client client;
 
+    private volatile boolean cancelledByInterrupt;
+
     public ClientFuture(Client client) {
         this.client = client;
     }
@@ -24,6 +26,14 @@ public class ClientFuture<T> extends CompletableFuture<T> {
         }
     }
 
+    /**
+     * Makes an interrupted {@code get} cancel this future. That is for a result that the caller would have to give back, such as a lock. If the
+     * result arrives at the same moment, {@code get} returns it and keeps the interrupt status.
+     */
+    public final void cancelOnInterrupt() {
+        cancelledByInterrupt = true;
+    }
+
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
         return new ClientFuture<>(client);
@@ -32,19 +42,35 @@ public class ClientFuture<T> extends CompletableFuture<T> {
     @Override
     public T get() throws InterruptedException, ExecutionException {
         requireDone();
-        return super.get();
+        try {
+            return super.get();
+        } catch (InterruptedException e) {
+            return onInterrupt(e);
+        }
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         requireDone();
-        return super.get(timeout, unit);
+        try {
+            return super.get(timeout, unit);
+        } catch (InterruptedException e) {
+            return onInterrupt(e);
+        }
     }
 
     @Override
     public T join() {
         requireDone();
         return super.join();
+    }
+
+    private T onInterrupt(InterruptedException interrupt) throws InterruptedException, ExecutionException {
+        if (!cancelledByInterrupt || cancel(false)) {
+            throw interrupt;
+        }
+        Thread.currentThread().interrupt();
+        return super.get();
     }
 
     private void requireDone() {

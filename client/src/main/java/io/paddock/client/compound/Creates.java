@@ -8,9 +8,16 @@ import io.paddock.common.ErrorCode;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Creates a znode with its missing parents, or exactly once in spite of lost responses. */
+/**
+ * Creates a znode with its missing parents, or exactly once in spite of lost responses. If the caller abandons a protected create, nobody learns the
+ * znode's name, so this class deletes the znode.
+ */
 public final class Creates {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Creates.class);
 
     private final Client client;
     private final NewNode request;
@@ -21,6 +28,12 @@ public final class Creates {
 
     /** The prefix of the name by which a protected znode is found again; null for other znodes. */
     private final String mark;
+
+    /** The latest create request. Guarded by this, so that no create is sent after the search for an abandoned znode. */
+    private CompletableFuture<Created> sent;
+
+    /** What this class has ended the operation with: the znode or the failure. Any other end comes from the caller. */
+    private volatile Object outcome;
 
     private Creates(Client client, NewNode node) {
         this.client = client;
@@ -41,6 +54,9 @@ public final class Creates {
     public static CompletableFuture<Created> create(Client client, NewNode node) {
         Creates creates = new Creates(client, node);
         creates.attempt();
+        if (node.isProtected()) {
+            creates.cleanUpIfAbandoned();
+        }
         return creates.result;
     }
 
@@ -68,16 +84,65 @@ public final class Creates {
     }
 
     private void attempt() {
-        result.after(client.create(request), result::complete, failure -> {
+        CompletableFuture<Created> create;
+        synchronized (this) {
+            if (result.isDone()) {
+                return;
+            }
+            create = client.create(request);
+            sent = create;
+        }
+        result.after(create, this::succeed, failure -> {
             boolean isRoot = request.path().equals("/") && !request.mode().isSequential();
             if (mark != null && Retry.isLoss(failure)) {
                 search(failure);
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
-                result.after(parents(client, request.path(), parentMode), created -> attempt());
+                result.after(parents(client, request.path(), parentMode), created -> attempt(), this::fail);
             } else {
-                result.completeExceptionally(failure);
+                fail(failure);
             }
         });
+    }
+
+    private void succeed(Created created) {
+        outcome = created;
+        result.complete(created);
+    }
+
+    private void fail(Throwable failure) {
+        outcome = failure;
+        result.completeExceptionally(failure);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The stages handle both outcomes.
+    private void cleanUpIfAbandoned() {
+        result.cancelOnInterrupt();
+        result.whenComplete((created, failure) -> {
+            Object own = outcome;
+            if (own != null && own.equals(failure == null ? created : failure)) {
+                return;
+            }
+            synchronized (this) {
+                sent.cancel(false);
+            }
+            CompletableFuture<Void> deleted = request.mode().isEphemeral()
+                    ? Retry.inSession(client, Retry.sessionId(client), this::findAndDelete)
+                    : Retry.acrossSessions(client, this::findAndDelete);
+            deleted.whenComplete((done, problem) -> {
+                if (problem != null && Retry.isLasting(problem) && !Retry.is(problem, ErrorCode.NO_NODE)) {
+                    LOG.warn(
+                            "Cannot delete the znode of the abandoned create {}: {}.",
+                            request.path(),
+                            problem.getMessage());
+                }
+            });
+        });
+    }
+
+    private CompletableFuture<Void> findAndDelete() {
+        return find().thenCompose(found -> found.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : client.delete(found.get().path(), Client.ANY_VERSION));
     }
 
     /** An ephemeral znode that its owner does not know would block others, so the search for it lasts as long as the session. */
@@ -87,8 +152,8 @@ public final class Creates {
                 ephemeral
                         ? Retry.inSession(client, Retry.sessionId(client), this::find)
                         : Retry.read(client, this::find),
-                found -> found.ifPresentOrElse(result::complete, this::attempt),
-                failure -> result.completeExceptionally(
+                found -> found.ifPresentOrElse(this::succeed, this::attempt),
+                failure -> fail(
                         ephemeral && Retry.is(failure, ErrorCode.SESSION_EXPIRED)
                                 ? failure
                                 : Retry.unsettled(lost, failure)));

@@ -10,7 +10,7 @@ public final class Paths {
     }
 
     /** The parent of the root is the root. */
-    static String parent(String path) {
+    public static String parent(String path) {
         return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 }

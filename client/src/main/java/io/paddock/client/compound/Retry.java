@@ -171,9 +171,18 @@ public final class Retry {
                 lost = failure;
             }
             if (is(failure, ErrorCode.CONNECTION_LOSS)) {
-                attempt();
+                attemptAgain();
             } else {
-                later(Math.min(pauses++, 6), this::attempt);
+                later(Math.min(pauses++, 6), this::attemptAgain);
+            }
+        }
+
+        /** Unlike the first attempt, a later attempt has no caller to throw to. */
+        private void attemptAgain() {
+            try {
+                attempt();
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
             }
         }
     }

@@ -2,13 +2,12 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.NodeData;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * A gate that holds everybody until somebody opens it: a znode that is there while the barrier is up, also when whoever
@@ -23,44 +22,51 @@ public final class Barrier {
 
     /** The znode at this path is the barrier. */
     public Barrier(Client client, String path) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
     }
 
     /** From now on, whoever comes waits. That it is up already is as good. */
     public CompletableFuture<Void> raise() {
-        return Znodes.ensure(client, NewNode.persistent(path));
+        return RecipeFuture.forCaller(client, Znodes.ensure(client, NewNode.persistent(path)));
     }
 
     /** Lets everybody pass. That it is down already is as good. */
     public CompletableFuture<Void> lower() {
-        return Znodes.delete(client, path);
+        return RecipeFuture.forCaller(client, Znodes.delete(client, path));
     }
 
-    /** Completes when the barrier is down; fails if the session ends before. */
+    /**
+     * Completes when the barrier is down. Fails if the client ends before, or if no connection comes up in time for the first request. After that
+     * request, the wait lasts through any outage.
+     */
     public CompletableFuture<Void> passed() {
+        return RecipeFuture.forOwner(client, pass(new CompletableFuture<>()), passed -> {});
+    }
+
+    /** @param raised completes if the caller has to wait */
+    private CompletableFuture<Void> pass(CompletableFuture<Void> raised) {
         CompletableFuture<Void> passed = new RecipeFuture<>(client);
-        new Passing(passed).look();
+        new Passing(passed, raised).look(Retry::isLoss);
         return passed;
     }
 
     /**
-     * Waits until the barrier is down.
+     * Waits until the barrier is down. Even with a shorter limit, a connected client waits up to 2 s to learn whether the barrier is up.
      *
      * @return false if it was not within this time
      * @throws IllegalStateException in a callback of the client
      */
     public boolean await(Duration limit) throws InterruptedException {
         RecipeFuture.requireOutside(client);
-        CompletableFuture<Void> passed = passed();
+        CompletableFuture<Void> raised = new CompletableFuture<>();
+        CompletableFuture<Void> passed = pass(raised);
         try {
-            passed.get(RecipeFuture.nanos(limit), TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
+            if (!RecipeFuture.awaitAttempt(client, passed, raised, limit)) {
+                return false;
+            }
             client.blocking().await(passed);
-            throw new IllegalStateException(e);
+            return true;
         } finally {
             passed.cancel(false);
         }
@@ -70,9 +76,11 @@ public final class Barrier {
     private final class Passing {
 
         private final CompletableFuture<Void> passed;
+        private final CompletableFuture<Void> raised;
         private volatile Wakeup wakeup;
 
-        Passing(CompletableFuture<Void> passed) {
+        Passing(CompletableFuture<Void> passed, CompletableFuture<Void> raised) {
+            this.raised = raised;
             this.passed = passed;
             passed.whenComplete((done, failure) -> {
                 Wakeup last = wakeup;
@@ -82,22 +90,31 @@ public final class Barrier {
             });
         }
 
-        void look() {
+        /** @param temporary the failures after which the request is repeated, besides the expiry of a renewed session */
+        void look(Predicate<Throwable> temporary) {
             if (passed.isDone()) {
                 return;
             }
-            Wakeup next = new Wakeup(client, this::look, path);
+            Wakeup next = new Wakeup(client, () -> look(Retry::isPassing), path);
             wakeup = next;
             // Reading the data, unlike exists, leaves no watch behind when the znode is gone.
-            Retry.read(client, () -> client.getData(path, next)).whenComplete((data, failure) -> {
-                if (passed.isDone()) {
-                    next.forget();
-                } else if (failure != null && Retry.is(failure, ErrorCode.NO_NODE)) {
-                    passed.complete(null);
-                } else if (failure != null) {
-                    passed.completeExceptionally(Retry.cause(failure));
-                }
-            });
+            Retry.acrossSessions(
+                            client,
+                            () -> passed.isDone()
+                                    ? CompletableFuture.<NodeData>completedFuture(null)
+                                    : client.getData(path, next),
+                            temporary)
+                    .whenComplete((data, failure) -> {
+                        if (passed.isDone()) {
+                            next.forget();
+                        } else if (failure != null && Retry.is(failure, ErrorCode.NO_NODE)) {
+                            passed.complete(null);
+                        } else if (failure != null) {
+                            passed.completeExceptionally(Retry.cause(failure));
+                        } else {
+                            raised.complete(null);
+                        }
+                    });
         }
     }
 }

@@ -1,10 +1,12 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.NodeData;
 import io.paddock.client.compound.Retry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>A claim waits until it is granted or fails. A claim that fails while it waits deletes its znodes. A granted claim that fails is
  * lost, and keeps its remaining znodes until its holder leaves: the holder may still be using what they protect.
  *
- * <p>Thread-safe. The futures usually complete on the client's callback executor.
+ * <p>Thread-safe. The client is the {@linkplain Znodes#steps view for steps}, so the futures are not for the application.
  */
 abstract class Claim {
 
@@ -33,15 +35,27 @@ abstract class Claim {
      * How a caller asks for a lock.
      *
      * @param owner the thread that will hold the lock, or null for an asynchronous acquisition
-     * @param waits false if the claim is cancelled when the lock is not free
+     * @param waits is asked whenever another claim is in the way; if it returns false, the claim is cancelled
+     * @param data of the claim's znodes; null for none
      */
-    record Request(Thread owner, boolean waits) {
-        static final Request ASYNC = new Request(null, true);
+    @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
+    record Request(Thread owner, BooleanSupplier waits, byte[] data) {
+
+        Request withDefaultData(byte[] fallback) {
+            return data == null ? new Request(owner, waits, fallback) : this;
+        }
+
+        byte[] bytes() {
+            return data == null ? new byte[0] : data;
+        }
     }
 
-    /** Starts the claims of one lock. */
+    /** One lock. */
     interface Source {
         Claim start(Request request);
+
+        /** Reads the znodes of the granted claims. */
+        CompletableFuture<List<NodeData>> holders();
     }
 
     Claim(Client client) {

@@ -36,6 +36,7 @@ public final class ConfigNode implements AutoCloseable {
 
     private final Client client;
     private final String path;
+    private final SerialUpdates updates;
     private final List<Consumer<Optional<NodeData>>> listeners = new CopyOnWriteArrayList<>();
     private final CompletableFuture<ConfigNode> ready;
     private final CompletableFuture<Void> ended;
@@ -53,6 +54,7 @@ public final class ConfigNode implements AutoCloseable {
     ConfigNode(Client client, String path) {
         this.client = client;
         this.path = path;
+        this.updates = new SerialUpdates(client);
         this.ready = new RecipeFuture<>(client);
         this.ended = new RecipeFuture<>(client);
     }
@@ -100,9 +102,14 @@ public final class ConfigNode implements AutoCloseable {
      * Replaces the value by what the function makes of the current one (null if there is no znode, which is then created).
      * If somebody else was faster, the function is asked again. Fails with {@link MayHaveHappenedException} if the answer to
      * the write was lost and what is there now does not tell: a later version, or the value that was to be written, which can
-     * also be an equal one of somebody else. Every other failure says that nothing was changed.
+     * also be an equal one of somebody else. Every other failure says that nothing was changed. The updates of this object run in the
+     * order of their calls.
      */
     public CompletableFuture<Stat> update(UnaryOperator<byte[]> change) {
+        return updates.add(() -> attempt(change));
+    }
+
+    private CompletableFuture<Stat> attempt(UnaryOperator<byte[]> change) {
         return Retry.read(client, this::read).thenCompose(found -> {
             byte[] next = change.apply(found.map(NodeData::data).orElse(null));
             return found.isEmpty()
@@ -144,7 +151,7 @@ public final class ConfigNode implements AutoCloseable {
                         return CompletableFuture.completedFuture(created.stat());
                     }
                     if (Retry.is(failure, ErrorCode.NODE_EXISTS)) {
-                        return update(change);
+                        return attempt(change);
                     }
                     if (Retry.is(failure, ErrorCode.NO_NODE)) {
                         return Znodes.createParents(client, path).thenCompose(made -> create(value, change));
@@ -163,7 +170,7 @@ public final class ConfigNode implements AutoCloseable {
                         return CompletableFuture.completedFuture(stat);
                     }
                     if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NO_NODE)) {
-                        return update(change);
+                        return attempt(change);
                     }
                     return Retry.isLoss(failure)
                             ? settle(failure, value, version + 1, change)
@@ -193,7 +200,7 @@ public final class ConfigNode implements AutoCloseable {
                                     path,
                                     "the response was lost, and the current version " + now
                                             + " may come from this update or from another client"))
-                            : update(change);
+                            : attempt(change);
                 })
                 .thenCompose(next -> next);
     }

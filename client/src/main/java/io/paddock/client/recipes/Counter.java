@@ -9,6 +9,7 @@ import io.paddock.client.ReadBatch;
 import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
@@ -17,7 +18,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A number that many processes change, with each change counted once. Every change stores a random marker. After a lost response, the
@@ -25,6 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * <p>By default the znode holds text: the number, then the markers of the last changes. In Curator's layouts the znode holds only the
  * binary number, because Curator's {@code compareAndSet} compares all bytes. The same transaction then writes the markers to a child.
+ *
+ * <p>A client has one write per counter in flight. Changes that are called meanwhile share the next write, in the order of their calls.
  *
  * <p>Thread-safe.
  */
@@ -37,6 +42,11 @@ public final class Counter {
     private final Client client;
     private final String path;
     private final Layout layout;
+
+    /** Has a {@link Backlog} under {@link #key} while this client writes the counter. */
+    private final ConcurrentMap<String, Object> shared;
+
+    private final String key;
 
     private enum Layout {
         TEXT,
@@ -53,15 +63,22 @@ public final class Counter {
      */
     private record State(long value, List<String> markers, int version, int markersVersion) {}
 
+    private record Change(LongUnaryOperator function, CompletableFuture<Long> result) {}
+
+    /** The changes that wait for the next write. Guarded by the map's lock for its key. */
+    private record Backlog(List<Change> changes) {}
+
     /** The number is 0 while the znode is missing. The first change creates the znode. */
     public Counter(Client client, String path) {
         this(client, path, Layout.TEXT);
     }
 
     private Counter(Client client, String path, Layout layout) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
         this.layout = layout;
+        this.shared = RecipeSupport.of(client).shared();
+        this.key = "counter " + layout + " " + Znodes.fullPath(client, path);
     }
 
     /** Returns a counter that shares its znode with Curator's {@code DistributedAtomicLong}. All clients must use that layout. */
@@ -79,7 +96,7 @@ public final class Counter {
 
     /** Returns the number as the connected server knows it. */
     public CompletableFuture<Long> get() {
-        return Retry.read(client, this::read).thenApply(State::value);
+        return RecipeFuture.forCaller(client, Retry.read(client, this::read).thenApply(State::value));
     }
 
     /**
@@ -88,24 +105,92 @@ public final class Counter {
      * other failure, nothing was added.
      */
     public CompletableFuture<Long> add(long delta) {
-        return Retry.read(client, this::read).thenCompose(found -> change(found, delta));
+        return change(layout == Layout.CURATOR_INT ? value -> (int) (value + delta) : value -> value + delta);
     }
 
-    private CompletableFuture<Long> change(State found, long delta) {
-        long value = layout == Layout.CURATOR_INT ? (int) (found.value() + delta) : found.value() + delta;
+    /**
+     * Replaces the number, and returns the new number. Takes effect once, and fails as {@link #add} does.
+     *
+     * @throws IllegalArgumentException if the counter has {@link #curatorIntLayout} and the number is no {@code int}
+     */
+    public CompletableFuture<Long> set(long number) {
+        if (layout == Layout.CURATOR_INT && number != (int) number) {
+            throw new IllegalArgumentException(
+                    "Cannot set the counter " + path + " to " + number + ": curatorIntLayout() stores 32 bits");
+        }
+        return change(value -> number);
+    }
+
+    private CompletableFuture<Long> change(LongUnaryOperator function) {
+        Change change = new Change(function, new CompletableFuture<>());
+        List<Change> first = new ArrayList<>();
+        shared.compute(key, (same, backlog) -> {
+            if (backlog == null) {
+                first.add(change);
+                return new Backlog(new ArrayList<>());
+            }
+            ((Backlog) backlog).changes().add(change);
+            return backlog;
+        });
+        if (!first.isEmpty()) {
+            try {
+                start(first);
+            } catch (RuntimeException invalidPath) {
+                if (shared.remove(key) instanceof Backlog backlog) {
+                    backlog.changes().forEach(other -> other.result().completeExceptionally(invalidPath));
+                }
+                throw invalidPath;
+            }
+        }
+        return RecipeFuture.forCaller(client, change.result());
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+    private void start(List<Change> changes) {
+        apply(changes).whenComplete((values, failure) -> {
+            for (int i = 0; i < changes.size(); i++) {
+                if (failure == null) {
+                    changes.get(i).result().complete(values.get(i));
+                } else {
+                    changes.get(i).result().completeExceptionally(failure);
+                }
+            }
+            List<Change> next = new ArrayList<>();
+            shared.computeIfPresent(key, (same, backlog) -> {
+                next.addAll(((Backlog) backlog).changes());
+                return next.isEmpty() ? null : new Backlog(new ArrayList<>());
+            });
+            if (!next.isEmpty()) {
+                start(next);
+            }
+        });
+    }
+
+    /** Makes the changes in one write, and returns the number after each of them. */
+    private CompletableFuture<List<Long>> apply(List<Change> changes) {
+        return Retry.read(client, this::read).thenCompose(found -> apply(changes, found));
+    }
+
+    private CompletableFuture<List<Long>> apply(List<Change> changes, State found) {
+        List<Long> values = new ArrayList<>();
+        long value = found.value();
+        for (Change change : changes) {
+            value = change.function().applyAsLong(value);
+            values.add(value);
+        }
         String marker = Long.toString(ThreadLocalRandom.current().nextLong() & Long.MAX_VALUE, 36);
-        return write(found, value, marker).thenApply(written -> value).exceptionallyCompose(failure -> {
+        return write(found, value, marker).thenApply(written -> values).exceptionallyCompose(failure -> {
             if (Retry.is(failure, ErrorCode.BAD_VERSION) || Retry.is(failure, ErrorCode.NODE_EXISTS)) {
-                return add(delta);
+                return apply(changes);
             }
             if (Retry.is(failure, ErrorCode.NO_NODE)) {
-                return Znodes.createParents(client, path).thenCompose(made -> add(delta));
+                return Znodes.createParents(client, path).thenCompose(made -> apply(changes));
             }
             if (!Retry.isLoss(failure)) {
                 return CompletableFuture.failedFuture(Retry.cause(failure));
             }
             return wasWritten(marker, found.markersVersion() + 1, failure)
-                    .thenCompose(written -> written ? CompletableFuture.completedFuture(value) : add(delta));
+                    .thenCompose(written -> written ? CompletableFuture.completedFuture(values) : apply(changes));
         });
     }
 

@@ -42,9 +42,6 @@ import java.util.function.Supplier;
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
 public final class DoubleBarrier {
 
-    private static final int MARK_LENGTH = "_c_".length() + 36 + "-".length();
-    private static final int SEQUENCE_DIGITS = 10;
-
     /** In Curator's layout, this child exists while a round is running. */
     private static final String READY = "ready";
 
@@ -68,7 +65,7 @@ public final class DoubleBarrier {
     }
 
     private DoubleBarrier(Client client, String path, String name, int members, boolean curatorLayout) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
         this.name = name;
         this.members = members;
@@ -86,21 +83,21 @@ public final class DoubleBarrier {
 
     /**
      * Completes when enough processes have entered and the previous round is over. Fails if the session ends before that. Cancelling the
-     * future leaves the barrier.
+     * future leaves the barrier, and so does an interrupt of a thread that waits in its {@code get}.
      *
      * @throws IllegalStateException if this participant has called {@code enter} and has not left since
      */
     public CompletableFuture<Void> enter() {
         Visit next;
         synchronized (this) {
-            if (visit != null) {
+            if (visit != null && !visit.entered.isCompletedExceptionally()) {
                 throw new IllegalStateException("\"" + name + "\" is at the barrier " + path + " already: leave first");
             }
             next = new Visit();
             visit = next;
         }
         next.enter();
-        return next.entered;
+        return RecipeFuture.forOwner(client, next.entered, missed -> next.giveUp());
     }
 
     /**
@@ -113,7 +110,12 @@ public final class DoubleBarrier {
             last = visit;
             visit = null;
         }
-        return last == null ? CompletableFuture.completedFuture(null) : last.leave();
+        if (last == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> left = RecipeFuture.forCaller(client, last.leave());
+        left.whenComplete((done, failure) -> last.left.cancel(false));
+        return left;
     }
 
     private synchronized void forget(Visit failed) {
@@ -125,7 +127,8 @@ public final class DoubleBarrier {
     /** Returns the newest znode of each process name. */
     private static Collection<String> newestOfEachName(List<String> oldestFirst) {
         Map<String, String> newest = new TreeMap<>();
-        oldestFirst.forEach(znode -> newest.put(znode.substring(MARK_LENGTH, znode.length() - SEQUENCE_DIGITS), znode));
+        oldestFirst.forEach(
+                znode -> newest.put(znode.substring(Sequence.MARK_LENGTH, znode.length() - Sequence.DIGITS), znode));
         return newest.values();
     }
 
@@ -160,17 +163,25 @@ public final class DoubleBarrier {
         void enter() {
             entered.whenComplete((passed, failure) -> {
                 if (failure != null) {
-                    forget(this);
-                    abort();
+                    giveUp();
                 }
             });
             created.whenComplete((own, failure) -> {
-                if (failure == null) {
-                    repeat(entered, curatorLayout ? this::checkReady : this::checkRound);
-                } else {
+                if (failure != null) {
                     entered.completeExceptionally(Retry.cause(failure));
+                } else if (curatorLayout) {
+                    repeat(entered, this::checkReady);
+                } else if (Sequence.hasOverflowed(own.name(), Sequence.MARK_LENGTH + name.length() + "-".length())) {
+                    entered.completeExceptionally(Sequence.overflow(path));
+                } else {
+                    repeat(entered, this::checkRound);
                 }
             });
+        }
+
+        void giveUp() {
+            forget(this);
+            abort();
         }
 
         CompletableFuture<Void> leave() {
@@ -239,9 +250,9 @@ public final class DoubleBarrier {
                 Watches watches, NodeData barrier, Set<String> last, List<String> children) {
             List<String> arrivals = children.stream()
                     .filter(child -> child.startsWith("_c_")
-                            && child.length() > MARK_LENGTH + SEQUENCE_DIGITS
+                            && child.length() > Sequence.MARK_LENGTH + Sequence.DIGITS
                             && !last.contains(child))
-                    .sorted(Comparator.comparing(child -> child.substring(child.length() - SEQUENCE_DIGITS)))
+                    .sorted(Comparator.comparing(child -> child.substring(child.length() - Sequence.DIGITS)))
                     .toList();
             if (newestOfEachName(arrivals.subList(0, arrivals.indexOf(own().name()) + 1))
                             .size()
@@ -308,8 +319,7 @@ public final class DoubleBarrier {
         }
 
         private CompletableFuture<Void> deleteOwn() {
-            return created.exceptionally(failure -> null)
-                    .thenCompose(own -> own == null ? done(null) : Znodes.deleteOwn(client, own));
+            return Znodes.deleteMarked(client, created);
         }
 
         private CompletableFuture<List<String>> children() {

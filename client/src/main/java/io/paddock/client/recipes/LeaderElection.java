@@ -5,9 +5,12 @@ import io.paddock.client.ClientException;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.compound.Timers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +20,23 @@ import org.slf4j.LoggerFactory;
  * <p>A candidate stands until it is closed or its client ends. With {@link io.paddock.client.ClientBuilder#renewSession}
  * it stands again, at the end of the line, after its session expired.
  *
- * <p>Usable by any thread; the listener runs on the client's callback executor.
+ * <p>Usable by any thread; the listener runs on the client's callback executor, one call at a time. If other callbacks delay {@code onDeposed} or
+ * {@code onUncertain} for 100 ms, the listener runs on a thread of the library instead.
  */
 public final class LeaderElection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
+    /** No event reports that a server has confirmed the session again after slow responses, or that the client has ended. */
+    private static final long RECHECK_MS = 100;
+
+    /** The view for steps. */
     private final Client client;
+
     private final String path;
     private final String candidate;
     private final Listener listener;
+    private final Notifier notifier;
     private final SessionListener sessionListener = this::onSession;
 
     /** Guarded by this, as the rest. */
@@ -37,6 +47,11 @@ public final class LeaderElection implements AutoCloseable {
 
     /** Attempts to stand that failed in a row. */
     private int failures;
+
+    /** The place whose election the listener knows of, or null. Accessed only by notifications, like the field below. */
+    private Place announced;
+
+    private boolean uncertain;
 
     /** What a candidate is told. */
     public interface Listener {
@@ -64,7 +79,8 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     private LeaderElection(Client client, String path, String candidate, Listener listener) {
-        this.client = client;
+        this.client = Znodes.steps(client);
+        this.notifier = new Notifier(client);
         this.path = path;
         this.candidate = candidate;
         this.listener = listener;
@@ -73,7 +89,7 @@ public final class LeaderElection implements AutoCloseable {
     /** Stands for election below this path, which is made when needed; the others can read this candidate's name. */
     public static LeaderElection stand(Client client, String path, String candidate, Listener listener) {
         LeaderElection election = new LeaderElection(client, path, candidate, listener);
-        client.addListener(election.sessionListener);
+        election.client.addListener(election.sessionListener);
         election.enter();
         return election;
     }
@@ -83,6 +99,32 @@ public final class LeaderElection implements AutoCloseable {
         return leading && place.isHeld();
     }
 
+    /**
+     * Waits until this candidate {@linkplain #isLeader leads}. The listener's {@code onElected} may run before or after this method returns.
+     *
+     * @return false if the candidate did not lead within this time, is closed, or its client has ended
+     * @throws IllegalStateException in a callback of the client
+     */
+    public boolean await(Duration limit) throws InterruptedException {
+        RecipeFuture.requireOutside(client);
+        long deadlineNanos = System.nanoTime() + Math.max(0, RecipeFuture.nanos(limit));
+        synchronized (this) {
+            while (!isLeader()) {
+                long leftNanos = deadlineNanos - System.nanoTime();
+                if (leftNanos <= 0 || closed || client.isEnded()) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)));
+            }
+            return true;
+        }
+    }
+
+    /** Like {@link #await(Duration)}, without a time limit. */
+    public boolean await() throws InterruptedException {
+        return await(Duration.ofSeconds(Long.MAX_VALUE));
+    }
+
     /** The name of the leader as the servers see it now; empty if nobody stands. */
     public CompletableFuture<Optional<String>> leader() {
         return leaderOf(client, path);
@@ -90,16 +132,20 @@ public final class LeaderElection implements AutoCloseable {
 
     /** The same for somebody who does not stand. */
     public static CompletableFuture<Optional<String>> leaderOf(Client client, String path) {
-        return Candidates.leader(client, path, Place.Kind.LATCH);
+        return Contenders.leader(client, path, Place.Kind.LATCH);
     }
 
     /** The names of all candidates: the leader first, then the others in the order in which they would follow. */
     public static CompletableFuture<List<String>> candidatesOf(Client client, String path) {
-        return Candidates.all(client, path, Place.Kind.LATCH);
+        return Contenders.candidates(client, path, Place.Kind.LATCH);
     }
 
     /** Stands no more; the next in line can lead when it is done. The listener hears nothing of it. */
     public CompletableFuture<Void> closeAsync() {
+        return RecipeFuture.forCaller(client, leave());
+    }
+
+    private CompletableFuture<Void> leave() {
         Place last;
         synchronized (this) {
             closed = true;
@@ -114,7 +160,7 @@ public final class LeaderElection implements AutoCloseable {
     /** {@link #closeAsync}, and waits for it, except in a callback and when interrupted. */
     @Override
     public void close() {
-        RecipeFuture.awaitClose(client, closeAsync());
+        RecipeFuture.awaitClose(client, leave());
     }
 
     private void enter() {
@@ -143,8 +189,9 @@ public final class LeaderElection implements AutoCloseable {
             }
             leading = true;
             failures = 0;
+            notifyAll();
         }
-        Listeners.tell(() -> listener.onElected(mine.token()));
+        notifier.post(this::report);
         mine.lost().thenRun(() -> onLost(mine));
     }
 
@@ -152,7 +199,7 @@ public final class LeaderElection implements AutoCloseable {
         if (!giveUp(mine)) {
             return;
         }
-        Listeners.tell(listener::onDeposed);
+        notifier.postLoss(this::report);
         mine.leaveInBackground(); // The znode still exists if the candidate has only lost the permission to watch it.
         if (!client.isEnded()) {
             enter();
@@ -172,7 +219,7 @@ public final class LeaderElection implements AutoCloseable {
         if (lasting && attempts == 0) {
             LOG.warn("The candidate {} cannot join the election {}: {}.", candidate, path, why.getMessage());
             if (why instanceof ClientException refusal) {
-                Listeners.tell(() -> listener.onRefused(refusal));
+                notifier.post(() -> listener.onRefused(refusal));
             }
         }
         Retry.later(attempts, this::enter);
@@ -197,9 +244,47 @@ public final class LeaderElection implements AutoCloseable {
             }
         }
         if (state == SessionState.CONNECTING) {
-            Listeners.tell(listener::onUncertain);
+            notifier.postLoss(this::reportUncertain);
         } else if (state == SessionState.CONNECTED) {
-            Listeners.tell(listener::onCertain);
+            notifier.post(this::report);
         }
+    }
+
+    /** Notifications can be late, so this one reports the present state. The listener never hears of a leadership that is over or in doubt. */
+    private void report() {
+        if (announced != null && !announced.equals(leadingPlace()) && !isClosed()) {
+            announced = null;
+            Listeners.tell(listener::onDeposed);
+        }
+        Place now = leadingPlace();
+        if (now == null || (announced != null && !uncertain)) {
+            return;
+        }
+        if (!now.isHeld()) {
+            Timers.after(RECHECK_MS, () -> notifier.post(this::report));
+        } else if (announced == null) {
+            announced = now;
+            uncertain = false;
+            listener.onElected(now.token());
+        } else if (announced.equals(now)) {
+            uncertain = false;
+            listener.onCertain();
+        }
+    }
+
+    private void reportUncertain() {
+        if (announced != null && !uncertain && !isClosed()) {
+            uncertain = true;
+            listener.onUncertain();
+        }
+    }
+
+    /** Returns null unless this candidate leads. */
+    private synchronized Place leadingPlace() {
+        return leading ? place : null;
+    }
+
+    private synchronized boolean isClosed() {
+        return closed;
     }
 }

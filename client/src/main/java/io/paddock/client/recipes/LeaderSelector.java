@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.SessionListener;
 import io.paddock.client.SessionState;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.compound.Timers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,11 @@ public final class LeaderSelector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSelector.class);
 
+    private static final long WATCHDOG_MS = 250;
+
+    /** The view for steps. */
     private final Client client;
+
     private final String path;
     private final String candidate;
     private final Task task;
@@ -46,6 +51,12 @@ public final class LeaderSelector implements AutoCloseable {
     /** True while the task runs. The thread is interrupted only then. Guarded by this. */
     private boolean leading;
 
+    /** Whether the running task has been interrupted. Guarded by this. */
+    private boolean interrupted;
+
+    /** Cancels the next check of the running task. Guarded by this. */
+    private Runnable cancelWatchdog = () -> {};
+
     /** Failures in a row, which decide the length of the next pause. Accessed only by the selector's thread. */
     private int failures;
 
@@ -54,7 +65,7 @@ public final class LeaderSelector implements AutoCloseable {
     public interface Task {
 
         /**
-         * Leads until it returns or throws. It should end soon after its thread is interrupted. An exception is logged, and the
+         * Leads until it returns or throws. It should end soon after its thread is interrupted. Anything that it throws is logged, and the
          * candidate pauses before it joins the queue again.
          *
          * @param token the fencing token, which is greater than that of each earlier leader
@@ -63,7 +74,7 @@ public final class LeaderSelector implements AutoCloseable {
     }
 
     private LeaderSelector(Client client, String path, String candidate, Task task) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
         this.candidate = candidate;
         this.task = Objects.requireNonNull(task, "task");
@@ -76,19 +87,19 @@ public final class LeaderSelector implements AutoCloseable {
     public static LeaderSelector stand(Client client, String path, String candidate, Task task) {
         LeaderSelector selector = new LeaderSelector(client, path, candidate, task);
         selector.enter();
-        client.addListener(selector.sessionListener);
+        selector.client.addListener(selector.sessionListener);
         selector.thread.start();
         return selector;
     }
 
     /** The name of the leader; empty if there is no candidate. */
     public static CompletableFuture<Optional<String>> leaderOf(Client client, String path) {
-        return Candidates.leader(client, path, Place.Kind.LOCK);
+        return Contenders.leader(client, path, Place.Kind.LOCK);
     }
 
     /** The names of all candidates: the leader first, then the others in the order in which they will lead. */
     public static CompletableFuture<List<String>> candidatesOf(Client client, String path) {
-        return Candidates.all(client, path, Place.Kind.LOCK);
+        return Contenders.candidates(client, path, Place.Kind.LOCK);
     }
 
     /** True while the task runs and the client is connected in the session that was elected. Does not depend on callbacks. */
@@ -101,21 +112,23 @@ public final class LeaderSelector implements AutoCloseable {
      * own selector is not interrupted, and leads until it ends.
      */
     public CompletableFuture<Void> closeAsync() {
-        synchronized (this) {
-            closing.complete(null);
-            if (!Thread.currentThread().equals(thread)) {
-                interruptTask();
-            }
+        stop();
+        return RecipeFuture.forCaller(client, closed);
+    }
+
+    private synchronized void stop() {
+        closing.complete(null);
+        if (!Thread.currentThread().equals(thread)) {
+            interruptTask();
         }
-        return closed.copy();
     }
 
     /** Calls {@link #closeAsync} and waits for it, except in the task, in a callback and when interrupted. */
     @Override
     public void close() {
-        CompletableFuture<Void> done = closeAsync();
+        stop();
         if (!Thread.currentThread().equals(thread)) {
-            RecipeFuture.awaitClose(client, done);
+            RecipeFuture.awaitClose(client, closed);
         }
     }
 
@@ -159,7 +172,7 @@ public final class LeaderSelector implements AutoCloseable {
             failures = 0;
         } catch (InterruptedException e) {
             failures = 0;
-        } catch (Exception e) {
+        } catch (Throwable e) {
             failures++;
             LOG.warn("The task of the leader {} of {} threw an exception.", candidate, path, e);
         } finally {
@@ -217,16 +230,33 @@ public final class LeaderSelector implements AutoCloseable {
     /** A loss of the connection or of the znode either prevents the task here, or comes later and interrupts it. */
     private synchronized boolean beginTask() {
         leading = !closing.isDone() && place.isHeld();
+        interrupted = false;
+        checkTask();
         return leading;
+    }
+
+    /** Needs only the clock, so it works even if the application blocks the I/O thread or a request listener. */
+    private synchronized void checkTask() {
+        if (!leading || interrupted) {
+            return;
+        }
+        cancelWatchdog.run();
+        if (place.isHeld()) {
+            cancelWatchdog = Timers.after(WATCHDOG_MS, this::checkTask);
+        } else {
+            interruptTask();
+        }
     }
 
     private synchronized void endTask() {
         leading = false;
+        cancelWatchdog.run();
         Thread.interrupted(); // An interrupt must not reach the next turn.
     }
 
     private synchronized void interruptTask() {
         if (leading) {
+            interrupted = true;
             thread.interrupt();
         }
     }

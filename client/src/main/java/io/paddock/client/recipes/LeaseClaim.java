@@ -1,6 +1,7 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.NodeData;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class LeaseClaim extends Claim {
     private final String parent;
     private final int count;
     private final int leasesMax;
-    private final boolean waits;
+    private final Request request;
     private final Place lock;
 
     /** Grows under this object's monitor, and never after the claim is left. */
@@ -39,17 +40,34 @@ final class LeaseClaim extends Claim {
     /** The watcher on the leases; null before step 3. Written by callbacks, read by the thread that leaves. */
     private volatile Wakeup wakeup;
 
-    private LeaseClaim(Client client, String path, int count, int leasesMax, boolean waits) {
+    private LeaseClaim(Client client, String path, int count, int leasesMax, Request request) {
         super(client);
         this.parent = Znodes.join(path, "leases");
         this.count = count;
         this.leasesMax = leasesMax;
-        this.waits = waits;
-        this.lock = Place.ofLock(client, Znodes.join(path, "locks"), Place.Kind.LOCK, waits);
+        this.request = request;
+        this.lock = Place.ofLock(client, Znodes.join(path, "locks"), Place.Kind.LOCK, request);
     }
 
-    static Claim start(Client client, String path, int count, int leasesMax, boolean waits) {
-        LeaseClaim claim = new LeaseClaim(client, path, count, leasesMax, waits);
+    static Source source(Client client, String path, int count, int leasesMax) {
+        return new Source() {
+            @Override
+            public Claim start(Request request) {
+                return LeaseClaim.start(client, path, count, leasesMax, request);
+            }
+
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return Contenders.read(
+                        client,
+                        Znodes.join(path, "leases"),
+                        names -> names.subList(0, Math.min(names.size(), leasesMax)));
+            }
+        };
+    }
+
+    private static Claim start(Client client, String path, int count, int leasesMax, Request request) {
+        LeaseClaim claim = new LeaseClaim(client, path, count, leasesMax, request);
         claim.dependOn(claim.lock);
         claim.then(claim.lock.granted(), done -> claim.createLeases());
         return claim;
@@ -61,7 +79,7 @@ final class LeaseClaim extends Claim {
                 return;
             }
             for (int i = 0; i < count; i++) {
-                leases.add(new ZnodeClaim(client, parent, "lease-", new byte[0]));
+                leases.add(new ZnodeClaim(client, parent, "lease-", request.bytes()));
             }
         }
         for (ZnodeClaim lease : leases) {
@@ -98,7 +116,7 @@ final class LeaseClaim extends Claim {
         } else if (names.size() <= leasesMax) {
             lock.leaveInBackground();
             grant();
-        } else if (!waits) {
+        } else if (!request.waits().getAsBoolean()) {
             fail(new CancellationException());
         }
         return granted().isDone();

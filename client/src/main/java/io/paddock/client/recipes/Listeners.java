@@ -13,7 +13,7 @@ final class Listeners {
     static void tell(Runnable listener) {
         try {
             listener.run();
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             LOG.warn("An application listener threw an exception; the recipe continues.", e);
         }
     }

@@ -1,16 +1,14 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
-import io.paddock.client.compound.Retry;
+import io.paddock.client.NodeData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * A lock between processes. It is fair (first come, first served), and a client holds it at most as long as its session lives.
@@ -30,20 +28,31 @@ import java.util.concurrent.TimeoutException;
  */
 public final class Lock {
 
+    /** The view for steps. */
     private final Client client;
+
     private final Claim.Source claims;
+
+    /** Null for none. */
+    private final byte[] data;
+
     private final Lock reentrant;
 
     /** Holders and waiters are the children of this path, which is created when needed. */
     public Lock(Client client, String path) {
-        this(client, Place.source(client, path, Place.Kind.LOCK));
+        this(Znodes.steps(client), Place.source(Znodes.steps(client), path, Place.Kind.LOCK));
     }
 
-    Lock(Client client, Claim.Source claims) {
-        this.client = client;
+    Lock(Client steps, Claim.Source claims) {
+        this(steps, claims, new ReentrantClaims(steps, claims), null);
+    }
+
+    private Lock(Client steps, Claim.Source claims, Claim.Source reentrantClaims, byte[] data) {
+        this.client = steps;
         this.claims = claims;
+        this.data = data;
         this.reentrant =
-                claims instanceof ReentrantClaims ? this : new Lock(client, new ReentrantClaims(client, claims));
+                claims instanceof ReentrantClaims ? this : new Lock(steps, reentrantClaims, reentrantClaims, data);
     }
 
     /**
@@ -57,8 +66,41 @@ public final class Lock {
             throw new IllegalArgumentException("A multi-lock needs at least one lock, and each lock only once");
         }
         Client client = locks.get(0).client;
-        List<Claim.Source> parts = locks.stream().map(lock -> lock.claims).toList();
-        return new Lock(client, request -> MultiClaim.start(client, parts, request));
+        return new Lock(
+                client,
+                MultiClaim.source(client, locks.stream().map(Lock::asPart).toList()));
+    }
+
+    /** A part of a multi-lock keeps its own data, unless the multi-lock has data. */
+    private Claim.Source asPart() {
+        return new Claim.Source() {
+            @Override
+            public Claim start(Claim.Request request) {
+                return claims.start(request.withDefaultData(data));
+            }
+
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return claims.holders();
+            }
+        };
+    }
+
+    /**
+     * Returns the same lock, with this data in the znodes of its acquisitions: a host name, for example. {@link #holders} shows it. A reentrant
+     * acquisition keeps the data of the thread's first acquisition.
+     */
+    public Lock withData(byte[] holderData) {
+        return new Lock(client, claims, reentrant.claims, holderData.clone());
+    }
+
+    /**
+     * Reads the znodes of the current holders, oldest first, as the connected server knows them. In each stat, {@code czxid} is the fencing token
+     * and {@code ephemeralOwner} is the holder's session. A semaphore lists each lease, including the free leases that its first waiter has reserved.
+     * A multi-lock lists the holders of each of its locks.
+     */
+    public CompletableFuture<List<NodeData>> holders() {
+        return RecipeFuture.forCaller(client, claims.holders());
     }
 
     /**
@@ -74,22 +116,19 @@ public final class Lock {
 
     /**
      * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends
-     * before. Cancelling or completing the future, for example with a timeout, leaves the queue.
+     * before. Cancelling or completing the future, for example with a timeout, leaves the queue. So does an interrupt of a thread
+     * that waits in its {@code get}.
      */
     public CompletableFuture<Held> acquireAsync() {
-        Claim claim = claims.start(Claim.Request.ASYNC);
-        CompletableFuture<Held> held = new RecipeFuture<>(client);
-        claim.granted().thenRun(() -> held.complete(new Held(claim))).exceptionally(failure -> {
-            held.completeExceptionally(Retry.cause(failure));
-            return null;
-        });
-        // The caller can cancel, fail or complete the future, even at the moment of the grant.
-        claim.then(held.handle((result, failure) -> result != null && result.claim.equals(claim)), delivered -> {
+        Claim claim = claims.start(new Claim.Request(null, () -> true, data));
+        CompletableFuture<Held> held = claim.granted().thenApply(granted -> new Held(claim));
+        // The caller can cancel the future at the moment of the grant, too.
+        claim.then(held.handle((result, failure) -> result != null), delivered -> {
             if (!delivered) {
                 claim.leaveInBackground();
             }
         });
-        return held;
+        return RecipeFuture.forOwner(client, held, missed -> claim.leaveInBackground());
     }
 
     /**
@@ -98,34 +137,38 @@ public final class Lock {
      * @throws IllegalStateException in a callback of the client, before any request is sent
      */
     public Held acquire() throws InterruptedException {
-        return await(start(true));
+        return await(start(() -> true));
     }
 
     /**
      * Like {@link #acquire}, but returns an empty result after this time. {@link Duration#ZERO} takes the lock only if it is free: the
-     * call then waits for the server's responses, but not for another holder.
+     * call then waits for the server's responses, but not for another holder. A short time gets a free lock too: a connected client waits up to
+     * 2 s for the responses.
      */
     public Optional<Held> tryAcquire(Duration limit) throws InterruptedException {
         if (limit.isZero()) {
             return acquireIfFree();
         }
-        Claim claim = start(true);
+
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        Claim claim = start(() -> {
+            blocked.complete(null);
+            return true;
+        });
         try {
-            claim.granted().get(RecipeFuture.nanos(limit), TimeUnit.NANOSECONDS);
-            return Optional.of(new Held(claim));
-        } catch (ExecutionException e) {
-            return Optional.of(await(claim)); // Throws the cause, with this thread's stack trace.
-        } catch (TimeoutException e) {
-            claim.leaveInBackground();
-            return Optional.empty();
+            if (!RecipeFuture.awaitAttempt(client, claim.granted(), blocked, limit)) {
+                claim.leaveInBackground();
+                return Optional.empty();
+            }
         } catch (InterruptedException | RuntimeException | Error e) {
             claim.leaveInBackground();
             throw e;
         }
+        return Optional.of(await(claim));
     }
 
     private Optional<Held> acquireIfFree() throws InterruptedException {
-        Claim claim = start(false);
+        Claim claim = start(() -> false);
         try {
             return Optional.of(await(claim));
         } catch (CancellationException notFree) {
@@ -135,9 +178,9 @@ public final class Lock {
         }
     }
 
-    private Claim start(boolean waits) {
+    private Claim start(BooleanSupplier waits) {
         RecipeFuture.requireOutside(client);
-        return claims.start(new Claim.Request(Thread.currentThread(), waits));
+        return claims.start(new Claim.Request(Thread.currentThread(), waits, data));
     }
 
     private Held await(Claim claim) throws InterruptedException {
@@ -158,7 +201,8 @@ public final class Lock {
 
         private Held(Claim claim) {
             this.claim = claim;
-            this.lost = claim.lost().thenApply(reason -> null);
+            this.lost = new RecipeFuture<>(claim.client);
+            claim.then(claim.lost(), reason -> new Notifier(claim.client).postLoss(() -> lost.complete(null)));
         }
 
         /**
@@ -186,7 +230,10 @@ public final class Lock {
             return claim.isHeld();
         }
 
-        /** Completes if the lock is lost: the session ended, or another client deleted the znode. A release does not complete it. */
+        /**
+         * Completes if the lock is lost: the session ended, or another client deleted the znode. A release does not complete it. If other callbacks
+         * delay this one for 100 ms, it runs on a thread of the library instead of the callback executor.
+         */
         public CompletableFuture<Void> lost() {
             return lost;
         }
@@ -196,13 +243,13 @@ public final class Lock {
          * second release has no effect.
          */
         public CompletableFuture<Void> releaseAsync() {
-            return claim.leave();
+            return RecipeFuture.forCaller(claim.client, claim.leave());
         }
 
         /** Calls {@link #releaseAsync} and waits for it, except in a callback and when interrupted. */
         @Override
         public void close() {
-            RecipeFuture.awaitClose(claim.client, releaseAsync());
+            RecipeFuture.awaitClose(claim.client, claim.leave());
         }
     }
 }

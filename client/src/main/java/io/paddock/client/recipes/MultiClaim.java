@@ -1,6 +1,7 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.NodeData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +28,21 @@ final class MultiClaim extends Claim {
         this.request = request;
     }
 
-    static Claim start(Client client, List<Source> locks, Request request) {
+    static Source source(Client client, List<Source> locks) {
+        return new Source() {
+            @Override
+            public Claim start(Request request) {
+                return MultiClaim.start(client, locks, request);
+            }
+
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return Contenders.concat(locks.stream().map(Source::holders).toList());
+            }
+        };
+    }
+
+    private static Claim start(Client client, List<Source> locks, Request request) {
         MultiClaim claim = new MultiClaim(client, locks, request);
         try {
             claim.acquireRest();

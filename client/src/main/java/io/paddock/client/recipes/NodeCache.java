@@ -90,7 +90,7 @@ public final class NodeCache<T> implements AutoCloseable {
         Optional<T> value;
         try {
             value = data.map(NodeData::data).map(codec::decode);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             // The exception's message may quote the data, which must not be logged.
             LOG.warn(
                     "Cannot decode version {} of {} ({}); the cache keeps its last value.",

@@ -5,10 +5,13 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.compound.Creates;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Other sessions can use the same path. So the recipe writes or deletes only a znode that it has seen to belong to the current session,
  * and only in the version that it has seen.
+ *
+ * <p>Within one client, the newest recipe for a path replaces the earlier one and takes over its znode.
  *
  * <p>Thread-safe.
  */
@@ -33,6 +38,12 @@ public final class PersistentNode implements AutoCloseable {
     private final Client client;
     private final NewNode template;
     private final CompletableFuture<Void> created;
+    private final CompletableFuture<Void> createdForCaller;
+
+    /** Has the newest recipe for the path under {@link #key}, until that recipe has ended. */
+    private final ConcurrentMap<String, Object> shared;
+
+    private final String key;
 
     /** Changes with each creation of a sequential znode. */
     private volatile String path;
@@ -43,8 +54,11 @@ public final class PersistentNode implements AutoCloseable {
     /** The newest known state of our znode, or null. The watch keeps it current, which saves a read before each write. */
     private NodeData own;
 
-    /** Completes when the latest creation has ended and {@link #path} is up to date. */
-    private CompletableFuture<Void> creationEnded = CompletableFuture.completedFuture(null);
+    /** Completes when the latest creation has ended and {@link #path} is up to date; before the first, when the earlier recipe is quiet. */
+    private CompletableFuture<Void> creationEnded = new CompletableFuture<>();
+
+    /** The latest attempt to delete the znode; null before the close. */
+    private CompletableFuture<Void> deletion;
 
     /** The watcher on the path, or null before the first read. */
     private Wakeup wakeup;
@@ -53,18 +67,23 @@ public final class PersistentNode implements AutoCloseable {
     private int refusalsInARow;
     private boolean everCreated;
     private boolean closed;
+    private boolean replaced;
 
     private PersistentNode(Client client, NewNode template) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.template = template;
         this.path = template.path();
         this.data = template.data();
         this.created = new RecipeFuture<>(client);
+        this.createdForCaller = RecipeFuture.forCaller(client, created);
+        this.shared = RecipeSupport.of(client).shared();
+        this.key = "node " + Znodes.fullPath(client, template.path());
     }
 
     /**
      * Creates the znode and its missing parents, and keeps the znode until {@link #close}. A sequential znode gets the prefix {@code
-     * _c_<uuid>-}, and a new name each time it is created.
+     * _c_<uuid>-}, and a new name each time it is created. If this client keeps the path already, the earlier recipe stops: its {@code
+     * update} fails, and its {@code close} leaves the znode.
      *
      * @throws IllegalArgumentException if the znode is not ephemeral
      */
@@ -76,16 +95,64 @@ public final class PersistentNode implements AutoCloseable {
         NewNode template = node.parentMode().isPresent() ? node : node.withContainerParents();
         PersistentNode kept =
                 new PersistentNode(client, node.mode().isSequential() ? template.protectedSequential() : template);
-        kept.create();
+        kept.start();
         return kept;
     }
 
+    private void start() {
+        CompletableFuture<Void> ready = creationEnded;
+        if (!template.mode().isSequential() && shared.put(key, this) instanceof PersistentNode earlier) {
+            earlier.replaceWith(this).whenComplete((quiet, failure) -> {
+                create();
+                ready.complete(null);
+            });
+            return;
+        }
+        try {
+            create();
+        } catch (RuntimeException invalidPath) {
+            shared.remove(key, this);
+            throw invalidPath;
+        } finally {
+            ready.complete(null);
+        }
+    }
+
+    /** Stops without deleting the znode. The future completes when no create or delete of this recipe is in flight. */
+    private CompletableFuture<Void> replaceWith(PersistentNode successor) {
+        CompletableFuture<Void> quiet;
+        synchronized (this) {
+            closed = true;
+            replaced = true;
+            quiet = deletion == null ? creationEnded : deletion;
+        }
+        forgetWatcher();
+        successor.created.whenComplete((done, failure) -> {
+            if (failure == null) {
+                created.complete(null);
+            } else {
+                created.completeExceptionally(failure);
+            }
+        });
+        return quiet;
+    }
+
+    private void forgetWatcher() {
+        Wakeup last;
+        synchronized (this) {
+            last = wakeup;
+        }
+        if (last != null) {
+            last.forget();
+        }
+    }
+
     /**
-     * Completes when the znode exists for the first time. Fails if a server refuses the znode or the client ends before that; the recipe
+     * Completes when the znode exists with its data for the first time. Fails if a server refuses the znode or the client ends before that; the recipe
      * then stops. {@link #close} cancels it.
      */
     public CompletableFuture<Void> created() {
-        return created;
+        return createdForCaller;
     }
 
     /** Returns the znode's path. For a sequential znode it is the path of the latest creation, so wait for {@link #created} first. */
@@ -97,11 +164,18 @@ public final class PersistentNode implements AutoCloseable {
     public CompletableFuture<Void> update(byte[] newData) {
         byte[] before;
         synchronized (this) {
+            if (replaced) {
+                return CompletableFuture.failedFuture(new DidNotHappenException(
+                        ErrorCode.NODE_EXISTS,
+                        OpCode.SET_DATA,
+                        path,
+                        "a later registration of this client has replaced this one; update the later one"));
+            }
             before = data;
             data = newData;
             writesInFlight++;
         }
-        return write(false).whenComplete((done, failure) -> {
+        return RecipeFuture.forCaller(client, write(false).whenComplete((done, failure) -> {
             synchronized (this) {
                 // A later creation must not publish an update that was reported as not having happened.
                 if (Retry.cause(failure) instanceof DidNotHappenException && data == newData) {
@@ -109,23 +183,46 @@ public final class PersistentNode implements AutoCloseable {
                 }
             }
             onWritten(failure);
-        });
+        }));
     }
 
     /** Stops keeping the znode and deletes it, unless another session owns it. Completes when the znode is gone. */
     public CompletableFuture<Void> closeAsync() {
-        Wakeup last;
+        CompletableFuture<Void> gone = delete();
+        created.cancel(false);
+        if (created.isCancelled()) {
+            createdForCaller.cancel(false);
+        }
+        // Without a session there is no znode. A creation that waits for the next session is undone in the background.
+        return Znodes.sessionId(client) == 0
+                ? CompletableFuture.completedFuture(null)
+                : RecipeFuture.forCaller(client, gone);
+    }
+
+    private CompletableFuture<Void> delete() {
+        CompletableFuture<Void> attempt = new CompletableFuture<>();
         CompletableFuture<Void> creation;
         synchronized (this) {
             closed = true;
+            if (deletion != null && !deletion.isCompletedExceptionally()) {
+                return deletion;
+            }
+            if (replaced) {
+                return CompletableFuture.completedFuture(null);
+            }
+            deletion = attempt;
             creation = creationEnded;
-            last = wakeup;
         }
-        if (last != null) {
-            last.forget();
-        }
-        created.cancel(false);
-        return creation.thenCompose(ended -> deleteIfOurs());
+        forgetWatcher();
+        creation.thenCompose(ended -> deleteIfOurs()).whenComplete((gone, failure) -> {
+            if (failure == null) {
+                shared.remove(key, this);
+                attempt.complete(null);
+            } else {
+                attempt.completeExceptionally(failure);
+            }
+        });
+        return attempt;
     }
 
     /** Calls {@link #closeAsync} and does not wait for it. */
@@ -176,7 +273,9 @@ public final class PersistentNode implements AutoCloseable {
                     everCreated = true;
                     refusalsInARow = 0;
                 }
-                created.complete(null);
+                if (Arrays.equals(found.data(), data())) {
+                    created.complete(null);
+                }
                 restoreData(false);
             }
         });
@@ -195,13 +294,23 @@ public final class PersistentNode implements AutoCloseable {
             attempts = refused ? refusalsInARow++ : 0;
         }
         if (isClosed()) {
-            created.completeExceptionally(Retry.cause(failure));
+            onStopped(failure);
             return;
         }
         if (refused && attempts == 0) {
             warn(failure);
         }
         Retry.later(attempts, this::create);
+    }
+
+    private void onStopped(Throwable failure) {
+        synchronized (this) {
+            if (replaced || deletion != null) {
+                return;
+            }
+        }
+        created.completeExceptionally(Retry.cause(failure));
+        delete(); // The znode may exist, if it was the read that the server refused.
     }
 
     /** Records the znode's state, or null if it is unknown. Returns whether the current session owns the znode. */
@@ -234,8 +343,13 @@ public final class PersistentNode implements AutoCloseable {
     }
 
     private void onWritten(Throwable failure) {
+        boolean exists;
         synchronized (this) {
             writesInFlight--;
+            exists = everCreated;
+        }
+        if (exists) {
+            created.complete(null);
         }
         if (failure == null) {
             restoreData(false);

@@ -1,15 +1,15 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
-import io.paddock.client.DidNotHappenException;
+import io.paddock.client.NodeData;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only
@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Place extends ZnodeClaim {
 
-    private static final int SEQUENCE_DIGITS = 10;
-    private static final int PREFIX_LENGTH = "_c_".length() + 36 + "-".length();
+    /** The znode of kazoo's {@code ReadLock}. */
+    private static final Pattern KAZOO_READER = Pattern.compile("[0-9a-f]{32}__rlock__[0-9]{10}");
 
     private final Kind kind;
-    private final boolean waits;
+    private final BooleanSupplier waits;
 
     /** The children just after the first attempt to create the znode. Empty if they were not listed; never fails; null once used. */
     private CompletableFuture<List<String>> earlyList;
@@ -36,34 +36,71 @@ final class Place extends ZnodeClaim {
 
     /** The labels in the znodes' names are Curator's. */
     enum Kind {
-        LOCK("lock-", "lock-"),
-        LATCH("latch-", "latch-"),
-        READ("__READ__", "__WRIT__"),
-        WRITE("__WRIT__", "__READ__", "__WRIT__");
+        LOCK("lock-"),
+        LATCH("latch-"),
+        READ("__READ__"),
+        WRITE("__WRIT__");
+
+        private static final Kind[] ALL = values();
 
         private final String label;
 
-        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-        private final List<String> conflicts;
-
-        Kind(String label, String... conflicts) {
+        Kind(String label) {
             this.label = label;
-            this.conflicts = List.of(conflicts);
         }
 
-        /** Returns the number of a znode that this kind has to wait for, or -1 for any other child. */
-        private long conflictNumber(String name) {
-            int start = name.startsWith("_c_") ? PREFIX_LENGTH : 0;
-            for (String conflict : conflicts) {
-                if (name.length() == start + conflict.length() + SEQUENCE_DIGITS && name.startsWith(conflict, start)) {
-                    return number(name);
+        /**
+         * Whether this kind has to wait for that child if the child is older. A sequential child of unknown form counts as an exclusive contender,
+         * because it may be the lock of another library, such as go-zookeeper or kazoo.
+         */
+        boolean conflictsWith(String name) {
+            if (Sequence.number(name) < 0) {
+                return false;
+            }
+            Kind other = of(name);
+            if (other == null) {
+                return this != READ || !KAZOO_READER.matcher(name).matches();
+            }
+            return switch (this) {
+                case LOCK, LATCH -> other == this;
+                case READ -> other == WRITE;
+                case WRITE -> other == READ || other == WRITE;
+            };
+        }
+
+        /** Returns the contenders of this kind that wait for no other. The names are in the order of their numbers. */
+        List<String> holders(List<String> names) {
+            return switch (this) {
+                case LOCK, LATCH ->
+                    names.stream().filter(this::conflictsWith).limit(1).toList();
+                case READ ->
+                    names.stream()
+                            .filter(WRITE::conflictsWith)
+                            .takeWhile(name -> !conflictsWith(name))
+                            .toList();
+                case WRITE ->
+                    names.stream()
+                            .filter(this::conflictsWith)
+                            .limit(1)
+                            .filter(READ::conflictsWith)
+                            .toList();
+            };
+        }
+
+        /** Returns null for a name that neither Paddock nor Curator gives. */
+        private static Kind of(String name) {
+            int start = name.startsWith("_c_") ? Sequence.MARK_LENGTH : 0;
+            for (Kind kind : ALL) {
+                if (name.length() == start + kind.label.length() + Sequence.DIGITS
+                        && name.startsWith(kind.label, start)) {
+                    return kind;
                 }
             }
-            return -1;
+            return null;
         }
     }
 
-    private Place(Client client, String parent, Kind kind, byte[] data, boolean waits, boolean listsEarly) {
+    private Place(Client client, String parent, Kind kind, byte[] data, BooleanSupplier waits, boolean listsEarly) {
         super(client, parent, kind.label, data);
         this.kind = kind;
         this.waits = waits;
@@ -76,8 +113,8 @@ final class Place extends ZnodeClaim {
     }
 
     /** Joins the queue of a lock. The first listing is sent right behind the create, so a free lock takes one round trip. */
-    static Place ofLock(Client client, String parent, Kind kind, boolean waits) {
-        Place place = new Place(client, parent, kind, new byte[0], waits, true);
+    static Place ofLock(Client client, String parent, Kind kind, Request request) {
+        Place place = new Place(client, parent, kind, request.bytes(), request.waits(), true);
         place.start();
         return place;
     }
@@ -87,27 +124,30 @@ final class Place extends ZnodeClaim {
      * znode would be elected and deposed in a loop.
      */
     static Place ofCandidate(Client client, String parent, Kind kind, String name) {
-        Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), true, false);
+        Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), () -> true, false);
         place.start();
         return place;
     }
 
     static Source source(Client client, String parent, Kind kind) {
-        return request -> ofLock(client, parent, kind, request.waits());
-    }
+        return new Source() {
+            @Override
+            public Claim start(Request request) {
+                return ofLock(client, parent, kind, request);
+            }
 
-    /** The names of the znodes in a queue of an exclusive kind, the holder's first. */
-    static CompletableFuture<List<String>> queue(Client client, String parent, Kind kind) {
-        return Retry.read(client, () -> Znodes.children(client, parent))
-                .thenApply(children -> children.names().stream()
-                        .filter(name -> kind.conflictNumber(name) >= 0)
-                        .sorted(Comparator.comparingLong(Place::number))
-                        .toList());
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return Contenders.read(client, parent, kind::holders);
+            }
+        };
     }
 
     @Override
     void onCreated() {
-        requireOrdered();
+        if (Sequence.hasOverflowed(znode().name(), Sequence.MARK_LENGTH + kind.label.length())) {
+            throw Sequence.overflow(parent); // Each new znode would seem to be the first.
+        }
         CompletableFuture<List<String>> early = earlyList;
         earlyList = null; // A long queue must not keep one list for each waiter.
         then(read(() -> early), names -> {
@@ -128,18 +168,6 @@ final class Place extends ZnodeClaim {
         return super.release();
     }
 
-    /** After an overflow, the numbers are negative or repeat the highest one. Each new znode would then seem to be the first. */
-    private void requireOrdered() {
-        long number = Long.parseLong(znode().name().substring(PREFIX_LENGTH + kind.label.length()));
-        if (number < 0 || number == Integer.MAX_VALUE) {
-            throw new DidNotHappenException(
-                    ErrorCode.BAD_ARGUMENTS,
-                    OpCode.CREATE2,
-                    parent,
-                    "the znode's sequence counter has overflowed; delete the znode when it has no children");
-        }
-    }
-
     private void list() {
         if (!granted().isDone()) {
             then(read(() -> Znodes.children(client, parent)), children -> onListed(children.names()));
@@ -151,19 +179,19 @@ final class Place extends ZnodeClaim {
         if (!names.contains(own)) {
             throw gone();
         }
-        long ownNumber = number(own);
+        long ownNumber = Sequence.number(own);
         long nearestNumber = -1;
         String nearest = null;
         for (String name : names) {
-            long number = kind.conflictNumber(name);
-            if (number < ownNumber && number > nearestNumber) {
+            long number = Sequence.number(name);
+            if (number < ownNumber && number > nearestNumber && kind.conflictsWith(name)) {
                 nearestNumber = number;
                 nearest = name;
             }
         }
         if (nearest == null) {
             grant();
-        } else if (waits) {
+        } else if (waits.getAsBoolean()) {
             waitFor(Znodes.join(parent, nearest));
         } else {
             fail(new CancellationException());
@@ -188,14 +216,5 @@ final class Place extends ZnodeClaim {
                     }
                     return null;
                 });
-    }
-
-    /** Returns the sequence number at the end of a name, or -1 if there is none. */
-    private static long number(String name) {
-        try {
-            return Long.parseLong(name, name.length() - SEQUENCE_DIGITS, name.length(), 10);
-        } catch (NumberFormatException e) {
-            return -1;
-        }
     }
 }

@@ -1,22 +1,25 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
-import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * A queue of work: first in, first out. Whoever takes an item claims it, and says when it is done; if the process dies
- * before, its claim goes with its session and the item comes to somebody else. So each item is done at least once, and put
- * exactly once.
+ * before, its claim goes with its session and the item comes to somebody else. So each item is done at least once. A put
+ * never adds its item twice.
  *
  * <p>Meant for hundreds of items that wait, not for millions: a service of this kind is no message broker.
  *
@@ -24,7 +27,12 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class Queue {
 
+    /** Smaller items are not measured against the client's limit for requests. */
+    private static final int LARGE_ITEM_BYTES = 4096;
+
+    /** The view for steps. */
     private final Client client;
+
     private final String items;
     private final String claims;
     private final String takers;
@@ -43,38 +51,83 @@ public final class Queue {
 
     /** Items and claims are below this path, which is made when needed. */
     public Queue(Client client, String path) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.items = Znodes.join(path, "items");
         this.claims = Znodes.join(path, "claims");
         this.takers = Znodes.join(path, "takers");
     }
 
     /**
-     * Puts an item at the end, exactly once. Fails with {@link MayHaveHappenedException} if the answer was lost and it could
-     * not be found out in time what became of it; every other failure says that there is no such item.
+     * Puts an item at the end, at most once. Fails with {@link MayHaveHappenedException} if the response was lost and the outcome cannot be
+     * determined, for example because a consumer may have removed the item. After any other failure there is no such item.
+     *
+     * <p>A claim writes the item again, together with other znodes. An item whose claim would exceed this client's {@code requestBytesMax} is
+     * rejected.
      */
     public CompletableFuture<Void> put(byte[] data) {
-        return Znodes.createMarked(
-                        client,
-                        NewNode.persistent(Znodes.join(items, "item-"))
-                                .sequential()
-                                .data(data))
-                .thenApply(created -> null);
+        try {
+            if (data != null
+                    && data.length >= LARGE_ITEM_BYTES
+                    && !RecipeSupport.of(client).fits(QueueTaker.largestClaim(this, data))) {
+                throw new DidNotHappenException(
+                        ErrorCode.MARSHALLING_ERROR,
+                        OpCode.CREATE2,
+                        items,
+                        "no consumer could claim an item of " + data.length
+                                + " bytes, because the request would exceed ClientBuilder.requestBytesMax; put less data");
+            }
+        } catch (DidNotHappenException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return RecipeFuture.forCaller(client, QueuePut.start(client, items, data));
     }
 
     /** The number of items that are not done, as the connected server knows it. */
     public CompletableFuture<Integer> size() {
-        return Retry.read(client, () -> Znodes.children(client, items))
-                .thenApply(children -> children.names().size());
+        return RecipeFuture.forCaller(
+                client,
+                Retry.read(client, () -> Znodes.children(client, items))
+                        .thenApply(children -> children.names().size()));
     }
 
     /**
      * Completes with the first item that nobody has claimed, as soon as there is one. Concurrent takers get the first items, one each.
      * Fails if the session ends before.
-     * Cancelling it stops waiting; an item claimed at the last moment is released.
+     * Cancelling it stops waiting, and so does an interrupt of a thread that waits in its {@code get}. An item claimed at the last moment is
+     * released.
      */
     public CompletableFuture<Item> take() {
-        return QueueTaker.take(this, client);
+        return RecipeFuture.forOwner(client, QueueTaker.take(this, client, () -> {}), Item::releaseInBackground);
+    }
+
+    /**
+     * Like {@link #take}, but waits for the item. An interrupt leaves nothing claimed.
+     *
+     * @throws IllegalStateException in a callback of the client, before any request is sent
+     */
+    public Item takeAndWait() throws InterruptedException {
+        return poll(Duration.ofSeconds(Long.MAX_VALUE)).orElseThrow();
+    }
+
+    /**
+     * Like {@link #takeAndWait}, but returns an empty result after this time. A short time, even zero, gets a free item too: a connected client
+     * waits up to 2 s for the server's responses.
+     */
+    public Optional<Item> poll(Duration limit) throws InterruptedException {
+        RecipeFuture.requireOutside(client);
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        CompletableFuture<Item> taken = QueueTaker.take(this, client, () -> idle.complete(null));
+        try {
+            if (!RecipeFuture.awaitAttempt(client, taken, idle, limit) && taken.cancel(false)) {
+                return Optional.empty();
+            }
+        } catch (InterruptedException e) {
+            if (!taken.cancel(false) && !taken.isCompletedExceptionally()) {
+                taken.join().releaseInBackground();
+            }
+            throw e;
+        }
+        return Optional.of(client.blocking().await(taken));
     }
 
     String items() {
@@ -163,6 +216,10 @@ public final class Queue {
          * found out whether it was this call by which the item went.
          */
         public CompletableFuture<Void> done() {
+            return RecipeFuture.forCaller(client, remove());
+        }
+
+        CompletableFuture<Void> remove() {
             Transaction transaction = new Transaction();
             addDeletes(transaction);
             forget(name); // At once, because the caller may take the next item without waiting.
@@ -184,7 +241,8 @@ public final class Queue {
          * does; {@link #release} then frees this item if it is not done. After a cancellation this item may not be done yet; call {@link #done} to be sure.
          */
         public CompletableFuture<Item> doneAndTake() {
-            return QueueTaker.takeAfter(this, Queue.this, client);
+            return RecipeFuture.forOwner(
+                    client, QueueTaker.takeAfter(this, Queue.this, client), Item::releaseInBackground);
         }
 
         void addDeletes(Transaction transaction) {
@@ -208,7 +266,7 @@ public final class Queue {
                             return CompletableFuture.<Void>failedFuture(Retry.unsettled(lost, failure));
                         }
                         if (stat.isPresent()) {
-                            return done(); // Not yet; refused if the version is another one.
+                            return remove(); // Not yet; refused if the version is another one.
                         }
                         return Znodes.sessionId(client) == session
                                 ? CompletableFuture.<Void>completedFuture(null)
@@ -226,6 +284,16 @@ public final class Queue {
          * that the claim was lost meanwhile is as good.
          */
         public CompletableFuture<Void> release() {
+            return RecipeFuture.forCaller(client, deleteClaim());
+        }
+
+        @SuppressWarnings(
+                "FutureReturnValueIgnored") // If the server refuses the delete, the claim ends with the session.
+        void releaseInBackground() {
+            deleteClaim();
+        }
+
+        private CompletableFuture<Void> deleteClaim() {
             Transaction transaction = new Transaction();
             transaction.check(item(), version);
             transaction.delete(claim(), Client.ANY_VERSION);

@@ -12,15 +12,16 @@ import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.compound.Timers;
 import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -44,13 +45,16 @@ import java.util.function.Supplier;
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback handles the failure of its request.
 final class QueueTaker {
 
-    private static final int SEQUENCE_DIGITS = 10;
+    private static final String TICKET_LABEL = "taker-";
     private static final long POLL_MS_MIN = 1_000;
     private static final long POLL_MS_MAX = 60_000;
 
     private final Queue queue;
     private final Client client;
     private final CompletableFuture<Queue.Item> taken;
+
+    /** Runs whenever the taker finds no item for itself and starts to wait. */
+    private final Runnable onIdle;
 
     /** The data of our claim. The owner does not identify a claim, because other takers may share the session. */
     private final String mark = UUID.randomUUID().toString();
@@ -71,21 +75,22 @@ final class QueueTaker {
         POLL
     }
 
-    private QueueTaker(Queue queue, Client client) {
+    private QueueTaker(Queue queue, Client client, Runnable onIdle) {
+        this.onIdle = onIdle;
         this.queue = queue;
         this.client = client;
         this.taken = new RecipeFuture<>(client);
     }
 
-    static CompletableFuture<Queue.Item> take(Queue queue, Client client) {
-        QueueTaker taker = new QueueTaker(queue, client);
+    static CompletableFuture<Queue.Item> take(Queue queue, Client client, Runnable onIdle) {
+        QueueTaker taker = new QueueTaker(queue, client, onIdle);
         taker.start();
         return taker.taken;
     }
 
     /** Deletes the previous item in the claim's transaction if the next item is known and free, and else before an ordinary take. */
     static CompletableFuture<Queue.Item> takeAfter(Queue.Item previous, Queue queue, Client client) {
-        QueueTaker taker = new QueueTaker(queue, client);
+        QueueTaker taker = new QueueTaker(queue, client, () -> {});
         taker.session = previous.session();
         String next = queue.oldestKnownExcept(previous.name());
         if (next == null) {
@@ -100,6 +105,18 @@ final class QueueTaker {
             });
         }
         return taker.taken;
+    }
+
+    /** Returns a transaction of the size that the claim of such an item can have. */
+    static Transaction largestClaim(Queue queue, byte[] data) {
+        String mark = new UUID(0, 0).toString();
+        String number = Integer.toString(Integer.MIN_VALUE);
+        String name = "_c_" + mark + "-" + QueuePut.LABEL + number;
+        Transaction transaction = new Transaction();
+        transaction.create(NewNode.ephemeral(queue.claim(name)).data(mark));
+        transaction.setData(queue.item(name), data, 0);
+        transaction.delete(Znodes.join(queue.takers(), "_c_" + mark + "-" + TICKET_LABEL + number), 0);
+        return transaction;
     }
 
     private void start() {
@@ -121,7 +138,7 @@ final class QueueTaker {
     }
 
     private void startAfter(Queue.Item previous) {
-        then(previous.done(), done -> start());
+        then(previous.remove(), done -> start());
     }
 
     /**
@@ -218,7 +235,8 @@ final class QueueTaker {
     private void lineUp() {
         Znodes.createMarked(
                         client,
-                        NewNode.ephemeral(Znodes.join(queue.takers(), "taker-")).sequential())
+                        NewNode.ephemeral(Znodes.join(queue.takers(), TICKET_LABEL))
+                                .sequential())
                 .whenComplete((created, failure) -> {
                     if (failure != null) {
                         fail(failure);
@@ -265,7 +283,8 @@ final class QueueTaker {
                 // The pause grows with the rank, so a long line does not poll much more often than a short one.
                 long spreadMs = Math.min(2 * POLL_MS_MIN * rank, POLL_MS_MAX - POLL_MS_MIN);
                 long pauseMs = POLL_MS_MIN + ThreadLocalRandom.current().nextLong(spreadMs);
-                await(woken.completeOnTimeout(Trigger.POLL, pauseMs, TimeUnit.MILLISECONDS), wakeup, this::look);
+                woken.thenRun(Timers.after(pauseMs, () -> woken.complete(Trigger.POLL)));
+                await(woken, wakeup, this::look);
             } else if (Retry.is(failure, ErrorCode.NO_NODE)) {
                 look(Trigger.WATCH);
             } else {
@@ -276,6 +295,7 @@ final class QueueTaker {
 
     private void await(CompletableFuture<Trigger> woken, Wakeup wakeup, Consumer<Trigger> next) {
         waiting = woken;
+        onIdle.run();
         if (taken.isDone()) {
             woken.complete(Trigger.OWN_STEP);
         }
@@ -364,7 +384,7 @@ final class QueueTaker {
         ticket = null;
         Queue.Item claimed = queue.new Item(name, item.data(), item.version() + 1, owner);
         if (!taken.complete(claimed)) {
-            claimed.release();
+            claimed.releaseInBackground();
         }
     }
 
@@ -429,21 +449,15 @@ final class QueueTaker {
 
     private static List<String> sorted(List<String> names) {
         List<String> sorted = new ArrayList<>(names);
-        sorted.sort(QueueTaker::compareSequences);
+        sorted.sort(Comparator.comparingLong(QueueTaker::position).thenComparing(Comparator.naturalOrder()));
         return sorted;
     }
 
-    private static int compareSequences(String a, String b) {
-        for (int fromEnd = SEQUENCE_DIGITS; fromEnd > 0; fromEnd--) {
-            int order = charFromEnd(a, fromEnd) - charFromEnd(b, fromEnd);
-            if (order != 0) {
-                return order;
-            }
-        }
-        return 0;
-    }
-
-    private static char charFromEnd(String name, int fromEnd) {
-        return fromEnd > name.length() ? '0' : name.charAt(name.length() - fromEnd);
+    /** A number from after an overflow has a minus sign behind the label's dash. It comes last. A name without a number comes first. */
+    private static long position(String name) {
+        int dashes = name.lastIndexOf("--");
+        return dashes >= 0 && dashes >= name.length() - Sequence.DIGITS - "--".length()
+                ? Long.MAX_VALUE
+                : Sequence.number(name);
     }
 }

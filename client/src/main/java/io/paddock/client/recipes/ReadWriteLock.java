@@ -15,8 +15,9 @@ public final class ReadWriteLock {
 
     /** The znodes of those who hold and wait are the children of this path, which is made when needed. */
     public ReadWriteLock(Client client, String path) {
-        read = new Lock(client, Place.source(client, path, Place.Kind.READ));
-        write = new Lock(client, Place.source(client, path, Place.Kind.WRITE));
+        Client steps = Znodes.steps(client);
+        read = new Lock(steps, Place.source(steps, path, Place.Kind.READ));
+        write = new Lock(steps, Place.source(steps, path, Place.Kind.WRITE));
     }
 
     /** Held by any number while nobody writes. Its token orders a reader among the writers. */

@@ -1,6 +1,7 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.NodeData;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,11 @@ final class ReentrantClaims implements Claim.Source {
         }
         entry.start(first);
         return entry;
+    }
+
+    @Override
+    public CompletableFuture<List<NodeData>> holders() {
+        return lock.holders();
     }
 
     /** Returns true if the hold has no entries left. */

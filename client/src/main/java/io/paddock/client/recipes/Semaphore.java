@@ -30,7 +30,7 @@ public final class Semaphore {
         if (leasesMax < 1) {
             throw new IllegalArgumentException("The semaphore " + path + " needs at least 1 lease, not " + leasesMax);
         }
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
         this.leasesMax = leasesMax;
     }
@@ -46,6 +46,6 @@ public final class Semaphore {
             throw new IllegalArgumentException(
                     "Cannot take " + count + " leases of the semaphore " + path + "; use 1 to " + leasesMax);
         }
-        return new Lock(client, request -> LeaseClaim.start(client, path, count, leasesMax, request.waits()));
+        return new Lock(client, LeaseClaim.source(client, path, count, leasesMax));
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import java.util.concurrent.CompletableFuture;
@@ -20,25 +21,33 @@ public final class SequentialName {
 
     /** Names {@code <prefix>0000000001} and so on, numbered by the znode at this path, which is made when needed. */
     public SequentialName(Client client, String path, String prefix) {
-        this.client = client;
+        this.client = Znodes.steps(client);
         this.path = path;
         this.prefix = prefix;
     }
 
-    /** A name of ten digits or more behind the prefix. */
+    /** Returns the prefix and a number of 10 digits. Fails after about 2 billion names, when the znode's counter overflows. */
     public CompletableFuture<String> next() {
-        // A lost answer costs a number: its znode goes with the session.
-        return Retry.read(
-                        client,
-                        () -> client.create(
-                                NewNode.ephemeral(Znodes.join(path, prefix)).sequential()))
+        return RecipeFuture.forCaller(client, createName());
+    }
+
+    private CompletableFuture<String> createName() {
+        // Protected, so that a lost response leaves no znode behind.
+        return Creates.create(
+                        client, NewNode.ephemeral(Znodes.join(path, prefix)).protectedSequential())
                 .handle((created, failure) -> {
                     if (failure == null) {
                         Znodes.deleteOwn(client, created);
-                        return CompletableFuture.completedFuture(created.name());
+                        return Sequence.hasOverflowed(
+                                        created.path(),
+                                        Znodes.join(path, prefix).length() + Sequence.MARK_LENGTH)
+                                ? CompletableFuture.<String>failedFuture(
+                                        Sequence.overflow(path, "use nextId(), or another path with another prefix"))
+                                : CompletableFuture.completedFuture(
+                                        created.name().substring(Sequence.MARK_LENGTH));
                     }
                     return Retry.is(failure, ErrorCode.NO_NODE)
-                            ? makePlace().thenCompose(made -> next())
+                            ? makePlace().thenCompose(made -> createName())
                             : CompletableFuture.<String>failedFuture(Retry.cause(failure));
                 })
                 .thenCompose(next -> next);
@@ -49,13 +58,17 @@ public final class SequentialName {
      * leaves nothing behind.
      */
     public CompletableFuture<Long> nextId() {
+        return RecipeFuture.forCaller(client, createId());
+    }
+
+    private CompletableFuture<Long> createId() {
         return Retry.read(client, () -> client.setData(path, new byte[0], Client.ANY_VERSION))
                 .handle((stat, failure) -> {
                     if (failure == null) {
                         return CompletableFuture.completedFuture(stat.mzxid());
                     }
                     return Retry.is(failure, ErrorCode.NO_NODE)
-                            ? makePlace().thenCompose(made -> nextId())
+                            ? makePlace().thenCompose(made -> createId())
                             : CompletableFuture.<Long>failedFuture(Retry.cause(failure));
                 })
                 .thenCompose(next -> next);

@@ -48,7 +48,7 @@ public final class ServiceDiscovery {
         return new ServiceDiscovery(client, path, true);
     }
 
-    /** Offers a service until the registration is closed or the client ends. */
+    /** Offers a service until the registration is closed or the client ends. It replaces an earlier registration of the id by this client. */
     public Registration register(String service, ServiceInstance instance) {
         long registeredMs = System.currentTimeMillis();
         Function<ServiceInstance, byte[]> format = curatorLayout

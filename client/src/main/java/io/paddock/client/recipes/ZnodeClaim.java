@@ -69,10 +69,7 @@ class ZnodeClaim extends Claim {
 
     @Override
     CompletableFuture<Void> release() {
-        return creation.handle((created, failure) -> created)
-                .thenCompose(created -> created == null
-                        ? CompletableFuture.<Void>completedFuture(null)
-                        : Znodes.deleteOwn(client, created));
+        return Znodes.deleteMarked(client, creation);
     }
 
     /** Repeats a read until it is answered. Fails if the znode's session ends, even if the next session has the response. */

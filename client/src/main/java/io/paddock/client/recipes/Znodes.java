@@ -6,6 +6,7 @@ import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Paths;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
@@ -17,6 +18,11 @@ import java.util.function.Supplier;
 final class Znodes {
 
     private Znodes() {}
+
+    /** Returns the view on which a recipe runs its own steps; see {@link RecipeSupport#steps}. */
+    static Client steps(Client client) {
+        return RecipeSupport.of(client).steps();
+    }
 
     /** Creates a sequential znode exactly once; see {@link NewNode#protectedSequential}. */
     static CompletableFuture<Created> createMarked(Client client, NewNode node) {
@@ -76,9 +82,24 @@ final class Znodes {
                 .thenCompose(next -> next);
     }
 
+    /** Deletes the ephemeral znode of {@link #createMarked}. Without a session there is no such znode, so the call waits for no connection. */
+    static CompletableFuture<Void> deleteMarked(Client client, CompletableFuture<Created> creation) {
+        if (sessionId(client) == 0) {
+            creation.cancel(false);
+        }
+        return creation.handle((created, failure) -> created)
+                .thenCompose(created ->
+                        created == null ? CompletableFuture.completedFuture(null) : deleteOwn(client, created));
+    }
+
     /** What the deletion of an ephemeral znode ended with says that it is there no more. */
     static boolean isGone(Throwable failure) {
         return failure == null || Retry.is(failure, ErrorCode.NO_NODE) || Retry.is(failure, ErrorCode.SESSION_EXPIRED);
+    }
+
+    /** Returns a key for the path that is the same in all views of a client. */
+    static String fullPath(Client client, String path) {
+        return client.chroot() + ("/".equals(path) ? "" : path);
     }
 
     static String join(String parent, String name) {

@@ -6,7 +6,8 @@
  * found again), and end with the session where their promise ends with it. Names and layout of locks and elections are
  * those of Curator's recipes, so that both can take part. Counters, double barriers and service discovery have Curator's layout as an option.
  *
- * <p>Listeners run on the client's callback executor and must not block on the client. <b>Uses:</b> {@code client} (its
+ * <p>Listeners run on the client's callback executor and must not block on the client. The recipes' own steps do not wait for
+ * those callbacks, except in the caches. <b>Uses:</b> {@code client} (its
  * words only), {@code compound}, {@code common}.
  *
  * <p><b>ACLs.</b> Recipes create their znodes and missing parents with the client's {@linkplain

@@ -249,8 +249,10 @@ final class FakeClient {
             case "session" ->
                 session == 0
                         ? Optional.empty()
-                        : Optional.of(new SessionInfo(session, new byte[16], Duration.ofSeconds(10), 0, null));
+                        : Optional.of(new SessionInfo(
+                                session, new byte[16], Duration.ofSeconds(10), service.lastZxid(), null));
             case "state" -> session == 0 ? SessionState.EXPIRED : connection;
+            case "chroot" -> "";
             case "isEnded" -> ended;
             case "isCallbackThread" -> inCallback;
             case "addListener", "removeListener" -> null;

@@ -36,10 +36,14 @@ final class FakeService {
     private long zxid;
     private long lastSession;
 
-    private record Node(byte[] data, long czxid, long mzxid, int version, long owner, int nextChild) {
+    private record Node(byte[] data, long czxid, long mzxid, int version, long owner, int nextChild, long pzxid) {
 
-        Node childMade() {
-            return new Node(data, czxid, mzxid, version, owner, nextChild + 1);
+        Node(byte[] data, long czxid, long mzxid, int version, long owner, int nextChild) {
+            this(data, czxid, mzxid, version, owner, nextChild, czxid);
+        }
+
+        Node childrenChanged(int made, long zxid) {
+            return new Node(data, czxid, mzxid, version, owner, nextChild + made, zxid);
         }
 
         Stat stat() {
@@ -47,7 +51,7 @@ final class FakeService {
         }
 
         Stat stat(int children) {
-            return new Stat(czxid, mzxid, 0, 0, version, nextChild, 0, owner, 0, children, czxid);
+            return new Stat(czxid, mzxid, 0, 0, version, nextChild, 0, owner, 0, children, pzxid);
         }
     }
 
@@ -66,6 +70,10 @@ final class FakeService {
         FakeClient client = new FakeClient(this);
         clients.add(client);
         return client;
+    }
+
+    synchronized long lastZxid() {
+        return zxid;
     }
 
     synchronized long newSession() {
@@ -132,7 +140,7 @@ final class FakeService {
         }
         zxid++;
         nodes.put(path, new Node(node.data(), zxid, zxid, 0, node.mode().isEphemeral() ? session : 0, 0));
-        nodes.put(parent, nodes.get(parent).childMade());
+        nodes.put(parent, nodes.get(parent).childrenChanged(1, zxid));
         events.add(new WatchEvent(WatchEvent.Kind.CREATED, path, zxid));
         events.add(new WatchEvent(WatchEvent.Kind.CHILDREN_CHANGED, parent, zxid));
         return new Created(path, nodes.get(path).stat());
@@ -142,6 +150,7 @@ final class FakeService {
         require(path, version, OpCode.DELETE);
         zxid++;
         nodes.remove(path);
+        nodes.computeIfPresent(parent(path), (name, node) -> node.childrenChanged(0, zxid));
         events.add(new WatchEvent(WatchEvent.Kind.DELETED, path, zxid));
         events.add(new WatchEvent(WatchEvent.Kind.CHILDREN_CHANGED, parent(path), zxid));
         return null;
@@ -159,7 +168,9 @@ final class FakeService {
     synchronized Stat setData(String path, byte[] data, int version) {
         Node node = require(path, version, OpCode.SET_DATA);
         zxid++;
-        nodes.put(path, new Node(data, node.czxid(), zxid, node.version() + 1, node.owner(), node.nextChild()));
+        nodes.put(
+                path,
+                new Node(data, node.czxid(), zxid, node.version() + 1, node.owner(), node.nextChild(), node.pzxid()));
         events.add(new WatchEvent(WatchEvent.Kind.DATA_CHANGED, path, zxid));
         return nodes.get(path).stat();
     }

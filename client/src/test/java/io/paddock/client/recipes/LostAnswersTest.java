@@ -180,7 +180,7 @@ class LostAnswersTest {
         });
         get(new Queue(client.client(), "/queue").put(bytes("job")));
         assertThat(client.requests().stream().map(request -> request.split(" ")[0]))
-                .containsExactly("create", "sync", "sync", "getChildren", "exists");
+                .containsExactly("create", "sync", "sync", "getChildren");
         assertThat(service.names("/queue/items")).hasSize(1);
     }
 
@@ -218,5 +218,37 @@ class LostAnswersTest {
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aPutIsNotRepeatedIfItsItemAndTheEmptyContainerMayHaveGone() throws Exception {
+        FakeClient client = service.open();
+        Queue queue = new Queue(client.client(), "/jobs");
+        get(other.client().create(NewNode.persistent("/jobs")));
+        get(other.client().create(NewNode.container("/jobs/items")));
+        client.plan((operation, path) -> {
+            if (operation.equals("sync")) {
+                service.delete("/jobs/items/" + service.names("/jobs/items").get(0), Client.ANY_VERSION);
+                service.delete("/jobs/items", Client.ANY_VERSION);
+            }
+            return operation.equals("create") ? Fate.LOST_AFTER : Fate.ANSWERED;
+        });
+        assertThatThrownBy(() -> get(queue.put(bytes("job")))).hasCauseInstanceOf(MayHaveHappenedException.class);
+        assertThat(client.requests())
+                .filteredOn(request -> request.startsWith("create"))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOST_BEFORE", "LOST_AFTER"})
+    void aCounterIsSetOnce(Fate fate) throws Exception {
+        FakeClient client = prepared();
+        Counter counter = new Counter(client.client(), "/counter");
+        client.planNext("setData", fate);
+        assertThat(get(counter.set(40))).isEqualTo(40);
+        assertThat(service.getData("/counter").version()).isEqualTo(1);
+        assertThat(get(counter.add(2))).isEqualTo(42);
+        assertThatThrownBy(() -> get(counter.curatorIntLayout().set(1L << 31)))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -15,6 +15,7 @@ import io.paddock.client.recipes.TreeCache;
 import io.paddock.testing.PaddockTest;
 import io.paddock.testing.TestServer;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -58,13 +59,19 @@ class RecipeScaleTest {
 
     @BeforeEach
     void connect(TestServer server) {
-        client = Client.builder(server.connectString())
+        Client session = Client.builder(server.connectString())
                 .callbackExecutor(callbacks)
                 .requestListener((operation, path) -> {
                     requests.incrementAndGet();
                     return null;
                 })
                 .open();
+        // With another implementation of Client, all steps of the recipes run on the callback thread, which the test
+        // measures.
+        client = (Client) Proxy.newProxyInstance(
+                Client.class.getClassLoader(),
+                new Class<?>[] {Client.class},
+                (self, method, arguments) -> method.invoke(session, arguments));
     }
 
     @AfterEach

@@ -76,6 +76,12 @@ class RecipeTablesTest {
             assertThat(zk.getChildren(path).names()).hasSize(1);
             assertThat(new Lock(client, path).tryAcquire(Duration.ZERO)).isEmpty();
         }
+        try (Lock.Held held = lock.withData(data).acquire()) {
+            assertThat(lock.holders().get()).singleElement().satisfies(holder -> {
+                assertThat(holder.data()).isEqualTo(data);
+                assertThat(holder.stat().czxid()).isEqualTo(held.token());
+            });
+        }
         ReadWriteLock both = new ReadWriteLock(client, path);
         for (Lock part : List.of(both.read().reentrant(), both.write().reentrant())) {
             List<Lock> locks = List.of(part, new Lock(client, "/other"));
@@ -116,7 +122,12 @@ class RecipeTablesTest {
             }
         };
         LeaderElection election = LeaderElection.stand(client, path, id, listener);
+        assertThat(election.await()).isTrue();
+        assertThat(election.await(timeout)).isTrue();
         elected.await();
+        try (LeaderElection second = LeaderElection.stand(client, path, "second", listener)) {
+            assertThat(second.await(Duration.ofMillis(10))).isFalse();
+        }
         assertThat(election.isLeader()).isTrue();
         assertThat(election.leader().get()).contains(id);
         assertThat(LeaderElection.candidatesOf(client, path).get()).containsExactly(id);
@@ -124,6 +135,7 @@ class RecipeTablesTest {
         deposed.await();
         election.close();
         assertThat(election.isLeader()).isFalse();
+        assertThat(election.await()).isFalse();
     }
 
     @Test
@@ -210,6 +222,8 @@ class RecipeTablesTest {
         zk.setData(path, ByteBuffer.allocate(8).putLong(number).array(), Client.ANY_VERSION);
         assertThat(counter.add(1).get()).isEqualTo(41);
         assertThat(counter.get().get()).isEqualTo(41);
+        assertThat(counter.set(number).get()).isEqualTo(40);
+        assertThat(counter.get().get()).isEqualTo(40);
         assertThat(new SequentialName(client, "/ids", "id-").nextId().get()).isPositive();
     }
 
@@ -267,7 +281,9 @@ class RecipeTablesTest {
         assertThat(queue.size().get()).isEqualTo(1);
         Queue.Item item = queue.take().get();
         item.release().get();
-        item = queue.take().get();
+        queue.poll(timeout).orElseThrow().release().get();
+        item = queue.takeAndWait();
+        assertThat(queue.poll(Duration.ZERO)).isEmpty();
         assertThat(item.data()).isEqualTo(data);
         item.done().get();
         assertThat(queue.size().get()).isZero();

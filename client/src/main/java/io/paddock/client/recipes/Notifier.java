@@ -1,0 +1,58 @@
+package io.paddock.client.recipes;
+
+import io.paddock.client.Client;
+import io.paddock.client.compound.RecipeSupport;
+import io.paddock.client.compound.Timers;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. News of a loss does not wait there for long:
+ * if other callbacks hold it up, another thread delivers it.
+ *
+ * <p>Thread-safe.
+ */
+final class Notifier {
+
+    private static final long LOSS_DELAY_MS_MAX = 100;
+
+    private final RecipeSupport support;
+
+    /** Guarded by this, like the field below. */
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    private boolean running;
+
+    Notifier(Client client) {
+        this.support = RecipeSupport.of(client);
+    }
+
+    void post(Runnable notification) {
+        synchronized (this) {
+            waiting.add(notification);
+        }
+        support.callBack(this::run);
+    }
+
+    void postLoss(Runnable notification) {
+        post(notification);
+        Timers.after(LOSS_DELAY_MS_MAX, this::run);
+    }
+
+    private void run() {
+        synchronized (this) {
+            if (running) {
+                return;
+            }
+            running = true;
+        }
+        for (Runnable next = next(); next != null; next = next()) {
+            Listeners.tell(next);
+        }
+    }
+
+    private synchronized Runnable next() {
+        running = !waiting.isEmpty();
+        return waiting.poll();
+    }
+}
