@@ -61,10 +61,11 @@ class ZnodeClaim extends Claim {
         return List.of(token());
     }
 
-    /** A read-only server does not count: it has no quorum, so it does not learn that the session has expired. */
+    /** A read-only server does not count: it has no quorum, so it does not learn that the session has expired. Nor does a client
+     * that is closing: the server deletes the znode before the client gets the response. */
     @Override
     final boolean isInSession() {
-        return client.state() == SessionState.CONNECTED && isSameSession();
+        return client.state() == SessionState.CONNECTED && !client.isEnded() && isSameSession();
     }
 
     @Override

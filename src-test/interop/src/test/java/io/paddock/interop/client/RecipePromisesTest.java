@@ -85,6 +85,16 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
+    void aClientThatIsClosingHoldsNoLock() throws Exception {
+        Client holder = opened(Client.builder(proxy.connectString()));
+        Lock.Held old = new Lock(holder, path).acquire();
+        proxy.swallowReplies();
+        var unused = holder.closeAsync();
+        new Lock(steady, path).acquire();
+        assertThat(old.isHeld()).isFalse();
+    }
+
+    @Test
     void leadersLearnOfALossWhileAnotherCallbackIsBlocked() throws Exception {
         Client client = opened(builder().renewSession());
         CountDownLatch leads = new CountDownLatch(1);
