@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -15,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * fixed to the byte. May be used by any thread.
  */
 public final class FourLetterWords {
+
+    /** The last line of {@code peer} while the server is drained. */
+    public static final String DRAINED = "Drained: this server refuses sessions until the undrain command or a restart";
 
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
@@ -143,11 +147,13 @@ public final class FourLetterWords {
     }
 
     private String peer(Mode mode) {
+        Number drained = metrics.gaugeNow(Metric.SERVER_DRAINED);
+        String drain = drained != null && drained.longValue() == 1 ? DRAINED + "\n" : "";
         if (mode == Mode.STANDALONE) {
-            return "No ensemble: this server stands alone.\n";
+            return "No ensemble: this server stands alone.\n" + drain;
         }
         EnsembleView view = server.ensemble();
-        return view == null ? notServing(Word.PEER) : PeerText.peer(view);
+        return view == null ? notServing(Word.PEER) : PeerText.peer(view) + drain;
     }
 
     /** Programs look for the first line; people are told more. */

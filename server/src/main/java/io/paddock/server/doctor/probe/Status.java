@@ -19,6 +19,7 @@ public record Status(Server server, String response, IOException failure) {
     private static final Pattern VERSION = Pattern.compile("(?m)^Zookeeper version: ((\\d{1,4})\\.(\\d{1,4})\\.\\d+)");
     private static final Pattern MODE = Pattern.compile("(?m)^Mode: (\\S+)");
     private static final Pattern ZXID = Pattern.compile("(?m)^Zxid: 0x([0-9a-f]{1,16})");
+    private static final Pattern NODE_COUNT = Pattern.compile("(?m)^Node count: (\\d{1,18})");
 
     /** Returns {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}; empty if the server is not serving. */
     public String mode() {
@@ -44,6 +45,18 @@ public record Status(Server server, String response, IOException failure) {
         return zxid.find() ? Long.parseUnsignedLong(zxid.group(1), 16) : -1;
     }
 
+    /** Returns the number of znodes, or -1 if the server is not serving. */
+    public long nodeCount() {
+        Matcher count = NODE_COUNT.matcher(response);
+        return count.find() ? Long.parseLong(count.group(1)) : -1;
+    }
+
+    public boolean isOlderThan39() {
+        Matcher version = VERSION.matcher(response);
+        return version.find()
+                && Integer.parseInt(version.group(2)) * 10_000 + Integer.parseInt(version.group(3)) < 30_009;
+    }
+
     /** Returns a sentence that says why the server is not serving. */
     public String problem() {
         if (failure != null) {
@@ -57,8 +70,7 @@ public record Status(Server server, String response, IOException failure) {
     /** Reports a release that Paddock cannot replace or share an ensemble with. */
     public void checkVersion(Report report) {
         Matcher version = VERSION.matcher(response);
-        if (version.find()
-                && Integer.parseInt(version.group(2)) * 10_000 + Integer.parseInt(version.group(3)) < 30_009) {
+        if (version.find() && isOlderThan39()) {
             report.add(
                     Severity.BLOCKER,
                     Check.VERSION,

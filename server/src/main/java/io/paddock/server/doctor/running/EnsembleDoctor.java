@@ -75,23 +75,32 @@ public final class EnsembleDoctor {
         // The scan should burden neither the leader nor a server that is already behind.
         RunningServer scanned = Collections.min(
                 serving,
-                Comparator.comparing((RunningServer server) -> lagging.contains(server.address()))
+                Comparator.comparing(RunningServer::isDrained)
+                        .thenComparing(server -> lagging.contains(server.address()))
                         .thenComparing(RunningServer::isLeader));
         long treeBytes = 0;
-        long scannedId;
+        long scannedId = -1;
         Ensemble members = serving.stream()
                 .map(RunningServer::members)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-        try (Client client = settings.open(scanned.address(), TreeScan.responseBytesMax(), report)) {
-            members = members == null ? readMembers(client) : members;
-            // The first byte of a session id is the id of the server that created the session.
-            scannedId = client.session().map(session -> session.id() >>> 56).orElse(-1L);
-            if (scanZnodes) {
-                treeBytes = scan(client, scanned);
-            } else {
-                report.skip(Check.ZNODES, "all znodes", "--skip-znodes is set.", "Omit --skip-znodes.");
+        if (scanned.isDrained()) {
+            report.skip(
+                    Check.ZNODES,
+                    "all znodes",
+                    "Every serving server in the connect string is drained, and refuses sessions.",
+                    "Name a server that is not drained.");
+        } else {
+            try (Client client = settings.open(scanned.address(), TreeScan.responseBytesMax(), report)) {
+                members = members == null ? readMembers(client) : members;
+                // The first byte of a session id is the id of the server that created the session.
+                scannedId = client.session().map(session -> session.id() >>> 56).orElse(-1L);
+                if (scanZnodes) {
+                    treeBytes = scan(client, scanned);
+                } else {
+                    report.skip(Check.ZNODES, "all znodes", "--skip-znodes is set.", "Omit --skip-znodes.");
+                }
             }
         }
         int named = serving.size();
@@ -109,11 +118,12 @@ public final class EnsembleDoctor {
         report.describe("Serving: "
                 + serving.stream()
                         .map(server -> server.address() + " (" + (server.isPaddock() ? "Paddock " : "ZooKeeper ")
-                                + server.status().mode() + ")")
+                                + server.status().mode() + (server.isDrained() ? ", drained)" : ")"))
                         .collect(Collectors.joining(", "))
                 + ".");
         report.figure("servers", serving.size());
         MembershipCheck.run(serving, members, report);
+        DataComparison.run(serving, probe, report);
         for (RunningServer server : serving) {
             new ServerCheck(server, report).run(probe, treeBytes);
         }
@@ -220,7 +230,7 @@ public final class EnsembleDoctor {
     /** Returns the heap that the scanned znodes take in Paddock. */
     private long scan(Client client, RunningServer server) throws IOException, InterruptedException {
         ZnodeChecks checks = new ZnodeChecks(settings.maxBufferBytes());
-        new TreeScan(client, server.reportsSpace(), checks)
+        new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
                 .run(target.chroot().isEmpty() ? "/" : target.chroot(), report);
         checks.report(report);
         return checks.treeBytes();

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.running;
 
+import io.paddock.server.doctor.probe.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
@@ -54,6 +55,7 @@ final class MembershipCheck {
                     "The leader is not among the servers that responded.",
                     "Name all servers in the connect string.");
         }
+        checkDrains(servers, report);
         if (members != null) {
             checkVoters(members, report);
             leaders.forEach(leader -> checkFollowers(leader, members.voters().size(), report));
@@ -108,9 +110,24 @@ final class MembershipCheck {
                 .reduce(members, Ensemble::withHostsOf);
     }
 
+    private static void checkDrains(List<RunningServer> servers, Report report) {
+        Severity severity = servers.stream().allMatch(RunningServer::isDrained) ? Severity.BLOCKER : Severity.WARNING;
+        for (RunningServer server : servers) {
+            if (server.isDrained()) {
+                report.add(
+                        severity,
+                        Check.AVAILABILITY,
+                        server.address(),
+                        "The server is drained, and refuses client sessions.",
+                        "When the maintenance is over, run zkMember.sh undrain on that server.");
+            }
+        }
+    }
+
     private static void checkVoters(Ensemble members, Report report) {
         int voters = members.voters().size();
-        if (voters % 2 == 0 && members.groups().isEmpty()) {
+        boolean fragile = IndispensableVoters.report(members, report);
+        if (!fragile && voters % 2 == 0 && members.groups().isEmpty()) {
             report.add(
                     Severity.WARNING,
                     Check.VOTERS,

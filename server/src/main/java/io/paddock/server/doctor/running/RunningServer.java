@@ -2,6 +2,7 @@ package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString;
 import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
@@ -97,6 +98,11 @@ record RunningServer(
 
     boolean isPaddock() {
         return status.isPaddock();
+    }
+
+    /** Earlier Paddock releases show a drain only in {@code mntr}. */
+    boolean isDrained() {
+        return quorum.lines().anyMatch(FourLetterWords.DRAINED::equals) || metric("server_drained") == 1;
     }
 
     /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */

@@ -1,14 +1,8 @@
 package io.paddock.server.doctor.running;
 
 import io.paddock.client.ChildPage;
-import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.ClientException;
-import io.paddock.client.NodeAcl;
-import io.paddock.client.NodeData;
-import io.paddock.client.Part;
-import io.paddock.client.ReadBatch;
-import io.paddock.client.RefusedException;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import io.paddock.server.buffers.JvmMemory;
@@ -20,67 +14,70 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.ListIterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
- * Reads the stat of every znode, and the child list of every parent. Used once, by one thread.
+ * Reads the stat of every znode, the child list of every parent and the top-level ACLs. It never reads data. Used once, by one thread.
  *
- * <p>The scan is depth-first, so its memory grows with the child lists along one path and not with the tree. At most {@link #BATCHES_MAX} batches are in
- * flight, which bounds the load on the server.
+ * <p>ZooKeeper builds each response in its heap, however many are waiting to be sent. So each request is charged its path and its largest possible
+ * response, and the charges in flight stay within {@link #BYTES_IN_FLIGHT_MAX}. A request that costs more is sent alone. A stat has a fixed size. No
+ * server tells the size of a child list or an ACL beforehand, so each counts as {@code jute.maxbuffer}, or as the largest response so far if that is more.
  *
- * <p>A multiRead is several times cheaper than single requests, but it has no {@code exists}, and so returns the data as well. After a batch with much
- * data, the scan therefore uses single requests for a while. The server builds each response in its heap, so the scan also checks the size of one child
- * before it reads a long list of siblings.
+ * <p>The scan is depth-first, so its memory grows with the child lists along one path and not with the tree.
  */
 final class TreeScan {
 
-    private static final int BATCH_READS = 32;
-    private static final int BATCHES_MAX = 4;
+    private static final int BYTES_IN_FLIGHT_MAX = 8 << 20;
 
-    /** Siblings tend to be alike. Once the first responses for a parent have had little data, its batches can be longer. */
-    private static final int LONG_BATCH_READS = 128;
+    /** About half of ZooKeeper's default {@code globalOutstandingLimit}, at which it throttles all clients. */
+    private static final int REQUESTS_IN_FLIGHT_MAX = 512;
 
-    private static final int MEAN_DATA_BYTES_MAX = 4 << 10;
-    private static final int SINGLE_BATCHES = 256;
+    /** The headers of a request and its response, and a stat. */
+    private static final int STAT_BYTES = 128;
 
-    /** A longer child list is read by itself, in pages if the server has them. */
-    private static final int SHORT_LIST_NAMES = 100;
+    /** The estimate for one name in the response to a long child list. */
+    private static final int USUAL_NAME_BYTES = 64;
 
-    /** The heap for one name of a child list: its string, and its share of the response. */
-    private static final int NAME_BYTES = 128;
+    /** The heap of this process for one name of a child list: its string, and its share of the response. */
+    private static final int HELD_NAME_BYTES = 128;
 
     private static final int TOP_LEVEL_ACLS_MAX = 10_000;
 
-    private sealed interface Work permits Names, Listing {}
+    private sealed interface Work permits Names, Listing, AclOf {}
 
-    /** Children whose stat is still to be read. */
-    private record Names(String parent, ListIterator<String> names, int count) implements Work {}
+    /** The children from index {@code next} on, whose stat is still to be read. */
+    private record Names(String parent, List<String> names, int next) implements Work {}
 
     /** A child list to read. For a further page, the cursor is set and the bytes are those of the earlier pages. */
     private record Listing(String path, int count, ChildPage.Cursor cursor, long bytes) implements Work {}
 
-    private record Read(String path, boolean children) {}
+    private record AclOf(String path) implements Work {}
 
-    /** Each result is a stat, a list of names or a {@link ClientException}. It is null for a znode that is gone. */
-    private record Batch(List<Read> reads, boolean multi, CompletableFuture<List<Object>> results) {}
+    /** The response completes with the action that the scanning thread runs for it. */
+    private record Request(long bytes, CompletableFuture<Runnable> response, Consumer<ClientException> onFailure) {}
 
     private final Client client;
     private final boolean hasPages;
+    private final int maxBufferBytes;
     private final ZnodeChecks checks;
     private final Deque<Work> stack = new ArrayDeque<>();
-    private final Deque<Batch> inFlight = new ArrayDeque<>();
-    private final List<String> topLevel = new ArrayList<>();
+    private final Deque<Request> inFlight = new ArrayDeque<>();
     private final Sample denied = new Sample();
     private final Sample tooLong = new Sample();
+    private final Sample aboveBudget = new Sample();
     private String root;
+    private long bytesInFlight;
+    private long largestResponseBytes;
     private long heldNames;
-    private int singleBatchesLeft;
+    private long topLevelZnodes;
 
-    TreeScan(Client client, boolean hasPages, ZnodeChecks checks) {
+    TreeScan(Client client, boolean hasPages, int maxBufferBytes, ZnodeChecks checks) {
         this.client = client;
         this.hasPages = hasPages;
+        this.maxBufferBytes = maxBufferBytes;
+        this.largestResponseBytes = maxBufferBytes;
         this.checks = checks;
     }
 
@@ -104,7 +101,6 @@ final class TreeScan {
             }
             onStat(root, stat.get());
             walk();
-            readAcls(report);
         } catch (ClientException e) {
             if (e.is(ErrorCode.NO_AUTH) || e.reason().contains("requires authentication")) {
                 denied.add(root);
@@ -131,149 +127,148 @@ final class TreeScan {
                     "These child lists do not fit into the heap of zkDoctor.sh, so the children were not scanned.",
                     "Raise ZK_CLIENT_HEAP (in MB).");
         }
+        if (aboveBudget.count > 0) {
+            report.skip(
+                    Check.ZNODES,
+                    aboveBudget,
+                    "The server would build each of these child lists in its heap at once, so the children were not scanned.",
+                    "If the server has the heap to spare, pass -Djute.maxbuffer in CLIENT_JVMFLAGS, with "
+                            + USUAL_NAME_BYTES + " bytes for each child.");
+        }
+        if (topLevelZnodes > TOP_LEVEL_ACLS_MAX) {
+            report.skip(
+                    Check.OPEN_ACL,
+                    root,
+                    "Only the ACLs of " + TOP_LEVEL_ACLS_MAX + " top-level znodes were read.",
+                    "Use getAcl in zkCli.sh for the others.");
+        }
     }
 
     private void walk() throws InterruptedException {
         while (!stack.isEmpty() || !inFlight.isEmpty()) {
-            if (stack.isEmpty() || inFlight.size() == BATCHES_MAX) {
+            long bytes = stack.isEmpty() ? 0 : charge(stack.peek());
+            boolean fits = inFlight.size() < REQUESTS_IN_FLIGHT_MAX && bytesInFlight + bytes <= BYTES_IN_FLIGHT_MAX;
+            if (!stack.isEmpty() && (fits || inFlight.isEmpty())) {
+                send(stack.pop(), bytes);
+            } else {
                 receive(inFlight.remove());
-            } else if (stack.peek() instanceof Listing listing && listing.count() > SHORT_LIST_NAMES) {
-                stack.pop();
-                readPage(listing);
-            } else {
-                send(nextReads());
             }
         }
     }
 
-    private List<Read> nextReads() {
-        List<Read> reads = new ArrayList<>(BATCH_READS);
-        while (reads.size() < batchReads()) {
-            if (stack.peek() instanceof Names names) {
-                reads.add(new Read(child(names.parent(), names.names().next()), false));
-                if (!names.names().hasNext()) {
-                    stack.pop();
-                    heldNames -= names.count();
-                }
-            } else if (stack.peek() instanceof Listing listing && listing.count() <= SHORT_LIST_NAMES) {
-                stack.pop();
-                reads.add(new Read(listing.path(), true));
-            } else {
-                break;
-            }
+    private long charge(Work work) {
+        if (work instanceof Names names) {
+            return requestBytes(names.parent()) + maxUtf8Bytes(names.names().get(names.next()));
+        } else if (work instanceof Listing listing) {
+            return requestBytes(listing.path()) + Math.max(largestResponseBytes, estimatedBytes(listing));
         }
-        return reads;
+        return requestBytes(((AclOf) work).path()) + largestResponseBytes;
     }
 
-    private int batchReads() {
-        return stack.peek() instanceof Names names && names.names().nextIndex() > BATCHES_MAX * BATCH_READS
-                ? LONG_BATCH_READS
-                : BATCH_READS;
+    private long estimatedBytes(Listing listing) {
+        return hasPages ? 0 : (long) listing.count() * USUAL_NAME_BYTES;
     }
 
-    private void send(List<Read> reads) {
-        boolean multi = singleBatchesLeft == 0;
-        singleBatchesLeft = Math.max(0, singleBatchesLeft - 1);
-        inFlight.add(new Batch(reads, multi, multi ? sendMulti(reads) : sendSingly(reads)));
+    private static long requestBytes(String path) {
+        return STAT_BYTES + maxUtf8Bytes(path);
     }
 
-    private CompletableFuture<List<Object>> sendMulti(List<Read> reads) {
-        ReadBatch batch = new ReadBatch();
-        List<Part<?>> parts = new ArrayList<>(reads.size());
-        reads.forEach(read -> parts.add(read.children() ? batch.children(read.path()) : batch.data(read.path())));
-        // Drops the data as soon as it arrives.
-        return client.read(batch)
-                .thenApply(result -> parts.stream()
-                        .<Object>map(part -> result.refusalOf(part) != null ? result.refusalOf(part) : result.of(part))
-                        .map(value -> value instanceof NodeData data ? data.stat() : value)
-                        .toList());
+    private static long maxUtf8Bytes(String text) {
+        return 3L * text.length();
     }
 
-    private CompletableFuture<List<Object>> sendSingly(List<Read> reads) {
-        List<CompletableFuture<Object>> results = new ArrayList<>(reads.size());
-        for (Read read : reads) {
-            CompletableFuture<Object> result = read.children()
-                    ? client.getChildren(read.path()).thenApply(Children::names)
-                    : client.exists(read.path()).thenApply(stat -> stat.orElse(null));
-            results.add(result.exceptionally(Throwable::getCause));
-        }
-        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> results.stream().map(CompletableFuture::join).toList());
-    }
-
-    private void receive(Batch batch) throws InterruptedException {
-        List<Object> results;
-        try {
-            results = client.blocking().await(batch.results());
-        } catch (ClientException e) { // Only a multiRead fails as a whole, for example if its response is too long.
-            singleBatchesLeft = SINGLE_BATCHES;
-            send(batch.reads());
-            return;
-        }
-        long dataBytes = 0;
-        for (int i = 0; i < results.size(); i++) {
-            String path = batch.reads().get(i).path();
-            if (results.get(i) instanceof Stat stat) {
-                dataBytes += stat.dataLength();
-                onStat(path, stat);
-            } else if (results.get(i) instanceof List<?> list) {
-                List<String> names = list.stream().map(String.class::cast).toList();
-                checks.onChildList(path, names.size(), push(path, names));
-            } else if (results.get(i) instanceof ClientException failure) {
-                onFailure(path, failure);
-            }
-        }
-        if (dataBytes > (long) Math.max(BATCH_READS, results.size()) * MEAN_DATA_BYTES_MAX) {
-            singleBatchesLeft = SINGLE_BATCHES;
+    private void send(Work work, long bytes) {
+        if (work instanceof Names names) {
+            sendStat(names, bytes);
+        } else if (work instanceof Listing listing) {
+            sendListing(listing, bytes);
+        } else if (work instanceof AclOf acl) {
+            track(
+                    bytes,
+                    client.getAcl(acl.path()),
+                    response -> {
+                        onResponseBytes(response.acl().stream()
+                                .mapToLong(entry -> Integer.BYTES
+                                        + listBytes(List.of(
+                                                entry.id().scheme(),
+                                                String.valueOf(entry.id().id()))))
+                                .sum());
+                        checks.onTopLevelAcl(acl.path(), response.acl());
+                    },
+                    failure -> {
+                        if (!failure.is(ErrorCode.NO_AUTH)) { // The stat or the listing reports a denied znode.
+                            onFailure(acl.path(), failure);
+                        }
+                    });
         }
     }
 
-    private void readPage(Listing listing) throws InterruptedException {
-        try {
-            if (hasPages || (heldNames + listing.count()) * NAME_BYTES < JvmMemory.HEAP_ONLY.heapBytes() / 4 * 3) {
-                onPage(
-                        listing,
-                        client.blocking()
-                                .await(
-                                        listing.cursor() == null
-                                                ? client.getChildPage(listing.path())
-                                                : listing.cursor().read()));
-                return;
-            }
-        } catch (ClientException e) {
-            if (!e.is(ErrorCode.MARSHALLING_ERROR)) {
-                onFailure(listing.path(), e);
-                return;
-            }
+    private void sendStat(Names names, long bytes) {
+        String path = child(names.parent(), names.names().get(names.next()));
+        if (names.next() + 1 < names.names().size()) {
+            stack.push(new Names(names.parent(), names.names(), names.next() + 1));
+        } else {
+            heldNames -= names.names().size();
         }
-        tooLong.add(listing.path());
+        // Both products create /zookeeper with an open ACL.
+        if (names.parent().equals(root) && !path.equals("/zookeeper") && ++topLevelZnodes <= TOP_LEVEL_ACLS_MAX) {
+            stack.push(new AclOf(path));
+        }
+        track(
+                bytes,
+                client.exists(path),
+                stat -> stat.ifPresent(found -> onStat(path, found)),
+                failure -> onFailure(path, failure));
+    }
+
+    private void sendListing(Listing listing, long bytes) {
+        if (estimatedBytes(listing) > Math.max(BYTES_IN_FLIGHT_MAX, maxBufferBytes)) {
+            omit(listing, aboveBudget);
+        } else if (!hasPages
+                && (heldNames + listing.count()) * HELD_NAME_BYTES >= JvmMemory.HEAP_ONLY.heapBytes() / 4 * 3) {
+            omit(listing, tooLong);
+        } else {
+            track(
+                    bytes,
+                    listing.cursor() == null
+                            ? client.getChildPage(listing.path())
+                            : listing.cursor().read(),
+                    page -> onPage(listing, page),
+                    failure -> {
+                        if (failure.is(ErrorCode.MARSHALLING_ERROR)) {
+                            onResponseBytes(responseBytesMax());
+                            omit(listing, tooLong);
+                        } else {
+                            onFailure(listing.path(), failure);
+                        }
+                    });
+        }
+    }
+
+    private void omit(Listing listing, Sample reason) {
+        reason.add(listing.path());
         checks.onChildList(listing.path(), listing.count(), 0);
     }
 
-    private void onPage(Listing listing, ChildPage page) throws InterruptedException {
-        if (!page.names().isEmpty()
-                && hasLargeData(child(listing.path(), page.names().get(0)))) {
-            singleBatchesLeft = SINGLE_BATCHES;
-        }
-        long bytes = listing.bytes() + listBytes(page.names());
-        if (page.next() == null) {
-            checks.onChildList(listing.path(), listing.count(), bytes);
-        } else {
-            stack.push(new Listing(listing.path(), listing.count(), page.next(), bytes));
-        }
-        push(listing.path(), page.names());
+    private <T> void track(
+            long bytes, CompletableFuture<T> response, Consumer<T> onResponse, Consumer<ClientException> onFailure) {
+        bytesInFlight += bytes;
+        inFlight.add(new Request(bytes, response.thenApply(value -> () -> onResponse.accept(value)), onFailure));
     }
 
-    private boolean hasLargeData(String path) throws InterruptedException {
+    private void receive(Request request) throws InterruptedException {
+        Runnable action;
         try {
-            return client.blocking()
-                            .await(client.exists(path))
-                            .map(Stat::dataLength)
-                            .orElse(0)
-                    > MEAN_DATA_BYTES_MAX;
-        } catch (ClientException reportedByTheWalk) {
-            return false;
+            action = client.blocking().await(request.response());
+        } catch (ClientException e) {
+            action = () -> request.onFailure().accept(e);
         }
+        bytesInFlight -= request.bytes();
+        action.run();
+    }
+
+    private void onResponseBytes(long bytes) {
+        largestResponseBytes = Math.max(largestResponseBytes, bytes);
     }
 
     private void onStat(String path, Stat stat) {
@@ -283,18 +278,21 @@ final class TreeScan {
         }
     }
 
-    /** Queues the children, and returns their size in a response. */
-    private long push(String parent, List<String> names) {
-        if (parent.equals(root)) {
-            names.stream()
-                    .limit(TOP_LEVEL_ACLS_MAX + 1L - topLevel.size())
-                    .forEach(name -> topLevel.add(child(root, name)));
+    private void onPage(Listing listing, ChildPage page) {
+        long pageBytes = listBytes(page.names());
+        // A list that was charged by its count says nothing about short lists.
+        if (pageBytes > estimatedBytes(listing)) {
+            onResponseBytes(pageBytes);
         }
-        if (!names.isEmpty()) {
-            stack.push(new Names(parent, names.listIterator(), names.size()));
-            heldNames += names.size();
+        if (page.next() == null) {
+            checks.onChildList(listing.path(), listing.count(), listing.bytes() + pageBytes);
+        } else {
+            stack.push(new Listing(listing.path(), listing.count(), page.next(), listing.bytes() + pageBytes));
         }
-        return listBytes(names);
+        if (!page.names().isEmpty()) {
+            stack.push(new Names(listing.path(), page.names(), 0));
+            heldNames += page.names().size();
+        }
     }
 
     private void onFailure(String path, ClientException failure) {
@@ -302,30 +300,6 @@ final class TreeScan {
             denied.add(path);
         } else if (!failure.is(ErrorCode.NO_NODE)) {
             throw failure;
-        }
-    }
-
-    private void readAcls(Report report) throws InterruptedException {
-        if (topLevel.size() > TOP_LEVEL_ACLS_MAX) {
-            report.skip(
-                    Check.OPEN_ACL,
-                    root,
-                    "Only the ACLs of " + TOP_LEVEL_ACLS_MAX + " top-level znodes were read.",
-                    "Use getAcl in zkCli.sh for the others.");
-        }
-        topLevel.remove("/zookeeper"); // Both products create it with an open ACL.
-        for (int from = 0; from < topLevel.size(); from += BATCH_READS) {
-            List<String> paths = topLevel.subList(from, Math.min(topLevel.size(), from + BATCH_READS));
-            List<CompletableFuture<NodeAcl>> acls =
-                    paths.stream().map(client::getAcl).toList();
-            for (int i = 0; i < paths.size(); i++) {
-                try {
-                    checks.onTopLevelAcl(
-                            paths.get(i), client.blocking().await(acls.get(i)).acl());
-                } catch (RefusedException.NoAuth | RefusedException.NoNode e) {
-                    // The walk has reported a znode that it may not read.
-                }
-            }
         }
     }
 

@@ -1,0 +1,36 @@
+package io.paddock.server.doctor.probe;
+
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.ensemble.Ensemble;
+import java.util.stream.Collectors;
+
+/** Finds the voters whose loss ends the quorum. It asks the ensemble's own quorum rule, so weights and groups count. */
+public final class IndispensableVoters {
+
+    private IndispensableVoters() {}
+
+    /** Returns whether there is such a voter. */
+    public static boolean report(Ensemble ensemble, Report report) {
+        String voters = ensemble.voters().stream()
+                .filter(sid -> !ensemble.decidesWithout(sid))
+                .sorted()
+                .map(sid -> "server " + sid)
+                .collect(Collectors.joining(" or "));
+        if (voters.isEmpty()) {
+            return false;
+        }
+        int count = ensemble.voters().size();
+        report.add(
+                Severity.WARNING,
+                Check.VOTERS,
+                "ensemble",
+                "The ensemble has " + count + (count == 1 ? " voter" : " voters") + ", and loses its quorum if "
+                        + voters + " fails.",
+                ensemble.groups().isEmpty()
+                        ? "Run 3 or 5 voters. See docs/operations/membership.md."
+                        : "Change the group and weight lines so that every quorum can do without any one voter, or remove them.");
+        return true;
+    }
+}
