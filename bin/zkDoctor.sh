@@ -46,15 +46,15 @@ else
   # This directory has no environment files. Java reads those of the installation without running them.
   ZOOCFGDIR=$ZOOBINDIR
 fi
-caller_flags=$SERVER_JVMFLAGS
+caller_flags=$SERVER_JVMFLAGS caller_log_dir=$ZOO_LOG_DIR
 # shellcheck source=bin/zkEnv.sh
 . "$self" >&2
 use_jars
-# zkEnv.sh has set the default heap. It must not override the files that Java reads.
+# zkEnv.sh has set the default heap and log directory. They must not override the files that Java reads.
 if $source_env; then
-  export ZK_SERVER_HEAP
+  export ZK_SERVER_HEAP ZOOPIDFILE ZOO_LOG_FORMAT ZOO_DATADIR_AUTOCREATE_DISABLE JMXDISABLE JMXPORT JMXAUTH
 else
-  SERVER_JVMFLAGS=$caller_flags
+  SERVER_JVMFLAGS=$caller_flags ZOO_LOG_DIR=$caller_log_dir
 fi
 export SERVER_JVMFLAGS JVMFLAGS ZOOBINDIR ZOOKEEPER_PREFIX ZOO_LOG_DIR JAVA_HOME
 

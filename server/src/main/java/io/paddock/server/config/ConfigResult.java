@@ -8,8 +8,8 @@ public sealed interface ConfigResult {
 
     List<Problem> problems();
 
-    /** A server can start. The problems are for its log. */
-    record Accepted(ServerConfig config, List<Problem> problems) implements ConfigResult {}
+    /** A server can start, if it can bind its ports. The problems are for its log. */
+    record Accepted(ServerConfig config, List<ListeningPort> ports, List<Problem> problems) implements ConfigResult {}
 
     /** No server can start. All reasons are among the problems, and what else should be looked at. */
     record Refused(List<Problem> problems) implements ConfigResult {

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.server.config.ListeningPort.Use;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem.Severity;
@@ -21,25 +22,15 @@ final class PortConflicts {
     private static final String ALL_INTERFACES = "0.0.0.0";
     private static final String JMX = "com.sun.management.jmxremote.";
 
-    private enum Use {
-        /** The server exits if it cannot bind the port. */
-        REQUIRED,
-        OPTIONAL,
-        /** The quorum port or the observer master port. A server has at most one of them open at a time. */
-        LEARNERS
-    }
-
-    /** One port that the server binds. {@code at} is null for a default. */
-    private record Listener(String name, Setting at, String host, int port, Use use) {}
-
     private final Settings settings;
-    private final List<Listener> listeners = new ArrayList<>();
+    private final List<ListeningPort> listeners = new ArrayList<>();
 
     private PortConflicts(Settings settings) {
         this.settings = settings;
     }
 
-    static void report(Settings settings, ServerConfig config, OwnPorts own) {
+    /** Returns all ports that the server binds. */
+    static List<ListeningPort> report(Settings settings, ServerConfig config, OwnPorts own) {
         PortConflicts ports = new PortConflicts(settings);
         ports.addClientPort(config.listen().clientAddress(), Keys.CLIENT_PORT, "the client port", own);
         ports.addClientPort(config.listen().secureAddress(), Keys.SECURE_CLIENT_PORT, "the secure client port", own);
@@ -47,29 +38,37 @@ final class PortConflicts {
             ports.addPeerPorts(config.ensemble(), config.serverId(), own.at());
         }
         if (config.admin().httpEnabled()) {
-            ports.add(Keys.ADMIN_PORT, config.admin().httpHost(), config.admin().httpPort(), Use.OPTIONAL);
+            ports.add(
+                    Keys.ADMIN_PORT,
+                    config.admin().httpHost(),
+                    config.admin().httpPort(),
+                    Use.OPTIONAL,
+                    BindFailure.changeAddress("admin.serverAddress"));
         }
         if (config.metrics().hasMetricsPort()) {
             ports.add(
                     Keys.HEALTH_PORT,
                     config.metrics().address(),
                     config.metrics().port(),
-                    Use.REQUIRED);
+                    Use.REQUIRED,
+                    BindFailure.changeAddress("metricsPortAddress"));
         }
         if (config.metrics().hasProviderPort()) {
             ports.add(
                     Keys.METRICS_PORT,
                     config.metrics().httpHost(),
                     config.metrics().httpPort(),
-                    Use.REQUIRED);
+                    Use.REQUIRED,
+                    BindFailure.changeAddress("metricsProvider.httpHost"));
         }
         ports.addJmxPort("port");
         ports.addJmxPort("rmi.port");
         ports.reportPairs();
+        return List.copyOf(ports.listeners);
     }
 
-    private void add(Key key, String host, int port, Use use) {
-        listeners.add(new Listener(key.name(), settings.find(key), host, port, use));
+    private void add(Key key, String host, int port, Use use, String addressAdvice) {
+        listeners.add(new ListeningPort(key.name(), settings.find(key), host, port, use, addressAdvice));
     }
 
     private void addClientPort(InetSocketAddress address, Key key, String nameInLine, OwnPorts own) {
@@ -78,10 +77,16 @@ final class PortConflicts {
         }
         String host = address.getAddress().getHostAddress();
         if (settings.isSet(key)) {
-            add(key, host, address.getPort(), Use.REQUIRED);
+            add(key, host, address.getPort(), Use.REQUIRED, BindFailure.changeAddress(key.name() + "Address"));
         } else {
             String name = nameInLine + " in " + own.at().key();
-            listeners.add(new Listener(name, own.at(), host, address.getPort(), Use.REQUIRED));
+            listeners.add(new ListeningPort(
+                    name,
+                    own.at(),
+                    host,
+                    address.getPort(),
+                    Use.REQUIRED,
+                    "Correct " + own.at().key() + " or the myid file"));
         }
     }
 
@@ -90,14 +95,15 @@ final class PortConflicts {
         if (self == null) {
             return;
         }
-        Use election = self.addresses().size() == 1 ? Use.REQUIRED : Use.OPTIONAL;
+        Use election = self.addresses().size() == 1 ? Use.REQUIRED : Use.REDUNDANT;
+        String advice = BindFailure.changeServerLine(sid);
         for (Peer.Address address : self.addresses()) {
             String host = ensemble.listenOnAllAddresses() ? ALL_INTERFACES : address.host();
-            listeners.add(
-                    new Listener("the quorum port in " + line.key(), line, host, address.quorumPort(), Use.LEARNERS));
-            listeners.add(
-                    new Listener("the election port in " + line.key(), line, host, address.electionPort(), election));
-            add(Keys.OBSERVER_MASTER_PORT, host, ensemble.observers().masterPort(), Use.LEARNERS);
+            listeners.add(new ListeningPort(
+                    "the quorum port in " + line.key(), line, host, address.quorumPort(), Use.LEARNERS, advice));
+            listeners.add(new ListeningPort(
+                    "the election port in " + line.key(), line, host, address.electionPort(), election, advice));
+            add(Keys.OBSERVER_MASTER_PORT, host, ensemble.observers().masterPort(), Use.LEARNERS, advice);
         }
     }
 
@@ -105,37 +111,39 @@ final class PortConflicts {
         Setting port = settings.property(JMX + property);
         Setting host = settings.property(JMX + "host");
         if (port != null && port.value().matches("[0-9]{1,5}")) {
-            listeners.add(new Listener(
+            listeners.add(new ListeningPort(
                     port.key(),
                     port,
                     host == null ? ALL_INTERFACES : host.value(),
                     Integer.parseInt(port.value()),
-                    Use.REQUIRED));
+                    Use.REQUIRED,
+                    BindFailure.changeAddress(JMX + "host")));
         }
     }
 
     private void reportPairs() {
         for (int i = 0; i < listeners.size(); i++) {
-            Listener first = listeners.get(i);
-            for (Listener second : listeners.subList(i + 1, listeners.size())) {
+            ListeningPort first = listeners.get(i);
+            for (ListeningPort second : listeners.subList(i + 1, listeners.size())) {
                 if (conflict(first, second)) {
                     settings.report(
-                            first.use == Use.REQUIRED && second.use == Use.REQUIRED
+                            first.use() == Use.REQUIRED && second.use() == Use.REQUIRED
                                     ? Severity.UNSTARTABLE
                                     : Severity.ERROR,
-                            second.at == null ? first.at : second.at,
-                            "Port conflict: " + first.name + " and " + second.name + " both use port " + first.port,
+                            second.at() == null ? first.at() : second.at(),
+                            "Port conflict: " + first.name() + " and " + second.name() + " both use port "
+                                    + first.port(),
                             "a different port for each");
                 }
             }
         }
     }
 
-    private static boolean conflict(Listener first, Listener second) {
-        boolean mayShare = first.name.equals(second.name)
-                || (first.use == Use.LEARNERS && second.use == Use.LEARNERS)
-                || (first.name.startsWith(JMX) && second.name.startsWith(JMX));
-        return first.port == second.port && first.port != 0 && !mayShare && overlap(first.host, second.host);
+    private static boolean conflict(ListeningPort first, ListeningPort second) {
+        boolean mayShare = first.name().equals(second.name())
+                || (first.use() == Use.LEARNERS && second.use() == Use.LEARNERS)
+                || (first.name().startsWith(JMX) && second.name().startsWith(JMX));
+        return first.port() == second.port() && first.port() != 0 && !mayShare && overlap(first.host(), second.host());
     }
 
     /** Called only for equal ports, so a correct configuration costs no DNS lookup. */

@@ -109,7 +109,8 @@ public final class ServerConfigReader {
     }
 
     private static ConfigResult read(Settings settings, List<Problem> problems, String text) {
-        ServerConfig config = config(settings, text);
+        List<ListeningPort> ports = new ArrayList<>();
+        ServerConfig config = config(settings, text, ports);
         for (Setting entry : settings.entries()) {
             checkEntry(settings, entry);
         }
@@ -118,11 +119,16 @@ public final class ServerConfigReader {
         boolean refused =
                 problems.stream().anyMatch(problem -> problem.severity().refuses());
         List<Problem> all = List.copyOf(problems);
-        return refused ? new ConfigResult.Refused(all) : new ConfigResult.Accepted(config, all);
+        return refused ? new ConfigResult.Refused(all) : new ConfigResult.Accepted(config, List.copyOf(ports), all);
     }
 
     /** Reads every key that has an effect. */
     static ServerConfig config(Settings settings, String text) {
+        return config(settings, text, new ArrayList<>());
+    }
+
+    /** Also adds the ports that the server binds to the list. */
+    private static ServerConfig config(Settings settings, String text, List<ListeningPort> ports) {
         checkClassNames(settings);
         Members members = Members.read(settings);
         OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId());
@@ -146,7 +152,7 @@ public final class ServerConfigReader {
                 PauseConfig.read(settings),
                 AuditConfig.read(settings),
                 EnsembleConfig.read(settings, members.ensemble(), members.serverId()));
-        PortConflicts.report(settings, config, own);
+        ports.addAll(PortConflicts.report(settings, config, own));
         return config;
     }
 

@@ -115,6 +115,6 @@ public final class DoctorMain {
         Path envDirectory = line.hasOption("config")
                 ? Path.of(line.getOptionValue("config")).toAbsolutePath()
                 : file.getParent();
-        return InstallationDoctor.check(file, line.hasOption("source-env") ? null : envDirectory, environment);
+        return InstallationDoctor.check(file, envDirectory, line.hasOption("source-env"), environment);
     }
 }

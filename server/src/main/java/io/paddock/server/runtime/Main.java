@@ -127,11 +127,9 @@ public final class Main {
     }
 
     private static ExitCode run(ConfigResult result) {
-        if (LOG_FORMAT == LogFormat.INVALID) {
-            complain("ZOO_LOG_FORMAT is \"" + LogFormat.setting() + "\"; expected text or json");
-            return ExitCode.INVALID_INVOCATION;
-        } else if (LOG_FORMAT == LogFormat.JSON && JSON_LOG == null) {
-            complain("ZOO_LOG_FORMAT=json needs Logback. Unset it, and configure JSON in your logging library");
+        String refusal = LogFormat.refusal(LogFormat.setting(), isLogback());
+        if (refusal != null) {
+            complain(refusal);
             return ExitCode.INVALID_INVOCATION;
         }
         if (result instanceof ConfigResult.Accepted accepted

@@ -58,6 +58,13 @@ final class AuthenticationCheck {
         boolean allBuiltIn = true;
         for (ProviderCheck provider : ProviderCheck.of(config.access().providers(), loader)) {
             allBuiltIn &= provider.verdict() == ProviderCheck.Verdict.BUILT_IN;
+            if (provider.verdict() == ProviderCheck.Verdict.CUSTOM) {
+                report.skip(
+                        Check.CUSTOM_PROVIDER,
+                        Keys.AUTH_PROVIDER + provider.name(),
+                        "The provider was not started, because it could contact other systems. The server exits if its start fails.",
+                        "Start a test server with this provider and its options.");
+            }
             if (provider.problem() != null) {
                 report.add(
                         Severity.BLOCKER,

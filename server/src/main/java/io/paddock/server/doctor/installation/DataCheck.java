@@ -5,16 +5,18 @@ import io.paddock.server.doctor.probe.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.metrics.Metrics;
+import io.paddock.server.runtime.history.DatabaseLoader;
 import io.paddock.server.runtime.history.TreeSize;
-import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
-import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotFootprint;
 import io.paddock.server.storage.snapshot.SnapshotReader;
@@ -24,11 +26,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 
 /**
- * Loads the data with the server's recovery, on a {@link ReadOnlyDisk}.
+ * Runs the server's own checks of the directories, and its recovery on a {@link ReadOnlyDisk}.
  *
  * <p>A running server appends to the log and purges files meanwhile, which can look like corruption. So a failure counts only if the next attempt
  * fails in the same way, and no file was added or removed in between.
@@ -41,9 +42,12 @@ final class DataCheck {
     private final Disk disk = new ReadOnlyDisk();
     private final ServerConfig config;
     private final DataDirs directories;
+    private final boolean isRunning;
     private final Report report;
 
-    DataCheck(ServerConfig config, Report report) {
+    /** A server that is running holds the lock on its directories itself. */
+    DataCheck(ServerConfig config, boolean isRunning, Report report) {
+        this.isRunning = isRunning;
         this.config = config;
         this.directories =
                 DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
@@ -57,16 +61,23 @@ final class DataCheck {
             String problem;
             String remedy;
             try {
-                return hasData() ? loadOrEstimate() : null;
+                directories.check(config.storage().createDirectories());
+                if (!isRunning) {
+                    DirectoryLock.check(directories);
+                }
+                return loadOrEstimate();
             } catch (DamagedData e) {
-                problem = e.finding().strip().replaceAll("\\s*\n\\s*", " ");
+                problem = oneLine(e.finding());
                 remedy = othersHaveQuorum() && e.restorable()
                         ? "Resynchronize this server while the others run: stop it, move version-2 aside, and start it. "
                                 + RUNBOOK
                         : RUNBOOK;
             } catch (UnusableDirectory e) {
-                problem = e.getMessage();
+                problem = oneLine(e.getMessage());
                 remedy = "Run zkDoctor.sh as the server's user. Check dataDir, dataLogDir and their permissions.";
+            } catch (StorageFailure e) {
+                problem = "Cannot read the data: " + e.getCause();
+                remedy = InstallationDoctor.READABLE;
             } catch (IOException | UncheckedIOException e) {
                 problem = "Cannot read the data: " + e;
                 remedy = InstallationDoctor.READABLE;
@@ -96,6 +107,10 @@ final class DataCheck {
         return null;
     }
 
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s*\n\\s*", " ");
+    }
+
     private static Set<String> names(Path directory) {
         String[] names = directory.toFile().list();
         return names == null ? Set.of() : Set.copyOf(List.of(names));
@@ -105,28 +120,14 @@ final class DataCheck {
         return config.ensemble() != null && config.ensemble().ensemble().decidesWithout(config.serverId());
     }
 
-    private boolean hasData() throws IOException {
-        for (Path directory : List.of(directories.snapshots(), directories.logs())) {
-            if (Files.notExists(directory) && config.storage().createDirectories()) {
-                reportNoData(directory, "The directory does not exist.");
-                return false;
-            } else if (!Files.notExists(directory)) {
-                disk.list(directory); // Reports a denied access as such, and not as a missing directory.
-            }
-        }
-        directories.prepare(false);
-        if (disk.list(directories.snapshots()).stream().noneMatch(name -> name.startsWith("snapshot."))
-                && LogFile.list(disk, directories.logs()).isEmpty()) {
-            reportNoData(directories.snapshots(), "The directory has no snapshot and no transaction log.");
-            return false;
-        }
-        return true;
+    private boolean isEmpty() throws IOException {
+        return SnapshotFile.list(disk, directories.snapshots()).isEmpty()
+                && LogFile.list(disk, directories.logs()).isEmpty();
     }
 
     private void reportNoData(Path directory, String message) {
-        boolean refuses = config.ensemble() == null && !config.storage().createDatabase();
         report.add(
-                refuses ? Severity.BLOCKER : Severity.WARNING,
+                Severity.WARNING,
                 Check.DATA,
                 directory,
                 message,
@@ -140,17 +141,26 @@ final class DataCheck {
         } catch (OutOfMemoryError e) { // The partial tree is garbage now, and this process does nothing else.
             size = estimate();
         }
+        for (Path directory : List.of(directories.snapshots(), directories.logs())) {
+            if (Files.notExists(directory)) {
+                reportNoData(directory, "The directory does not exist.");
+                return null;
+            }
+        }
+        if (isEmpty()) {
+            reportNoData(directories.snapshots(), "The directory has no snapshot and no transaction log.");
+            return null;
+        }
         checkOwner();
         return size;
     }
 
     private DataSize load() throws IOException {
-        RecoveredState state = new Recovery(
-                        disk,
-                        directories.snapshots(),
-                        directories.logs(),
-                        StorageSettings.recovery(config, new Random().nextLong()))
-                .run();
+        DatabaseLoader loader = new DatabaseLoader(config, disk, directories, new Metrics(false));
+        RecoveredState state = loader.recoverOrRefuse();
+        if (loader.quarantinedFor() != null) { // The server would start, but without this data.
+            throw DamagedData.lost(loader.quarantinedFor(), "");
+        }
         if (config.ensemble() != null) {
             new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
         }

@@ -3,6 +3,7 @@ package io.paddock.server.doctor.installation;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.doctor.probe.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import java.io.IOException;
@@ -21,19 +22,24 @@ public final class InstallationDoctor {
     /**
      * Checks the installation that a {@code zoo.cfg} describes.
      *
-     * @param envDirectory holds {@code java.env} and {@code zookeeper-env.sh}; null if the environment has their variables already
+     * @param directory holds {@code java.env}, {@code zookeeper-env.sh} and {@code logback.xml}
+     * @param sourced whether the script has run the first two, so that the environment has their variables
      */
-    public static Report check(Path file, Path envDirectory, Map<String, String> environment) throws IOException {
+    public static Report check(Path file, Path directory, boolean sourced, Map<String, String> environment)
+            throws IOException, InterruptedException {
         Report report = new Report(file.toString());
-        ServerJvm jvm = ServerJvm.read(envDirectory, environment, report);
+        ServerJvm jvm = ServerJvm.read(directory, sourced, environment, report);
         Properties properties = jvm.properties();
         ConfigResult result = ServerConfigReader.read(file, properties);
         result.problems().forEach(problem -> ConfigProblems.report(problem, file, report));
+        JvmCheck.run(jvm, report);
+        UnreadFiles.report(directory, jvm, report);
+        LoggingCheck.run(directory, jvm, report);
         if (!(result instanceof ConfigResult.Accepted accepted)) {
             report.skip(
                     Check.CONFIG,
                     file,
-                    "Paddock refuses this configuration, so authentication, certificates, data and the other servers were not checked.",
+                    "Paddock refuses this configuration, so ports, authentication, certificates, data and the other servers were not checked.",
                     "Fix the blockers and run zkDoctor.sh again.");
             return report;
         }
@@ -47,11 +53,18 @@ public final class InstallationDoctor {
             AuthenticationCheck.run(config, properties, loader, report);
         }
         StoreCheck.run(config, report);
-        PeerVersionCheck.run(config, report);
-        DataSize size = new DataCheck(config, report).run();
-        if (size != null) {
-            SpaceCheck.run(config, size, jvm.heapBytes(), report);
+        // Without groups, the parser has warned of too few voters.
+        if (config.ensemble() != null && !config.ensemble().ensemble().groups().isEmpty()) {
+            IndispensableVoters.report(config.ensemble().ensemble(), report);
         }
+        OwnServer own = OwnServer.find(file, config, PeerVersionCheck.run(config, report));
+        PortCheck.run(accepted.ports(), own != OwnServer.STOPPED, report);
+        JvmFileCheck.run(jvm, config, report);
+        if (own != OwnServer.PADDOCK) { // It may run by start-foreground, which needs neither of these files.
+            ScriptFileCheck.run(jvm, config, report);
+        }
+        DataSize size = new DataCheck(config, own != OwnServer.STOPPED, report).run();
+        SpaceCheck.run(config, size, jvm.heapBytes(), report);
         ChangedDefaults.report(config, properties, report);
         return report;
     }

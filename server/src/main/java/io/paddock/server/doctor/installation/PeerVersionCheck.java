@@ -21,16 +21,20 @@ final class PeerVersionCheck {
 
     private static final String REMEDY = "While the servers run, run zkDoctor.sh with their connect string.";
 
+    /** The response of this server's own client port, and the means to ask it more. */
+    record OwnPort(Probe probe, Status status) {}
+
     private PeerVersionCheck() {}
 
-    static void run(ServerConfig config, Report report) {
+    /** Returns what listens on this server's own client port, or null if that port could not be asked. */
+    static OwnPort run(ServerConfig config, Report report) {
         boolean tls = config.listen().clientAddress() == null;
         InetSocketAddress own =
                 tls ? config.listen().secureAddress() : config.listen().clientAddress();
         TlsContext context = tls ? StoreCheck.load(config.tls().clients()) : null;
-        if (own == null || own.getPort() == 0 || (tls && context == null)) {
+        if (own == null || own.getPort() == 0 || (tls && context == null) || !PortCheck.isLocal(own.getAddress())) {
             report.skip(Check.VERSION, "all servers", "The configuration has no usable client port.", REMEDY);
-            return;
+            return null;
         }
         Set<Server> servers = new LinkedHashSet<>();
         InetAddress host = own.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : own.getAddress();
@@ -53,12 +57,15 @@ final class PeerVersionCheck {
                 }
             }
         }
-        for (Status status : new Probe(context == null ? null : context.sslContext()).statusOf(List.copyOf(servers))) {
+        Probe probe = new Probe(context == null ? null : context.sslContext());
+        List<Status> statuses = probe.statusOf(List.copyOf(servers));
+        for (Status status : statuses) {
             if (status.isServing()) {
                 status.checkVersion(report);
             } else {
                 report.skip(Check.VERSION, status.server(), status.problem(), REMEDY);
             }
         }
+        return new OwnPort(probe, statuses.get(0));
     }
 }

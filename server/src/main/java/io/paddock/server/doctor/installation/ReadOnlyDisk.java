@@ -5,6 +5,7 @@ import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.FileDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -38,9 +39,15 @@ final class ReadOnlyDisk implements Disk {
         return real.size(file);
     }
 
+    /** A missing directory is empty, as after the server has created it. */
     @Override
     public List<String> list(Path directory) throws IOException {
-        return real.list(directory);
+        return Files.notExists(directory) ? List.of() : real.list(directory);
+    }
+
+    @Override
+    public boolean isFolder(Path path) {
+        return real.isFolder(path);
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,57 +26,63 @@ import java.util.stream.Collectors;
 /** The JVM that {@code zkServer.sh} would start with a configuration directory: its flags, system properties, heap and class path. */
 final class ServerJvm {
 
-    private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,13})([kmgtKMGT]?)");
-    private static final Pattern JAVA_VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"((\\d{1,4})[^\"]*)");
+    static final String JMX = "com.sun.management.jmxremote.";
 
-    /** Flags that are common in installations on Java 8 or 11, and with which Java 17 does not start. */
-    private static final Pattern REMOVED_FLAG =
-            Pattern.compile("-XX:[+-]?(UseConcMarkSweepGC|UseParNewGC|(Use)?CMS\\w+|UseParallelOldGC"
-                    + "|AggressiveOpts|(Max)?PermSize|PrintGC(Date|Time)Stamps|PrintGCCause|PrintGCApplication\\w+|PrintHeapAtGC"
-                    + "|PrintTenuringDistribution|UseGCLogFileRotation|NumberOfGCLogFiles|GCLogFileSize)(=.*)?");
+    private static final Pattern HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,13})([kmgtKMGT]?)");
 
     private final Map<String, String> variables;
-    private final List<String> flags;
+    private final List<String> flags = new ArrayList<>();
+    private final StringBuilder scripts = new StringBuilder();
+    private boolean complete = true;
 
-    private ServerJvm(Map<String, String> variables) {
-        this.variables = variables;
-        String heap = variable("ZK_SERVER_HEAP").isEmpty() ? "1000" : variable("ZK_SERVER_HEAP");
-        String all = String.join(
-                " ",
-                variable("JAVA_TOOL_OPTIONS"),
-                variable("JDK_JAVA_OPTIONS"),
-                "-Xmx" + heap + "m",
-                variable("SERVER_JVMFLAGS"),
-                variable("JVMFLAGS"),
-                variable("_JAVA_OPTIONS"));
-        this.flags = List.of(all.strip().split("\\s+", -1));
-    }
-
-    /** Reads the environment files of the directory, on top of the environment. The directory is null if the script has run them already. */
-    static ServerJvm read(Path directory, Map<String, String> environment, Report report) {
-        Map<String, String> variables = new HashMap<>(environment);
+    private ServerJvm(Map<String, String> environment) {
+        this.variables = new HashMap<>(environment);
         // The script renames these, so that they do not apply to this JVM.
         for (String name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
             variables.putIfAbsent(name, environment.getOrDefault("SERVER_" + name, ""));
         }
-        if (directory != null) {
-            variables.put("ZOOCFGDIR", directory.toString());
-            apply(directory.resolve("zookeeper-env.sh"), variables, report);
-            apply(directory.resolve("java.env"), variables, report);
+    }
+
+    /** Reads the environment files of the directory on top of the environment, unless the script has run them already. */
+    static ServerJvm read(Path directory, boolean sourced, Map<String, String> environment, Report report) {
+        ServerJvm jvm = new ServerJvm(environment);
+        jvm.variables.put("ZOOCFGDIR", directory.toString());
+        for (String name : List.of("zookeeper-env.sh", "java.env")) {
+            jvm.read(directory.resolve(name), sourced, report);
         }
-        ServerJvm jvm = new ServerJvm(variables);
-        jvm.checkFlags(report);
-        jvm.checkJavaHome(report);
+        jvm.collectFlags();
         return jvm;
     }
 
-    private static void apply(Path file, Map<String, String> variables, Report report) {
+    /** In the order in which the JVM reads them. */
+    private void collectFlags() {
+        List<String> given = new ArrayList<>();
+        given.addAll(JvmArguments.splitQuoted(variable("JAVA_TOOL_OPTIONS")));
+        given.addAll(JvmArguments.splitQuoted(variable("JDK_JAVA_OPTIONS")));
+        if (!variable("ZOO_DATADIR_AUTOCREATE_DISABLE").isEmpty()) {
+            given.add("-Dzookeeper.datadir.autocreate=false");
+        }
+        given.addAll(JvmArguments.split("-Xmx" + variable("ZK_SERVER_HEAP", "1000") + "m " + variable("SERVER_JVMFLAGS")
+                + " " + variable("JVMFLAGS")));
+        if (variable("JMXDISABLE", "false").equals("false")
+                && !variable("JMXPORT").isEmpty()) {
+            given.add("-D" + JMX + "port=" + variable("JMXPORT"));
+            given.add("-D" + JMX + "authenticate=" + variable("JMXAUTH", "false"));
+        }
+        given.addAll(JvmArguments.splitQuoted(variable("_JAVA_OPTIONS")));
+        flags.addAll(JvmArguments.expandFiles(given));
+    }
+
+    private void read(Path file, boolean sourced, Report report) {
         if (!Files.isRegularFile(file)) {
             return;
         }
         try {
-            Set<Integer> skipped = EnvFile.apply(text(file), variables);
+            String text = text(file);
+            scripts.append(text).append('\n');
+            Set<Integer> skipped = sourced ? Set.of() : EnvFile.apply(text, variables);
             if (!skipped.isEmpty()) {
+                complete = false;
                 String lines = skipped.stream().limit(20).map(String::valueOf).collect(Collectors.joining(", "));
                 report.skip(
                         Check.ENVIRONMENT,
@@ -96,7 +101,7 @@ final class ServerJvm {
         }
     }
 
-    private static String text(Path file) throws IOException {
+    static String text(Path file) throws IOException {
         try {
             return TextFile.read(file, StandardCharsets.UTF_8);
         } catch (TextFile.NotInEncoding e) {
@@ -104,48 +109,40 @@ final class ServerJvm {
         }
     }
 
-    private void checkFlags(Report report) {
-        if (!variable("ZK_SERVER_HEAP").matches("\\d*")) {
-            report.add(
-                    Severity.BLOCKER,
-                    Check.ENVIRONMENT,
-                    "ZK_SERVER_HEAP",
-                    "The value is not a number, so Java does not start.",
-                    "Set the heap in MB without a unit, as in ZK_SERVER_HEAP=2048.");
-        }
-        List<String> removed =
-                flags.stream().filter(REMOVED_FLAG.asMatchPredicate()).toList();
-        if (!removed.isEmpty() && !flags.contains("-XX:+IgnoreUnrecognizedVMOptions")) {
-            report.add(
-                    Severity.BLOCKER,
-                    Check.ENVIRONMENT,
-                    "JVM flags",
-                    "Paddock needs Java 17 or newer, which does not start with " + String.join(" ", removed) + ".",
-                    "Remove these flags. For a garbage collection log, use -Xlog:gc*:file=PATH.");
-        }
+    /** All flags, with the contents of argument files in place of their names. */
+    List<String> flags() {
+        return List.copyOf(flags);
     }
 
-    private void checkJavaHome(Report report) {
-        if (variable("JAVA_HOME").isEmpty()) {
-            return;
-        }
-        try {
-            Matcher version = JAVA_VERSION.matcher(text(Path.of(variable("JAVA_HOME"), "release")));
-            if (version.find() && Integer.parseInt(version.group(2)) < 17) {
-                report.add(
-                        Severity.BLOCKER,
-                        Check.ENVIRONMENT,
-                        "JAVA_HOME",
-                        variable("JAVA_HOME") + " is Java " + version.group(1) + ".",
-                        "Set JAVA_HOME to Java 17 or newer.");
-            }
-        } catch (IOException | InvalidPathException e) {
-            report.skip(
-                    Check.ENVIRONMENT,
-                    "JAVA_HOME",
-                    "Cannot read the Java version of " + variable("JAVA_HOME") + ".",
-                    "Run $JAVA_HOME/bin/java -version. Paddock needs Java 17 or newer.");
-        }
+    /** Whether a line of the environment files, other than a comment, names this file. */
+    boolean mentions(Path file) {
+        return scripts.toString()
+                .lines()
+                .anyMatch(line -> !line.strip().startsWith("#") && line.contains("/" + file.getFileName()));
+    }
+
+    /** Reports that the server would not start. That is uncertain if a line of the environment files was not evaluated. */
+    void reportRefusal(Object subject, String message, String remedy, Report report) {
+        report.add(
+                complete ? Severity.BLOCKER : Severity.WARNING,
+                Check.ENVIRONMENT,
+                subject,
+                message,
+                complete ? remedy : remedy + " A line that needs a shell may correct it: add --source-env to be sure.");
+    }
+
+    /** Returns the directory of the server's log, or null if the script has not named the installation. */
+    Path logDirectory() {
+        String prefix = variable("ZOOKEEPER_PREFIX");
+        String directory = variable("ZOO_LOG_DIR", prefix.isEmpty() ? "" : prefix + "/logs");
+        return directory.isEmpty() ? null : Path.of(directory);
+    }
+
+    /** Returns the home of the Java that {@code JAVA_HOME} names, or else of the Java that runs this process. */
+    Path javaHome() {
+        String home = variable("JAVA_HOME");
+        return Path.of(
+                !home.isEmpty() && new File(home, "bin/java").canExecute() ? home : System.getProperty("java.home"));
     }
 
     /** Returns a new copy of the {@code -D} flags. */
@@ -162,6 +159,10 @@ final class ServerJvm {
 
     /** Returns the heap limit, or 0 if no flag is valid. The last flag wins. */
     long heapBytes() {
+        return heapBytes(flags);
+    }
+
+    static long heapBytes(List<String> flags) {
         long bytes = 0;
         for (String flag : flags) {
             Matcher heap = HEAP.matcher(flag);
@@ -190,7 +191,11 @@ final class ServerJvm {
         return new URLClassLoader(urls.toArray(URL[]::new), ServerJvm.class.getClassLoader());
     }
 
-    private String variable(String name) {
+    String variable(String name) {
         return variables.getOrDefault(name, "");
+    }
+
+    String variable(String name, String ifEmpty) {
+        return variable(name).isEmpty() ? ifEmpty : variable(name);
     }
 }

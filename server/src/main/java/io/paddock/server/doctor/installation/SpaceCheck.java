@@ -14,20 +14,27 @@ import io.paddock.server.runtime.history.TreeSize;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
+import io.paddock.server.storage.recovery.DataDirs;
 import java.nio.file.Path;
 
 /** Compares the size of the data with the limits that Paddock would derive from this heap and these disks. */
 final class SpaceCheck {
 
+    /** Even without a reserve, a start writes a lock file, epoch files and a log. */
+    private static final long START_BYTES = 64 << 10;
+
     private SpaceCheck() {}
 
+    /** The size is null if there is no usable data. */
     static void run(ServerConfig config, DataSize size, long heapBytes, Report report) {
-        checkHeap(config, size, heapBytes, report);
+        if (size != null) {
+            checkHeap(config, size, heapBytes, report);
+        }
         Disk disk = new FileDisk();
-        Path data = config.storage().dataDir();
-        Path log = config.storage().dataLogDir();
+        Path data = DataDirs.nearestExisting(config.storage().dataDir());
+        Path log = DataDirs.nearestExisting(config.storage().dataLogDir());
         long reserve = config.limits().space().diskReserveBytes();
-        TreeSize needs = size.onDisk();
+        TreeSize needs = size == null ? new TreeSize(0, 0) : size.onDisk();
         boolean shared = disk.isSameFileSystem(data, log);
         checkDisk(
                 disk,
@@ -102,6 +109,9 @@ final class SpaceCheck {
                     directory,
                     message + " Paddock refuses growth below " + SizeText.of(limits.reserveBytes()) + ".",
                     remedy);
+        } else if (free < START_BYTES) {
+            report.add(
+                    Severity.BLOCKER, Check.DISK, directory, message + " The server cannot write its files.", remedy);
         } else if (free < limits.warnBytes()) {
             report.add(Severity.WARNING, Check.DISK, directory, message, remedy);
         }

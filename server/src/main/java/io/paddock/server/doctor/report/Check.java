@@ -25,7 +25,9 @@ public enum Check {
     LARGE_ZNODE,
     LARGE_CHILD_LIST,
     SEQUENCE_OVERFLOW,
-    OPEN_ACL;
+    OPEN_ACL,
+    PORT,
+    LOGGING;
 
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -18,8 +18,8 @@ import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.util.Random;
 
-/** Reads what this server has on disk when it starts. */
-final class DatabaseLoader {
+/** Reads what this server has on disk when it starts. {@code zkDoctor.sh} runs it on a disk that discards all changes. */
+public final class DatabaseLoader {
 
     private final ServerConfig config;
     private final Disk disk;
@@ -28,8 +28,9 @@ final class DatabaseLoader {
     private final Ensemble ensemble;
 
     private final Metrics metrics;
+    private String quarantinedFor;
 
-    DatabaseLoader(ServerConfig config, Disk disk, DataDirs directories, Metrics metrics) {
+    public DatabaseLoader(ServerConfig config, Disk disk, DataDirs directories, Metrics metrics) {
         this.metrics = metrics;
         this.config = config;
         this.disk = disk;
@@ -43,14 +44,25 @@ final class DatabaseLoader {
      * @param snapshots for what has to be on disk before anybody is served
      */
     RecoveredState load(SnapshotWriter snapshots) {
-        RecoveredState recovered = recover();
-        if (recovered.lastZxid() < 0 && ensemble == null) {
-            throw Damage.noData(directories); // As a member of an ensemble it can learn; alone it has nothing.
-        }
+        RecoveredState recovered = recoverOrRefuse();
         if (!recovered.removedEphemerals().isEmpty()) {
             keepRemoval(recovered.tree(), snapshots);
         }
         return recovered;
+    }
+
+    /** Throws if the server must not start with this data. */
+    public RecoveredState recoverOrRefuse() {
+        RecoveredState recovered = recover();
+        if (recovered.lastZxid() < 0 && ensemble == null) {
+            throw Damage.noData(directories); // As a member of an ensemble it can learn; alone it has nothing.
+        }
+        return recovered;
+    }
+
+    /** After the recovery: why it has quarantined files, or null if it has not. */
+    public String quarantinedFor() {
+        return quarantinedFor;
     }
 
     private RecoveredState recover() {
@@ -61,6 +73,7 @@ final class DatabaseLoader {
             MemberRecovery recovery = new MemberRecovery(
                     disk, directories.snapshots(), directories.logs(), options, othersRestore, votes);
             RecoveredState recovered = recovery.run();
+            quarantinedFor = recovery.quarantinedFor();
             int corrupt = recovery.foundCorruptData() ? 1 : 0;
             metrics.gauge(Metric.CORRUPT_DATA_AT_START, () -> corrupt);
             return recovered;

@@ -13,13 +13,30 @@ public enum LogFormat {
         return value == null ? "" : value;
     }
 
+    private static LogFormat of(String setting) {
+        if (setting.isEmpty() || setting.equalsIgnoreCase("text")) {
+            return TEXT;
+        }
+        return setting.equalsIgnoreCase("json") ? JSON : INVALID;
+    }
+
+    /** Returns why the server does not start with this setting, or null if it starts. */
+    public static String refusal(String setting, boolean hasLogback) {
+        return switch (of(setting)) {
+            case TEXT -> null;
+            case JSON ->
+                hasLogback
+                        ? null
+                        : "ZOO_LOG_FORMAT=json needs Logback. Unset it, and configure JSON in your logging library";
+            case INVALID -> "ZOO_LOG_FORMAT is \"" + setting + "\"; expected text or json";
+        };
+    }
+
     /** Call this before the first use of the log. For JSON it keeps Logback from printing its own status as text. */
     public static LogFormat prepare() {
-        String value = setting();
-        if (value.isEmpty() || value.equalsIgnoreCase("text")) {
-            return TEXT;
-        } else if (!value.equalsIgnoreCase("json")) {
-            return INVALID;
+        LogFormat format = of(setting());
+        if (format != JSON) {
+            return format;
         }
         System.getProperties()
                 .putIfAbsent("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");

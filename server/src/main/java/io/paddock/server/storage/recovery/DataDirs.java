@@ -6,6 +6,7 @@ import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
 public record DataDirs(Path snapshots, Path logs) {
 
     private static final String GENERATION = "version-2";
+    private static final String LOGS = "data directory";
+    private static final String SNAPSHOTS = "snap directory";
 
     public static DataDirs of(Path dataDir, Path dataLogDir) {
         return new DataDirs(dataDir.resolve(GENERATION), dataLogDir.resolve(GENERATION));
@@ -33,29 +36,52 @@ public record DataDirs(Path snapshots, Path logs) {
      * @throws UnusableDirectory if not
      */
     public void prepare(boolean create) {
-        prepare(logs, "data directory", create);
-        prepare(snapshots, "snap directory", create);
+        check(create);
+        create(logs, LOGS);
+        create(snapshots, SNAPSHOTS);
+    }
+
+    /** Throws what {@link #prepare} would throw, and changes nothing. */
+    public void check(boolean create) {
+        check(logs, LOGS, create);
+        check(snapshots, SNAPSHOTS, create);
         if (!snapshots.toString().equals(logs.toString())) {
             refuseFiles(logs, SnapshotFile::isNamed, "Log directory has snapshot files");
             refuseFiles(snapshots, LogFile::isNamed, "Snapshot directory has log files");
         }
     }
 
-    private static void prepare(Path directory, String what, boolean create) {
-        if (!Files.exists(directory)) {
-            if (!create) {
-                throw new UnusableDirectory("Missing " + what + " " + directory
-                        + ", automatic data directory creation is disabled (zookeeper.datadir.autocreate is false)."
-                        + " Please create this directory manually.");
-            }
-            create(directory, what);
+    /** Returns the path itself if it exists, or else the nearest ancestor that does. A broken link exists. */
+    public static Path nearestExisting(Path path) {
+        Path existing = path.toAbsolutePath();
+        while (existing.getParent() != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
         }
-        if (!Files.isWritable(directory)) {
-            throw new UnusableDirectory("Cannot write to " + what + " " + directory);
+        return existing;
+    }
+
+    /** Whether this process can create files in the directory, after it has created the directory if that is missing. */
+    public static boolean isWritableOrCreatable(Path directory) {
+        Path existing = nearestExisting(directory);
+        return Files.isDirectory(existing) && Files.isWritable(existing) && Files.isExecutable(existing);
+    }
+
+    private static void check(Path directory, String what, boolean create) {
+        boolean exists = Files.exists(directory);
+        if (!exists && !create) {
+            throw new UnusableDirectory("Missing " + what + " " + directory
+                    + ", automatic data directory creation is disabled (zookeeper.datadir.autocreate is false)."
+                    + " Please create this directory manually.");
+        }
+        if (!isWritableOrCreatable(directory)) {
+            throw new UnusableDirectory((exists ? "Cannot write to " : "Unable to create ") + what + " " + directory);
         }
     }
 
     private static void create(Path directory, String what) {
+        if (Files.exists(directory)) {
+            return;
+        }
         try {
             Files.createDirectories(directory);
             if (directory.getParent() != null) {
@@ -67,6 +93,9 @@ public record DataDirs(Path snapshots, Path logs) {
     }
 
     private static void refuseFiles(Path directory, Predicate<String> misplaced, String problem) {
+        if (!Files.exists(directory)) {
+            return;
+        }
         try (Stream<Path> files = Files.list(directory)) {
             if (files.anyMatch(file -> misplaced.test(file.getFileName().toString()))) {
                 throw new UnusableDirectory(problem + ". Check if dataLogDir and dataDir configuration is correct.");

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,15 +91,55 @@ public final class DirectoryLock implements Closeable {
             return lock;
         } catch (IOException e) {
             lock.close();
-            throw new UnusableDirectory(
-                    "Cannot lock " + directories.snapshots() + " or " + directories.logs() + ": " + e.getMessage()
-                            + (e instanceof AccessDeniedException
-                                    ? ": permission denied. Make the server's user the owner of the file"
-                                    : ""));
+            throw cannotLock(directories, e);
         } catch (UnusableDirectory e) {
             lock.close();
             throw e;
         }
+    }
+
+    /**
+     * Throws what {@link #acquire} would throw, and changes nothing. It takes no lock, because that could keep a starting server out. So it finds
+     * a holder only where {@code /proc/locks} lists it. A process that holds the lock must not call this: see {@link #HELD}.
+     */
+    public static void check(DataDirs directories) {
+        for (Path directory : List.of(directories.snapshots(), directories.logs())) {
+            Path file = directory.resolve(NAME);
+            if (!Files.exists(file)) {
+                continue;
+            }
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                String process = holder(channel);
+                if (process.matches("\\d+") && isLockedBy(process, file)) {
+                    throw inUse(directory, process);
+                }
+            } catch (IOException e) {
+                throw cannotLock(directories, e);
+            }
+        }
+    }
+
+    /** Whether a Paddock server has ever run with these directories. */
+    public static boolean wasEverHeld(DataDirs directories) {
+        return !Files.notExists(directories.logs().resolve(NAME));
+    }
+
+    /** A line reads {@code 1: POSIX ADVISORY WRITE PID MAJOR:MINOR:INODE 0 EOF}. Some file systems show another device there than in a stat. */
+    private static boolean isLockedBy(String process, Path file) throws IOException {
+        Path locks = Path.of("/proc/locks");
+        if (!Files.isReadable(locks)) {
+            return false;
+        }
+        Pattern line = Pattern.compile(" " + process + " \\w+:\\w+:" + Files.getAttribute(file, "unix:ino") + " ");
+        return line.matcher(Files.readString(locks)).find();
+    }
+
+    private static UnusableDirectory cannotLock(DataDirs directories, IOException e) {
+        return new UnusableDirectory(
+                "Cannot lock " + directories.snapshots() + " or " + directories.logs() + ": " + e.getMessage()
+                        + (e instanceof AccessDeniedException
+                                ? ": permission denied. Make the server's user the owner of the file"
+                                : ""));
     }
 
     /** Whether no other kind of server has written data here: see {@link Origin}. */

@@ -31,6 +31,7 @@ public final class MemberRecovery {
     private final boolean othersRestore;
     private final boolean votes;
     private boolean foundCorruptData;
+    private String quarantinedFor;
 
     /**
      * @param othersRestore whether the other members are a quorum without this one
@@ -87,6 +88,7 @@ public final class MemberRecovery {
         }
         List<Path> folders = quarantine.setAside();
         foundCorruptData = !folders.isEmpty();
+        quarantinedFor = foundCorruptData ? reason : null;
         LOG.error(
                 "This server's data is corrupt or incomplete and has been quarantined: {}.\n"
                         + "  {}. This server rejoins without voting, syncs a full snapshot from the leader, and"
@@ -104,6 +106,11 @@ public final class MemberRecovery {
     /** After {@link #run}: whether it has quarantined files, or found that the previous process had diverged from the leader. */
     public boolean foundCorruptData() {
         return foundCorruptData;
+    }
+
+    /** After {@link #run}: why it has quarantined files, or null if it has not. */
+    public String quarantinedFor() {
+        return quarantinedFor;
     }
 
     /** A server that begins as one that may have lost its data is marked, until it has got everything. */

@@ -1,0 +1,87 @@
+package io.paddock.server.doctor.installation;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Splits text into JVM arguments, as the scripts and the JVM do. */
+final class JvmArguments {
+
+    private static final String OPTIONS_FILE = "-XX:VMOptionsFile=";
+    private static final Pattern WORD = Pattern.compile("\\S+");
+
+    private JvmArguments() {}
+
+    /** The scripts split their variables at white space, and give quotes no meaning. */
+    static List<String> split(String text) {
+        return WORD.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    /** The JVM honors quotes in its own variables. */
+    static List<String> splitQuoted(String text) {
+        return splitQuoted(text, false);
+    }
+
+    private static List<String> splitQuoted(String text, boolean hasComments) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        char quote = 0;
+        boolean inComment = false;
+        for (int i = 0; i <= text.length(); i++) {
+            char c = i < text.length() ? text.charAt(i) : '\n';
+            if (inComment) {
+                inComment = c != '\n' && c != '\r';
+            } else if (quote != 0 && c == quote) {
+                quote = 0;
+            } else if (quote != 0 && i < text.length()) {
+                word.append(c);
+            } else if (c == '"' || c == '\'') {
+                quote = c;
+            } else if (c == '#' && hasComments) {
+                inComment = true;
+                word.setLength(0);
+            } else if (!Character.isWhitespace(c)) {
+                word.append(c);
+            } else if (!word.isEmpty()) {
+                words.add(word.toString());
+                word.setLength(0);
+            }
+        }
+        return words;
+    }
+
+    /** Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An unreadable file stays. */
+    static List<String> expandFiles(List<String> arguments) {
+        return expand(expand(arguments, "@"), OPTIONS_FILE);
+    }
+
+    /** Whether the JVM would read more arguments from a file. */
+    static boolean namesFile(String argument) {
+        return argument.startsWith("@") || argument.startsWith(OPTIONS_FILE);
+    }
+
+    private static List<String> expand(List<String> arguments, String prefix) {
+        List<String> expanded = new ArrayList<>();
+        for (String argument : arguments) {
+            String text = argument.startsWith(prefix) ? tryRead(argument.substring(prefix.length())) : null;
+            expanded.addAll(text == null ? List.of(argument) : splitQuoted(text, prefix.equals("@")));
+        }
+        return expanded;
+    }
+
+    /** The JVM knows no byte order mark, so the text keeps it. */
+    private static String tryRead(String file) {
+        try {
+            Path path = Path.of(file);
+            return Files.isRegularFile(path) ? new String(Files.readAllBytes(path), StandardCharsets.UTF_8) : null;
+        } catch (IOException | InvalidPathException e) {
+            return null;
+        }
+    }
+}

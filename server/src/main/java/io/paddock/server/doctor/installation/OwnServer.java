@@ -1,0 +1,69 @@
+package io.paddock.server.doctor.installation;
+
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.doctor.installation.PeerVersionCheck.OwnPort;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.recovery.DirectoryLock;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Whether the server of a configuration is running. If it is, ports in use and locked directories are no problem. */
+enum OwnServer {
+    STOPPED,
+    /** A ZooKeeper that is to be replaced, or a server that does not tell its product. */
+    RUNNING,
+    PADDOCK;
+
+    private static final Pattern DATA_DIR = Pattern.compile("(?m)^dataDir=(.*)$");
+
+    /** The end of a server's command line in {@code /proc}. */
+    private static final Pattern COMMAND = Pattern.compile("(?:QuorumPeerMain|ZooKeeperServerMain)\0([^\0]+)\0$");
+
+    /** The port is null if it could not be asked. */
+    static OwnServer find(Path file, ServerConfig config, OwnPort port) {
+        if (port != null && port.status().isPaddock()) {
+            return hasProcess(file) || hasSameData(config, port) ? PADDOCK : STOPPED;
+        }
+        boolean responds =
+                port != null && (port.status().isServing() || port.status().isRunningButNotServing());
+        return responds || hasProcess(file) ? RUNNING : STOPPED;
+    }
+
+    /** The server may run in another container, where this process cannot see it. */
+    private static boolean hasSameData(ServerConfig config, OwnPort port) {
+        DataDirs directories =
+                DataDirs.of(config.storage().dataDir(), config.storage().dataLogDir());
+        if (!DirectoryLock.wasEverHeld(directories)) {
+            return false;
+        }
+        try {
+            Matcher theirs = DATA_DIR.matcher(port.probe().ask(port.status().server(), "conf"));
+            return !theirs.find() || Files.isSameFile(Path.of(theirs.group(1)), directories.snapshots());
+        } catch (IOException | InvalidPathException unknown) {
+            return true;
+        }
+    }
+
+    /** Finds a server that is still loading its data, or whose client port refuses this check. */
+    private static boolean hasProcess(Path file) {
+        File[] processes = new File("/proc").listFiles((directory, name) -> name.matches("\\d+"));
+        return processes != null && Stream.of(processes).anyMatch(process -> runsWith(process.toPath(), file));
+    }
+
+    private static boolean runsWith(Path process, Path file) {
+        try {
+            Matcher command =
+                    COMMAND.matcher(new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8));
+            return command.find() && Files.isSameFile(process.resolve("cwd").resolve(command.group(1)), file);
+        } catch (IOException | InvalidPathException goneOrHidden) {
+            return false;
+        }
+    }
+}
