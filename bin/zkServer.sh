@@ -476,11 +476,11 @@ find_jmx
 find_config "$2"
 case $action in
   start | start-foreground | restart | print-cmd)
-    record_config "$config"
     warning=$(heap_warning SERVER "$chosen_server_heap")
     [ -z "$warning" ] || say WARN "$warning"
     demand_directories
     find_command
+    record_config "$config"
     ;;
 esac
 
