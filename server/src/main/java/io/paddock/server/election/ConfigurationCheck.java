@@ -103,6 +103,12 @@ final class ConfigurationCheck {
         return inForce.voters().stream().noneMatch(voter -> isPresent.test(voter) && isRival(voter, supports));
     }
 
+    /** Whether that voter has another configuration, in which all our voters vote too. */
+    boolean hasAllOurVoters(long voter) {
+        Ensemble theirs = lists.get(voter);
+        return theirs != null && theirs.voters().containsAll(ours.voters());
+    }
+
     private boolean isRival(long voter, LongPredicate supports) {
         Ensemble theirs = lists.get(voter);
         return apart.getOrDefault(voter, false) && (theirs == null || theirs.isQuorum(supports.negate()));

@@ -21,6 +21,7 @@ final class EmptyVoterGuard {
      */
     private static final int REACHABLE_WAIT_FACTOR = 24;
 
+    private final long sid;
     private final ElectionOptions options;
     private final long startedMs;
     private final TreeSet<Long> unheard;
@@ -30,6 +31,7 @@ final class EmptyVoterGuard {
     private long lastNewcomerMs;
 
     EmptyVoterGuard(long sid, List<Long> voters, ElectionOptions options, long nowMs) {
+        this.sid = sid;
         this.options = options;
         this.startedMs = nowMs;
         this.lastNewcomerMs = nowMs;
@@ -37,11 +39,14 @@ final class EmptyVoterGuard {
         unheard.remove(sid);
     }
 
-    void onHeard(long voter, Vote vote, long nowMs) {
-        if (unheard.remove(voter)) {
+    /** A voter that has a leader reports the zxid of that leader's election, which says nothing about the voter's present history. */
+    void onHeard(long voter, Notification n, long nowMs) {
+        boolean hasLeader = n.state() != PeerState.LOOKING;
+        boolean followsFormerProcess = hasLeader && n.vote().leader() == sid;
+        if (!followsFormerProcess && unheard.remove(voter)) {
             lastNewcomerMs = nowMs;
         }
-        if (vote.zxid() > 0) {
+        if (n.vote().zxid() > 0 || (hasLeader && n.vote().peerEpoch() > 0)) {
             withData.add(voter);
         }
     }

@@ -85,7 +85,7 @@ public final class FastElection {
     /** Voters that look and have no data to vote with. */
     private final TreeSet<Long> voteless = new TreeSet<>();
 
-    /** Voters whose last message was no vote for a server of our list. A voter that has a leader, any leader, does not abstain. */
+    /** See {@link #abstains}. */
     private final TreeSet<Long> abstaining = new TreeSet<>();
 
     private final TreeSet<Long> unreachable = new TreeSet<>();
@@ -330,15 +330,13 @@ public final class FastElection {
             }
             return;
         }
-        if (n.state() == PeerState.OBSERVING
-                || (theyLook
-                        && (n.vote().zxid() == -1 || !deciders.isVoter(n.vote().leader())))) {
+        if (abstains(from, n)) {
             abstaining.add(from);
         } else {
             abstaining.remove(from);
         }
         if (emptyVoter != null) {
-            emptyVoter.onHeard(from, n.vote(), nowMs);
+            emptyVoter.onHeard(from, n, nowMs);
         }
         if (theyLook && (!looks() || candidacy.blank())) {
             missed.put(from, n.round());
@@ -381,6 +379,17 @@ public final class FastElection {
         }
     }
 
+    /**
+     * Whether this message is no sign of a rival quorum (hazard H36). That includes a vote for a server outside our list, if the voter's list
+     * names all our voters. That side then hears our votes and gives way, so one of the two sides can proceed.
+     */
+    private boolean abstains(long voter, Notification n) {
+        if (n.state() != PeerState.LOOKING) {
+            return n.state() == PeerState.OBSERVING;
+        }
+        return n.vote().zxid() < 0 || (!deciders.isVoter(n.vote().leader()) && configurations.hasAllOurVoters(voter));
+    }
+
     /** It votes for this peer, which does not stand now: to repeat what was true of it once would be a claim of its own. */
     private boolean hopesInVain(Notification n) {
         return n.state() == PeerState.LOOKING && n.vote().leader() == sid && candidacy.kind() != Candidacy.Kind.VOTER;
@@ -417,7 +426,7 @@ public final class FastElection {
                 && proposal.leader() == sid
                 && !candidacy.blank()
                 && mayDecide(nowMs)
-                && mayLead()
+                && maySafelyLead()
                 && oracle.deciders(deciders, voter -> mayAnswer(voter, nowMs)).isQuorum(this::supports);
     }
 
@@ -589,8 +598,11 @@ public final class FastElection {
     }
 
     private boolean mayLead() {
+        return maySafelyLead() && (!electedInVain || willBeFollowed());
+    }
+
+    private boolean maySafelyLead() {
         return (emptyVoter == null || emptyVoter.mayLead())
-                && (!electedInVain || willBeFollowed())
                 && configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
     }
 

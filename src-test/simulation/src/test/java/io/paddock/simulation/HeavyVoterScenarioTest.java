@@ -46,6 +46,27 @@ class HeavyVoterScenarioTest {
         requireDataEverywhere(stage);
     }
 
+    /** The followers of an ensemble's first leader report the zxid 0, until they notice that their leader is gone. */
+    @Test
+    void anEmptyVoterDoesNotLeadThoseThatStillFollowItsFormerProcess() {
+        Stage stage = ensemble(10);
+        stage.peer(3).deliver(() -> stage.peer(3).replica().transferLeadership(1));
+        stage.await("server 1 leads", stage.peer(1)::leads);
+        stage.leaderOf(1, 2, 3);
+        stage.done(stage.session(stage.peer(2)).create("/a"));
+        stage.pass(200);
+        stage.peer(1).vanish();
+        stage.peer(1).wipe();
+        stage.peer(2).pause(3_000);
+        stage.peer(3).pause(3_000);
+        stage.boot(1);
+        for (long sid = 2; sid <= 3; sid++) {
+            Notification follows = Notification.of(PeerState.FOLLOWING, new Vote(1, 0, 2), 1, "");
+            stage.simulation().world().network().notify(sid, 1, follows);
+        }
+        requireDataEverywhere(stage);
+    }
+
     /** No server votes for a server without weight, so no leader can restore the data. */
     @Test
     void anEmptyVoterDoesNotLeadServersWithDataAndNoWeight() {

@@ -95,6 +95,17 @@ class MemberListScenarioTest {
         assertThat(stage.peer(2).serves() || stage.peer(3).serves()).isFalse();
     }
 
+    /** Each side has a quorum, and a best candidate that the other list does not name. */
+    @Test
+    void twoListsThatReplaceAServerDoNotBothDecide() {
+        Stage stage = withData(5);
+        stage.configure(List.of(1L, 3L, 5L), List.of(1L, 2L, 5L));
+        stage.configure(List.of(2L, 4L), List.of(1L, 2L, 4L));
+        stage.boot(1, 2, 4, 5);
+        stage.pass(20_000);
+        assertThat(stage.peer(4).leads() && stage.peer(5).leads()).isFalse();
+    }
+
     /** A server with a conflicting list prevents an election only while it runs. */
     @Test
     void aStoppedServerWithAConflictingListIsForgotten() {

@@ -57,6 +57,16 @@ class OracleScenarioTest {
         stage.await("the sync", sync::answered);
     }
 
+    @Test
+    void theOracleCountsAfterAnElectionInWhichTheOtherVoterHung() {
+        stage.done(firstLeadsAlone().create("/a"));
+        stage.peer(1).kill("test");
+        stage.boot(1, 2);
+        stage.await("server 1 is elected with two votes", stage.peer(1)::listens);
+        stage.peer(2).pause(60_000);
+        stage.leaderOf(1);
+    }
+
     /** Were the oracle to change its mind, the other would begin an epoch without knowing of these. */
     @Test
     void whoLeadsAloneTakesNoEpochThatTheOtherCouldTake() {

@@ -1,0 +1,22 @@
+package io.paddock.server.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EmptyVoterGuardTest {
+
+    @ParameterizedTest(name = "wait {0} ms, voter 3 unreachable {1}: decides after {2} ms")
+    @CsvSource({"5000, true, 5000", "5000, false, 120000", "0, false, 200"})
+    void theWaitForASilentVoterDependsOnWhetherItAcceptsConnections(long waitMs, boolean unreachable, long endMs) {
+        EmptyVoterGuard guard =
+                new EmptyVoterGuard(1, List.of(1L, 2L, 3L), ElectionOptions.DEFAULTS.withNewcomersMs(waitMs), 0);
+        guard.onHeard(2, Notification.of(PeerState.LOOKING, new Vote(2, 0, 0), 1, ""), 0);
+
+        assertThat(guard.mayDecide(voter -> unreachable, endMs - 1)).isFalse();
+        assertThat(guard.mayDecide(voter -> unreachable, endMs)).isTrue();
+        assertThat(guard.warning()).contains("the voters [3] do not respond");
+    }
+}
