@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class SessionTrustScenarioTest {
 
     private static final int TIMEOUT_MS = 4_000;
- private static final int IDLE_TIMEOUT_MS = 10_000;
+    private static final int IDLE_TIMEOUT_MS = 10_000;
 
     private Stage stage;
     private ClientStage clients;
