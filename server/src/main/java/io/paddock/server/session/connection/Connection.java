@@ -51,8 +51,6 @@ public final class Connection {
     /** The connection is in its shard's ready queue. */
     private boolean ready;
 
-    private boolean muted;
-
     public Connection(ClientLink link, Credit credit, List<AuthId> identities) {
         this.link = link;
         this.credit = credit;
@@ -168,11 +166,11 @@ public final class Connection {
 
     /** The lease has run out, so the output waits. */
     public boolean isMuted() {
-        return muted;
+        return output.muted;
     }
 
     public void setMuted(boolean value) {
-        muted = value;
+        output.muted = value;
     }
 
     public long unsentBytes() {

@@ -17,6 +17,8 @@ public final class Output implements Consumer<Slice> {
 
     /** The connection is on the outbox's list for the next flush. */
     boolean listed;
+    /** The bytes wait for the connection's lease. */
+    boolean muted;
 
     private List<Reference> references;
     private long referencedBytes;
