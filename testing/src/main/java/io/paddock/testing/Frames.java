@@ -25,6 +25,7 @@ final class Frames {
             OpCode.SET_WATCHES2,
             OpCode.RECONFIG,
             OpCode.WHO_AM_I,
+            OpCode.GET_WRITE_RESULT,
             OpCode.PING,
             OpCode.CLOSE_SESSION);
 

@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 public final class WriteTracking {
 
     /**
-     * The xid of a frame that answers no request. A server sends it before it closes a connection on purpose. The connection's unanswered writes
-     * have no transaction up to the frame's zxid.
+     * The xid of a frame that answers no request. A server sends it before it closes a connection on purpose. It says that the server has
+     * discarded all requests that have no response.
      */
     public static final int CLOSING_XID = -16;
 

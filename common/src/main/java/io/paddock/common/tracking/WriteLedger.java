@@ -46,6 +46,9 @@ public final class WriteLedger<W> {
     /** The same for {@link #lost}. */
     private long lostAfterZxid;
 
+    /** See {@link #onDiscarded}. */
+    private boolean discarded;
+
     /**
      * Both consumers get writes that were not executed and never will be, oldest first. They must not call this ledger.
      *
@@ -60,6 +63,7 @@ public final class WriteLedger<W> {
     /** The server of a new connection has offered tracking, with this zxid. */
     public void onOffer(long zxid) {
         answeredZxid = zxid;
+        discarded = false;
     }
 
     /** Returns the xid for the next write. */
@@ -79,19 +83,19 @@ public final class WriteLedger<W> {
         credentials++;
     }
 
-    /** Takes the header of each response to a request. Responses arrive in order, and show no later write of their connection. */
+    /** Takes the header of each response, also of a ping. Responses arrive in order, and show no later write of their connection. */
     public void onResponse(int xid, OpCode type, long zxid) {
         if (TrackedXid.isTracked(xid)) {
             unanswered.remove();
         }
         if (type != OpCode.SYNC) { // A sync is the exception: a later write may have completed it.
-            onProgress(zxid);
+            answeredZxid = Math.max(answeredZxid, zxid);
         }
     }
 
-    /** Takes the zxid of a ping response, or of the frame with which a server closes the connection. */
-    public void onProgress(long zxid) {
-        answeredZxid = Math.max(answeredZxid, zxid);
+    /** The server closes the connection, and has discarded the writes that have no response. */
+    public void onDiscarded() {
+        discarded = true;
     }
 
     public void onDisconnected() {
@@ -99,6 +103,9 @@ public final class WriteLedger<W> {
             lost.addAll(unanswered);
             unanswered.clear();
             lostAfterZxid = answeredZxid;
+            while (discarded && hasLostWrites()) {
+                resolveOldest(WriteStatus.NOT_EXECUTED);
+            }
         }
     }
 

@@ -12,9 +12,15 @@ import io.paddock.server.config.parse.Settings;
  * @param timeoutMsMax upper bound
  * @param local only the server that a session was opened at knows it
  * @param localUntilEphemeral such a session becomes known to all when it wants an ephemeral
+ * @param writesTracked a client can learn after a reconnect what became of its writes
  */
 public record SessionConfig(
-        int tickMs, int timeoutMsMin, int timeoutMsMax, boolean local, boolean localUntilEphemeral) {
+        int tickMs,
+        int timeoutMsMin,
+        int timeoutMsMax,
+        boolean local,
+        boolean localUntilEphemeral,
+        boolean writesTracked) {
 
     static SessionConfig read(Settings settings) {
         int tickMs = settings.int32(Keys.TICK_TIME);
@@ -38,7 +44,12 @@ public record SessionConfig(
                     "a minimum, here " + min + " ms, up to the maximum, here " + max + " ms");
         }
         return new SessionConfig(
-                tickMs, min, max, settings.flag(Keys.LOCAL_SESSIONS), settings.flag(Keys.LOCAL_SESSIONS_UPGRADE));
+                tickMs,
+                min,
+                max,
+                settings.flag(Keys.LOCAL_SESSIONS),
+                settings.flag(Keys.LOCAL_SESSIONS_UPGRADE),
+                settings.flag(Keys.KEEP_CONNECTIONS));
     }
 
     static int defaultMsMin(int tickMs) {

@@ -1,5 +1,7 @@
 package io.paddock.server.flow;
 
+import io.paddock.common.protocol.TrackedXid;
+
 /**
  * One connection's account with {@link FlowControl}: its read quota, its outstanding requests and its queued output. Only this class switches the
  * reading of the connection on and off.
@@ -232,7 +234,7 @@ public final class Credit {
 
     /** As in ZooKeeper, requests with a reserved xid do not count against the limit. */
     private static int weigh(int xid, int frameBytes) {
-        return xid > 0 ? 1 + frameBytes / BYTES_PER_WEIGHT : 0;
+        return xid > 0 || TrackedXid.isTracked(xid) ? 1 + frameBytes / BYTES_PER_WEIGHT : 0;
     }
 
     private void add(int requests, int requestWeight, int waitingRequests) {

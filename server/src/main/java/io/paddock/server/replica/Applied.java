@@ -102,7 +102,7 @@ public final class Applied {
         return results;
     }
 
-    /** Whether the connections in {@link #opened} may track their writes: a marker has fenced their predecessors, and a later one will fence them. */
+    /** Whether the connections in {@link #opened} may track their writes: their predecessors are fenced, and a successor will fence them. */
     public boolean offersTracking() {
         return offersTracking;
     }

@@ -610,11 +610,13 @@ public final class Replica {
     }
 
     /**
-     * Only markers fence a connection for good. With local sessions they do not: once a session is closed, a leader takes a late write of it for the
+     * In an ensemble, only markers fence a connection for good. With local sessions they do not: once a session is closed, a leader takes a late write of it for the
      * write of a local session.
      */
     private boolean offersTracking() {
-        return (hold.isActive() || serving.usesMarkers()) && options.newSessions() == SessionScope.GLOBAL;
+        return (alone || hold.isActive() || serving.usesMarkers())
+                && options.newSessions() == SessionScope.GLOBAL
+                && options.writesTracked();
     }
 
     /** For a learner: the tree with everything that is committed. To be closed. */

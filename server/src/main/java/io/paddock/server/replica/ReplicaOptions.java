@@ -9,6 +9,7 @@ package io.paddock.server.replica;
  * @param containerUnusedMsMax containers that never had a child go after this time; 0 = never
  * @param sweepTtlNodes TTL nodes whose time has passed go; if not, those in the data stay (storage, hazard H4)
  * @param newSessions the same on all servers
+ * @param writesTracked clients may track their writes where that is safe; the server remembers results in any case
  */
 public record ReplicaOptions(
         long serverId,
@@ -17,7 +18,28 @@ public record ReplicaOptions(
         int sweepsPerMinuteMax,
         long containerUnusedMsMax,
         boolean sweepTtlNodes,
-        SessionScope newSessions) {
+        SessionScope newSessions,
+        boolean writesTracked) {
+
+    /** With tracked writes. */
+    public ReplicaOptions(
+            long serverId,
+            int tickMs,
+            long sweepIntervalMs,
+            int sweepsPerMinuteMax,
+            long containerUnusedMsMax,
+            boolean sweepTtlNodes,
+            SessionScope newSessions) {
+        this(
+                serverId,
+                tickMs,
+                sweepIntervalMs,
+                sweepsPerMinuteMax,
+                containerUnusedMsMax,
+                sweepTtlNodes,
+                newSessions,
+                true);
+    }
 
     /** With sessions that all servers know. */
     public ReplicaOptions(

@@ -379,14 +379,11 @@ public final class SessionShard {
         return new GradualClose(GradualClose.choose(connections, share), windowMs, clock, this::closeForMove);
     }
 
-    /**
-     * A last frame tells a client that tracks its writes that those without a response have no transaction so far. So even a server that has just
-     * received a snapshot can report on them.
-     */
+    /** A last frame tells a client that tracks its writes that it can send the unanswered ones again, whatever its next server remembers. */
     private void closeForMove(Connection connection) {
         if (connection.requests().tracksWrites() && connection.requests().size() == 0) {
             WireOutput out = outbox.of(connection).buffer();
-            Replies.end(out, Replies.begin(out, WriteTracking.CLOSING_XID, cursor.deliveredZxid(), 0));
+            Replies.end(out, Replies.begin(out, WriteTracking.CLOSING_XID, 0, 0));
             flush();
         }
         disconnect(connection);

@@ -86,6 +86,7 @@ public final class WriteResults {
     private long bytes;
     private long completeAfterZxid;
     private long lastZxid;
+    private long distrustedZxid;
 
     /** Starts an empty record for a tree at that zxid. */
     public WriteResults(long bytesMax, long lastZxid) {
@@ -100,6 +101,12 @@ public final class WriteResults {
         bytes = 0;
         completeAfterZxid = zxid;
         lastZxid = zxid;
+        distrustedZxid = 0;
+    }
+
+    /** The tree may already show transactions up to that zxid, so applying them does not give their original outcomes. */
+    public void distrustUpTo(long zxid) {
+        distrustedZxid = zxid;
     }
 
     /** Keeps the record only if it has followed its tree up to that zxid. */
@@ -122,10 +129,8 @@ public final class WriteResults {
             forget(header.sessionId());
         } else if (TrackedXid.isTracked(header.cxid()) && outcome.err() != ErrorCode.SESSION_MOVED.code()) {
             // SessionMoved is the refusal of a fenced write, which counts as not executed.
-            add(
-                    new Key(header.sessionId(), header.cxid()),
-                    txn.zxid(),
-                    Apply.fitted(txn.txn(), outcome) ? outcome : null);
+            boolean original = txn.zxid() > distrustedZxid && Apply.fitted(txn.txn(), outcome);
+            add(new Key(header.sessionId(), header.cxid()), txn.zxid(), original ? outcome : null);
         }
     }
 

@@ -243,7 +243,7 @@ class ServerConfigReaderTest {
                 skipACL=yes
                 admin.enableServer=false
                 """);
-        assertThat(config.sessions()).isEqualTo(new SessionConfig(2000, 4000, 40000, false, false));
+        assertThat(config.sessions()).isEqualTo(new SessionConfig(2000, 4000, 40000, false, false, true));
         assertThat(config.storage().dataDir()).isEqualTo(Path.of("/var/lib/zk"));
         assertThat(config.storage().dataLogDir()).isEqualTo(Path.of("/var/log/zk"));
         assertThat(config.storage().snapshotTxns()).isEqualTo(5000);
@@ -260,7 +260,7 @@ class ServerConfigReaderTest {
     @Test
     void nothingSetGivesTheDefaults() throws IOException {
         ServerConfig config = accepted(SMALLEST);
-        assertThat(config.sessions()).isEqualTo(new SessionConfig(3000, 6000, 60000, false, false));
+        assertThat(config.sessions()).isEqualTo(new SessionConfig(3000, 6000, 60000, false, false, true));
         assertThat(config.storage().dataLogDir()).isEqualTo(Path.of("/data"));
         assertThat(config.storage().forceSync()).isTrue();
         assertThat(config.limits().connectionsPerAddressMax()).isEqualTo(60);

@@ -25,6 +25,13 @@ class LocalSessionsTest {
     }
 
     @Test
+    void clientsMayTrackTheirWritesOnlyWithoutLocalSessions() {
+        for (SessionScope scope : SessionScope.values()) {
+            assertThat(bench(scope).sync().offersTracking()).isEqualTo(scope == SessionScope.GLOBAL);
+        }
+    }
+
+    @Test
     void nobodyElseIsToldOfItsBeginningAndEnd() {
         long session = bench.open(connection, 5000);
         assertThat(bench.tree.sessions()).isEmpty();

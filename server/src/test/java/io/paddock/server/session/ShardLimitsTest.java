@@ -15,6 +15,7 @@ import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.SessionPassword;
 import io.paddock.common.protocol.SetData;
+import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.Credit;
 import java.util.Collections;
@@ -49,6 +50,16 @@ class ShardLimitsTest {
         assertThat(quiet.takeXids()).containsExactly(1);
         assertThat(quiet.read).isTrue();
         assertThat(busy.read).isTrue();
+    }
+
+    @Test
+    void trackedWritesCountAlthoughTheirXidsAreNegative() {
+        Client busy =
+                ShardBench.delivering(new ShardSettings().outstandingMax(3)).connected();
+        for (int i = 0; i < 4; i++) {
+            busy.call(TrackedXid.of(i, i), create("/n" + i, 0));
+        }
+        assertThat(busy.read).isFalse();
     }
 
     @Test

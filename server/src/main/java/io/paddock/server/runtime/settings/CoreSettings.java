@@ -65,7 +65,8 @@ public final class CoreSettings {
                 features.containerDeletionsPerMinuteMax(),
                 features.containerNeverUsedMs(),
                 features.ttlNodes(),
-                newSessions(config));
+                newSessions(config),
+                config.sessions().writesTracked());
     }
 
     /** A server that is alone knows all sessions anyway. */

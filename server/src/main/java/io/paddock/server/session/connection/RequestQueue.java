@@ -295,7 +295,7 @@ public final class RequestQueue {
                 : 0;
     }
 
-    /** The client has asked to track its writes, and markers fence this connection and its predecessors. */
+    /** The client has asked to track its writes, and the server has offered that. */
     public void startTrackingWrites() {
         tracksWrites = true;
     }

@@ -79,7 +79,7 @@ public final class StreamCursor {
     }
 
     /** The zxid up to which all events are sent. Nothing later has been answered. */
-    public long deliveredZxid() {
+    long deliveredZxid() {
         return behind ? batch.changes().get(changesDone).zxid() - 1 : batch.lastZxid();
     }
 

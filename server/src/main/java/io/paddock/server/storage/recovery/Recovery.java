@@ -90,6 +90,7 @@ public final class Recovery {
         if (newerNodes > 0 || replay.foundDone() > 0) {
             replay.results().restart(tree.lastZxid()); // Replay on a fuzzy snapshot does not give the original stats.
         }
+        replay.results().distrustUpTo(tree.mixedUpToZxid());
         warnOfUnknownAcl();
         removeMarker();
         return state(tree.lastZxid(), startNanos, loadedNanos);

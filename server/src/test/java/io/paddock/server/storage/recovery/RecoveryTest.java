@@ -7,6 +7,9 @@ import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.GetWriteResult;
+import io.paddock.common.protocol.TrackedXid;
+import io.paddock.common.protocol.WriteStatus;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.SimDisk;
@@ -215,6 +218,27 @@ class RecoveryTest {
         RecoveredState state = recover(disk);
         assertThat(state.lastZxid()).isEqualTo(2);
         assertThat(state.tree().mixedUpToZxid()).isEqualTo(3);
+    }
+
+    @Test
+    void theResultsOfWritesAreKnownOnlyIfTheSnapshotIsNotFuzzy() throws IOException {
+        Server server = new Server(disk);
+        int xid = TrackedXid.of(0, 0);
+        Txn create = Server.create(1);
+        LoggedTxn tracked = new LoggedTxn(new TxnHeader(7, xid, 1, 1001, create.type()), create, null);
+        Apply.replay(server.tree, tracked);
+        server.log.append(1, tracked.encode());
+        server.create();
+        server.log.close();
+        GetWriteResult question = new GetWriteResult(xid, OpCode.CREATE2, 0);
+        assertThat(recover(disk).results().report(7, question).outcome().stat().czxid())
+                .isOne();
+
+        server.tree.lastZxid(0);
+        try (TreeCapture capture = server.tree.capture()) {
+            new SnapshotWriter(disk, FILES, SnapshotOptions.DEFAULTS).write(capture);
+        }
+        assertThat(recover(disk).results().report(7, question).status()).isEqualTo(WriteStatus.UNKNOWN);
     }
 
     @Test
