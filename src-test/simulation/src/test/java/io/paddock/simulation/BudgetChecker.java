@@ -65,8 +65,9 @@ final class BudgetChecker {
         /** @param decoded false if the shard holds the frame until the session is open */
         void onRequest(byte[] frame, boolean decoded) {
             RequestHeader header = RequestHeader.read(new WireInput(frame));
-            unanswered.add(new Request(header.op(), decoded ? frame.length : 0, header.xid() > 0));
-            counted += header.xid() > 0 ? 1 : 0;
+            boolean counts = header.xid() > 0 || header.op().kind() == OpCode.Kind.WRITE;
+            unanswered.add(new Request(header.op(), decoded ? frame.length : 0, counts));
+            counted += counts ? 1 : 0;
             if (closed) {
                 return;
             }

@@ -6,11 +6,13 @@ import io.paddock.common.Zxid;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
+import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatcherEvent;
+import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.simulation.CommittedHistory.Event;
@@ -54,6 +56,8 @@ final class ClientSession {
     private boolean expired;
     private int lastXid;
     private boolean restartsXids;
+    /** Null unless the client tracks its writes. */
+    private TrackedWrites tracked;
     /** The number of requests with an xid of their own, on all connections. It equals the last xid unless the xids restart. */
     private int requests;
     /** The highest zxid of any response or event. */
@@ -108,8 +112,25 @@ final class ClientSession {
         restartsXids = true;
     }
 
+    /** The client asks after each reconnect what became of its writes, as Paddock's client does. */
+    void trackWrites() {
+        tracked = new TrackedWrites(this, world.workload(), responses);
+    }
+
+    List<TrackedWrites.Fate> fatesOfLostWrites() {
+        return tracked.fates();
+    }
+
+    /** A client that tracks its writes must track all of them, or a repeated write could follow a later one. */
+    boolean mayWrite(ClientRequest body) {
+        return tracked == null || GetWriteResult.canTrack(body);
+    }
+
     /** A client that resumes its session need not wait for the connect response. */
     boolean maySend() {
+        if (tracked != null) {
+            return established && !tracked.ledger().hasLostWrites();
+        }
         return restartsXids ? established : socket != null && id != 0;
     }
 
@@ -128,7 +149,12 @@ final class ClientSession {
         socket = new SimSocket(world, luck.fork(), peer, this);
         peer.process().clientPort().accept(socket, loop, identities);
         WireOutput out = new WireOutput();
-        new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false).write(out);
+        ConnectRequest request = new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false);
+        if (tracked == null) {
+            request.write(out);
+        } else {
+            WriteTracking.writeAsking(request, out);
+        }
         socket.write(out.toByteArray());
         requestsBeforeReconnect = requests;
         lastXid = restartsXids ? 0 : lastXid;
@@ -169,6 +195,9 @@ final class ClientSession {
         established = false;
         lastWrite = null;
         unanswered.clear();
+        if (tracked != null) {
+            tracked.ledger().onDisconnected();
+        }
     }
 
     void send(ClientRequest body) {
@@ -177,12 +206,14 @@ final class ClientSession {
 
     /** Returns the write, or null for any other request. */
     Write send(ClientRequest body, Consumer<Response> callback) {
+        boolean isTracked = tracked != null && tracked.isOffered() && GetWriteResult.canTrack(body);
         int xid = switch (body.op()) {
             case PING -> RequestHeader.PING_XID;
             case SET_WATCHES2 -> RequestHeader.SET_WATCHES_XID;
             default -> {
                 requests++;
-                yield ++lastXid;
+                lastXid++;
+                yield isTracked ? tracked.ledger().nextXid() : lastXid;
             }
         };
         Write write = null;
@@ -190,6 +221,9 @@ final class ClientSession {
             write = history.onSent(
                     id, xid, requests, lastWrite, body, socket.peer().space());
             lastWrite = write;
+        }
+        if (isTracked) {
+            tracked.onSent(body, write, callback);
         }
         Request request = new Request(xid, body, write, world.workload().highestAnswered(), callback);
         unanswered.add(request);
@@ -204,6 +238,9 @@ final class ClientSession {
         WireInput in = new WireInput(frame);
         if (!established) {
             onConnectResponse(ConnectResponse.read(in));
+            if (established && tracked != null) {
+                tracked.onConnected(WriteTracking.readOffer(in));
+            }
             return;
         }
         ReplyHeader header = ReplyHeader.read(in);
@@ -215,6 +252,9 @@ final class ClientSession {
         if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
             WatcherEvent event = WatcherEvent.read(in);
             onEvent(new Event(header.zxid(), event.type(), event.path()));
+        } else if (header.xid() == WriteTracking.CLOSING_XID) {
+            unanswered.stream().filter(each -> each.write != null).forEach(each -> each.write.onReportedNotExecuted());
+            tracked.ledger().onDiscarded();
         } else {
             onResponse(header, in);
         }
@@ -252,6 +292,9 @@ final class ClientSession {
                     "C1", this + " gets the response to " + header.xid() + ", but its oldest request is " + request);
         }
         OpCode op = request.body.op();
+        if (tracked != null) {
+            tracked.ledger().onResponse(request.xid, op, zxid);
+        }
         Response response = new Response(zxid, header.err(), header.err() == 0 ? ServerReply.read(op, in) : null);
         if (request.write != null && response.isRefusalWithoutTxn()) {
             request.write.onRefusedWithoutTxn();

@@ -56,6 +56,9 @@ final class CommittedHistory {
         private final BooleanSupplier serverHasRefused;
 
         private boolean refusedWithoutTxn;
+        private boolean reportedNotExecuted;
+        /** The same write on a later connection, or null. */
+        private Write repetition;
 
         private Write(Write previous, int xid, int number, ClientRequest body, BooleanSupplier serverHasRefused) {
             this.previous = previous;
@@ -76,9 +79,32 @@ final class CommittedHistory {
             refusedWithoutTxn = true;
         }
 
-        /** Null unless the write is committed. */
+        /** A server has told the client that this write will never be executed. */
+        void onReportedNotExecuted() {
+            reportedNotExecuted = true;
+            checkReport();
+        }
+
+        private void checkReport() {
+            if (reportedNotExecuted && wasExecuted()) {
+                throw new Broken("C12", body.op() + " is reported as not executed, and has " + committed.header());
+            }
+        }
+
+        /** A leader refuses the write of a fenced connection or of an ended session without looking at it. */
+        boolean wasExecuted() {
+            return committed != null
+                    && errorOf(committed.txn()) != ErrorCode.SESSION_MOVED.code()
+                    && errorOf(committed.txn()) != ErrorCode.SESSION_EXPIRED.code();
+        }
+
+        void onRepeated(Write again) {
+            repetition = again;
+        }
+
+        /** Null unless the write, or its last repetition, is committed. */
         LoggedTxn committed() {
-            return committed;
+            return repetition == null ? committed : repetition.committed();
         }
     }
 
@@ -207,6 +233,7 @@ final class CommittedHistory {
             throw new Broken("C2", which + " asks for " + write.body + ", but becomes " + txn.txn());
         }
         write.committed = txn;
+        write.checkReport();
         Write previous = write.previous;
         while (previous != null && errorOf(txn.txn()) == 0 && previous.mayBeRefusedWithoutTxn()) {
             previous.refusedWithoutTxn = true; // Its client may never receive the refusal.

@@ -48,13 +48,19 @@ final class ExtensionRequests {
         if (luck.chance(0.2)) { // Siblings with one czxid, for the offsets of paged listings.
             PATHS.forEach(path -> ops.add(create(OpCode.CREATE_IF_NOT_EXISTS, path)));
         } else if (luck.chance(0.4)) {
-            session.send(change());
+            sendIfAllowed(session, change());
             return;
         }
         for (int left = 1 + luck.below(OPERATIONS_MAX); left > 0; left--) {
             ops.add(luck.chance(0.25) ? check() : change());
         }
-        session.send(new Multi(ops));
+        sendIfAllowed(session, new Multi(ops));
+    }
+
+    private static void sendIfAllowed(ClientSession session, ClientRequest write) {
+        if (session.mayWrite(write)) {
+            session.send(write);
+        }
     }
 
     void sendRead(ClientSession session) {

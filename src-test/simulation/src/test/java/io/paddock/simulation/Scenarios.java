@@ -30,6 +30,7 @@ final class Scenarios {
             MembersScenarioTest.class,
             ObserverScenarioTest.class,
             TransferScenarioTest.class,
+            TrackedWriteScenarioTest.class,
             SpaceScenarioTest.class,
             SpaceBypassScenarioTest.class,
             FullDiskScenarioTest.class,

@@ -56,6 +56,7 @@ final class SimClient {
     private final double largeValueChance;
     private final boolean readsBadly;
     private final boolean restartsXids;
+    private final boolean tracksWrites;
     /** Null if the client sends only ZooKeeper's operations. */
     private final ExtensionRequests extensions;
     /** The versions that this client read last, for compare-and-set. */
@@ -83,6 +84,13 @@ final class SimClient {
         this.timeoutMs = (int) luck.between(800, 8_000);
         this.readsBadly = luck.chance(0.4);
         this.restartsXids = luck.chance(0.5);
+        this.tracksWrites = luck.chance(0.4);
+        if (tracksWrites && luck.chance(0.3)) { // Room for 3 to 10 results of a session.
+            world.workload()
+                    .peers()
+                    .values()
+                    .forEach(peer -> peer.storage().limitWriteResults(luck.between(6_400, 20_000)));
+        }
         this.extensions = luck.chance(0.6) ? new ExtensionRequests(luck.fork()) : null;
         newSession();
     }
@@ -91,6 +99,9 @@ final class SimClient {
         session = new ClientSession("client " + number, world, luck.fork(), timeoutMs, ClientSession.ANYBODY);
         if (restartsXids) {
             session.restartXids();
+        }
+        if (tracksWrites) {
+            session.trackWrites();
         }
         sessionRecorded = false;
         closingSession = false;

@@ -3,6 +3,7 @@ package io.paddock.simulation;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.clientport.ClientPort;
@@ -10,6 +11,7 @@ import io.paddock.server.flow.Credit;
 import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.ClientConnection;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.session.GradualClose;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.ClientLink;
 import io.paddock.server.session.connection.Connection;
@@ -71,6 +73,17 @@ final class SimEventLoop {
     void hold(boolean whether) {
         held = whether;
         schedule();
+    }
+
+    /** Closes all connections as a server does that is stopped. */
+    void closeGradually() {
+        execute(() -> poll(shard.closeGradually(() -> true, 0)));
+    }
+
+    private void poll(GradualClose closing) {
+        if (!closing.poll()) {
+            peer.afterwards(GradualClose.POLL_MS, () -> execute(() -> poll(closing)));
+        }
     }
 
     private void execute(Runnable task) {
@@ -398,7 +411,7 @@ final class SimEventLoop {
         }
 
         private void count(ReplyHeader header, int bytes) {
-            if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
+            if (header.xid() == ReplyHeader.NOTIFICATION_XID || header.xid() == WriteTracking.CLOSING_XID) {
                 return;
             }
             // A shard itself reads only the newest state of the tree.

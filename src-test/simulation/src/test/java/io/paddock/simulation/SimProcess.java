@@ -163,10 +163,11 @@ final class SimProcess implements PeerWorld {
         AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
         ReplicaOptions options = new ReplicaOptions(sid, tickMs, 5_000, 1_000_000, 0, true);
         Beginning beginning = new Beginning(
-                clock.localMs(),
-                clock.wallMs(),
-                Math.max(history.newestTimeMs(), state.tree().newestTimeMs()),
-                new Random(luck.next()));
+                        clock.localMs(),
+                        clock.wallMs(),
+                        Math.max(history.newestTimeMs(), state.tree().newestTimeMs()),
+                        new Random(luck.next()))
+                .with(state.results());
         Host host = new Host();
         this.driver = new ReplicaDriver(tickMs, TICK_INTERVAL_MS, peer.longReaders(), host, host);
         this.replica = peer.isStandalone()

@@ -22,6 +22,7 @@ import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.transfer.LogDiff;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.Lack;
 import io.paddock.server.zab.Proposal;
 import java.io.ByteArrayInputStream;
@@ -63,6 +64,8 @@ final class SimStorage {
     private TxnLog log;
     private EpochFiles epochFiles;
     private final List<Task> tasks = new ArrayList<>();
+
+    private long writeResultBytes = WriteResults.DEFAULT_BYTES;
     private boolean busy;
     private long slowUntilMs;
     private long hangsUntilMs;
@@ -130,7 +133,24 @@ final class SimStorage {
 
     // Starting and ending.
 
-    RecoveredState recover(RecoveryOptions options) throws IOException {
+    /** Applies from the next start. */
+    void limitWriteResults(long bytes) {
+        writeResultBytes = bytes;
+    }
+
+    RecoveredState recover(RecoveryOptions given) throws IOException {
+        RecoveryOptions options = new RecoveryOptions(
+                given.trustEmptySnapshot(),
+                given.createEmpty(),
+                given.compareDigests(),
+                given.removeDeadEphemerals(),
+                given.commitLogCount(),
+                given.commitLogBytesMost(),
+                given.recordBytesMax(),
+                given.hashSeed(),
+                given.snapshots(),
+                given.trustMissingAcls(),
+                writeResultBytes);
         boolean othersRestore = peer.ensemble().decidesWithout(peer.sid());
         boolean votes = peer.ensemble().isVoter(peer.sid());
         RecoveredState state = new MemberRecovery(disk, DIRECTORY, DIRECTORY, options, othersRestore, votes).run();
