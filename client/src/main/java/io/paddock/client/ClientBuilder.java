@@ -46,6 +46,7 @@ public final class ClientBuilder {
     private boolean followsMembers;
     private Function<String, List<Acl>> defaultAcl;
     private RetryPolicy retryPolicy;
+    private boolean writesTracked = true;
 
     /** An identity to show to every server: see {@link Client#addAuth}. */
     public record Credential(String scheme, byte[] auth) {}
@@ -215,6 +216,15 @@ public final class ClientBuilder {
     }
 
     /**
+     * Whether the client asks after a reconnect what became of its unanswered writes; default: true. Each then gets its real result, or is sent
+     * again. With false, and always with ZooKeeper, such a write fails at once with {@link MayHaveHappenedException}.
+     */
+    public ClientBuilder trackWrites(boolean whether) {
+        writesTracked = whether;
+        return this;
+    }
+
+    /**
      * For a process that asks a few things and ends: the client spares it the start of Netty, and takes three threads of its own
      * instead of the shared one. Without effect beside {@link #tls}, {@link #channelSetup}, {@link #allowReadOnly} or {@link #loop}.
      */
@@ -272,7 +282,8 @@ public final class ClientBuilder {
                 sasl,
                 List.copyOf(requestListeners),
                 defaultAcl,
-                retryPolicy);
+                retryPolicy,
+                writesTracked);
     }
 
     /** Null for the shared one. */

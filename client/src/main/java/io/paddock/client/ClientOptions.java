@@ -19,6 +19,7 @@ import java.util.function.Function;
  * @param sasl null for none
  * @param defaultAcl null for none; see {@link ClientBuilder#defaultAcl(Function)}
  * @param retryPolicy null for none
+ * @param writesTracked see {@link ClientBuilder#trackWrites}
  */
 public record ClientOptions(
         ConnectString connectString,
@@ -38,7 +39,50 @@ public record ClientOptions(
         SaslLogin sasl,
         List<RequestListener> requestListeners,
         Function<String, List<Acl>> defaultAcl,
-        RetryPolicy retryPolicy) {
+        RetryPolicy retryPolicy,
+        boolean writesTracked) {
+
+    /** Options with tracked writes. */
+    public ClientOptions(
+            ConnectString connectString,
+            Duration sessionTimeout,
+            Duration connectionWait,
+            boolean readOnlyAllowed,
+            boolean renewed,
+            Executor callbackExecutor,
+            List<SessionListener> listeners,
+            List<ClientBuilder.Credential> credentials,
+            SessionInfo resumed,
+            int outstandingMax,
+            int requestBytesMax,
+            int replyBytesMax,
+            ClientLoop loop,
+            ChannelSetup channelSetup,
+            SaslLogin sasl,
+            List<RequestListener> requestListeners,
+            Function<String, List<Acl>> defaultAcl,
+            RetryPolicy retryPolicy) {
+        this(
+                connectString,
+                sessionTimeout,
+                connectionWait,
+                readOnlyAllowed,
+                renewed,
+                callbackExecutor,
+                listeners,
+                credentials,
+                resumed,
+                outstandingMax,
+                requestBytesMax,
+                replyBytesMax,
+                loop,
+                channelSetup,
+                sasl,
+                requestListeners,
+                defaultAcl,
+                retryPolicy,
+                true);
+    }
 
     /** Options without a retry policy. */
     public ClientOptions(

@@ -6,7 +6,7 @@ import io.paddock.common.OpCode;
 /**
  * The operation had no effect and will have none: the server refused it ({@link RefusedException}), or it never left,
  * because the client is closed, its session is over, no connection came up in time, too much was waiting already, or it is
- * larger than servers take.
+ * larger than servers take. Or it was lost with a connection, is known not to have been executed, and cannot be sent again.
  */
 public sealed class DidNotHappenException extends ClientException permits RefusedException {
 

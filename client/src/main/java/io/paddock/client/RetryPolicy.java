@@ -12,7 +12,8 @@ import java.util.random.RandomGenerator;
  *   <li>A read is sent again if its response was lost, or if the server throttled it. A {@link ReadBatch} fails at its second loss, because its
  *       size may be the cause.
  *   <li>A write, {@code addWatch} or {@code removeWatches} that the server throttled is sent again, unless a later request has been sent.
- *   <li>A write whose response was lost is never sent again. It fails with {@link MayHaveHappenedException}.
+ *   <li>A write whose outcome is unknown is never sent again. It fails with {@link MayHaveHappenedException}. Usually a Paddock server can
+ *       tell the outcome; see {@link ClientBuilder#trackWrites}.
  * </ul>
  *
  * <p>Writes keep the order of the calls, because requests that are not sent yet wait behind a retry. A repeated read may see writes that were

@@ -48,6 +48,9 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     int retries;
 
+    /** How often a write was sent and then found not executed. */
+    int losses;
+
     /** An attempt was sent and got no response. */
     boolean wasLost;
 

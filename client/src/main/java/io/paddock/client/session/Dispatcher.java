@@ -11,6 +11,8 @@ import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
+import io.paddock.common.protocol.TrackedXid;
+import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Sends the requests of a session in the order of the calls, holds them while there is no connection, and applies the {@link RetryPolicy}.
  *
- * <p>A write is sent again only if the server did not execute it and no later request has been sent. So the executed writes are in the order of
- * the calls, with gaps where the caller got an exception.
+ * <p>A write is sent again only if neither it nor any later write was executed: a server has throttled it, or has told {@link LostWrites} so. So the
+ * executed writes are in the order of the calls, with gaps where the caller got an exception.
  *
  * <p>Owned by the I/O thread.
  */
@@ -34,6 +36,7 @@ final class Dispatcher {
     private final SessionWatches watches;
     private final List<Credential> credentials;
     private final WaitingCalls waiting = new WaitingCalls();
+    private final LostWrites lostWrites;
     private final long waitMs;
 
     /** Null for none. */
@@ -53,6 +56,7 @@ final class Dispatcher {
         this.callbacks = callbacks;
         this.watches = watches;
         this.credentials = new ArrayList<>(options.credentials());
+        this.lostWrites = new LostWrites(waiting, callbacks, watches.table(), this::pump);
         this.policy = options.retryPolicy();
         this.waitMs = (policy == null ? options.connectionWait() : policy.deadline()).toMillis();
     }
@@ -85,8 +89,12 @@ final class Dispatcher {
         return current != null && current.features().lacks(op);
     }
 
+    WriteLedger<Call<?>> ledger() {
+        return lostWrites.ledger();
+    }
+
     private boolean isSendable() {
-        return link != null && link.isSendable() && backoff == null;
+        return link != null && link.isSendable() && backoff == null && lostWrites.isEmpty();
     }
 
     private void send(Call<?> call) {
@@ -108,6 +116,7 @@ final class Dispatcher {
             watches.onAddSent(add);
         } else if (call.request() instanceof Auth auth) {
             credentials.add(new Credential(auth.scheme(), auth.auth()));
+            ledger().onCredentialsAdded();
         }
         lastSent = Math.max(lastSent, call.order);
         link.send(call);
@@ -152,7 +161,7 @@ final class Dispatcher {
         to.send(new Call<>(callbacks, OpCode.GET_DATA, null, new GetData(path, false), reader, () -> {}));
     }
 
-    /** Restores the credentials, the watches and a lost sync on a new connection. The caller continues with {@link #pump}. */
+    /** Restores the credentials, the watches and a lost sync on a new connection, and asks about the lost writes. The caller continues with {@link #pump}. */
     void onConnected(Link to, long lastZxid) {
         link = to;
         for (Credential credential : credentials) {
@@ -163,6 +172,7 @@ final class Dispatcher {
         if (lostSync != null) {
             to.send(new Call<>(callbacks, OpCode.SYNC, null, lostSync, ReplyReader.nothing(), () -> {}));
         }
+        lostWrites.onConnected(to);
     }
 
     void onResponse(Call<?> call, int code, long zxid, WireInput body) {
@@ -184,7 +194,11 @@ final class Dispatcher {
     void onDisconnected(Link from, ErrorCode error, String why) {
         link = null;
         watches.onConnectionLost();
+        lostWrites.onDisconnected(why);
         for (Call<?> call : from.takePending()) {
+            if (TrackedXid.isTracked(call.xid)) {
+                continue;
+            }
             waiting.noteLost(call);
             // A multiRead whose response is too large for the server would close every connection until the deadline.
             boolean suspect = call.wasLost && call.op() == OpCode.MULTI_READ;
@@ -226,16 +240,19 @@ final class Dispatcher {
 
     /** @param lastFailure why there is no connection */
     void failOverdue(long nowMs, String lastFailure) {
+        String why = "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure;
+        if (link == null) { // A connection that the client is leaving still gets its responses.
+            lostWrites.failOverdue(nowMs, why);
+        }
         while (waiting.hasOverdue(nowMs)) {
-            waiting.failOldest(
-                    ErrorCode.CONNECTION_LOSS,
-                    "no connection came up within " + waitMs + " ms. The last failure: " + lastFailure);
+            waiting.failOldest(ErrorCode.CONNECTION_LOSS, why);
         }
     }
 
     /** The session has ended. No call is carried into the next session, where its caller may no longer hold a lock. */
     void failAll(ErrorCode error, String why) {
         cancelBackoff();
+        lostWrites.failAll(error, why);
         while (!waiting.isEmpty()) {
             waiting.failOldest(error, why);
         }

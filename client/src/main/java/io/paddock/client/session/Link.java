@@ -7,16 +7,18 @@ import io.paddock.client.transport.FrameListener;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
-import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetChildrenPage;
+import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.RequestHeader;
 import io.paddock.common.protocol.Sasl;
 import io.paddock.common.protocol.SetWatches;
+import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.protocol.WatcherEvent;
+import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
@@ -24,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +75,9 @@ final class Link implements FrameListener {
 
     /** Null but while it logs in. */
     private LinkLogin login;
+
+    /** The server has offered to track writes. */
+    private boolean tracksWrites;
 
     private int lastXid;
     private long lastHeardMs;
@@ -130,6 +136,10 @@ final class Link implements FrameListener {
         return phase == Phase.OPEN && !features.isProbing() && channel.isWritable();
     }
 
+    boolean tracksWrites() {
+        return tracksWrites;
+    }
+
     ServerFeatures features() {
         return features;
     }
@@ -152,16 +162,24 @@ final class Link implements FrameListener {
             encode(RequestHeader.AUTH_XID, call.request());
             pendingAuths.add(call);
         } else {
-            lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
-            call.xid = lastXid;
+            boolean tracked = tracksWrites && GetWriteResult.canTrack(call.request());
+            call.xid = tracked ? session.ledger().nextXid() : nextXid();
             call.sentMs = Session.nowMs();
             encode(
-                    lastXid,
+                    call.xid,
                     call.request() instanceof GetChildrenPage page && !features.offers(page.op())
                             ? new GetChildren2(page.path(), false)
                             : call.request());
             pending.add(call);
+            if (tracked) {
+                session.ledger().onSent(call, call.request().op());
+            }
         }
+    }
+
+    private int nextXid() {
+        lastXid = lastXid == Integer.MAX_VALUE ? 1 : lastXid + 1;
+        return lastXid;
     }
 
     /** Shows an identity again. */
@@ -249,9 +267,7 @@ final class Link implements FrameListener {
         channel = up;
         phase = Phase.HANDSHAKE;
         hasAsked = true;
-        WireOutput frame = begin();
-        ConnectRequest request = session.connectRequest();
-        request.write(frame);
+        session.writeConnectRequest(begin());
         end(0);
         flush();
     }
@@ -262,6 +278,9 @@ final class Link implements FrameListener {
         guarded(() -> {
             if (phase == Phase.HANDSHAKE) {
                 ConnectResponse response = ConnectResponse.read(frame);
+                OptionalLong offer = WriteTracking.readOffer(frame);
+                tracksWrites = offer.isPresent();
+                offer.ifPresent(session.ledger()::onOffer);
                 phase = Phase.OPEN;
                 session.onConnectResponse(this, response, lastSentMs);
             } else if (phase == Phase.LOGIN) {
@@ -332,7 +351,9 @@ final class Link implements FrameListener {
         }
         switch (xid) {
             case ReplyHeader.NOTIFICATION_XID -> session.watches().onEvent(WatcherEvent.read(frame), zxid);
+            case WriteTracking.CLOSING_XID -> session.ledger().onDiscarded();
             case RequestHeader.PING_XID -> {
+                session.ledger().onResponse(xid, OpCode.PING, zxid);
                 if (!pingsSentMs.isEmpty()) {
                     session.onConfirmed(pingsSentMs.remove());
                 }
@@ -341,19 +362,20 @@ final class Link implements FrameListener {
             case RequestHeader.SET_WATCHES_XID ->
                 session.onWatchesSet(code, code == 0 && frame.remaining() >= Integer.BYTES && frame.int32() == 1);
             default -> {
-                settle(oldest(xid), code, zxid, frame);
+                settle(oldest(xid, zxid), code, zxid, frame);
                 closeIfDrained();
             }
         }
     }
 
-    private Call<?> oldest(int xid) {
+    private Call<?> oldest(int xid, long zxid) {
         Call<?> call = pending.peek();
         if (call == null || call.xid != xid) {
             throw new MalformedRecord("a reply with xid " + xid + " came where "
                     + (call == null ? "none" : "xid " + call.xid) + " was expected");
         }
         session.onConfirmed(call.sentMs);
+        session.ledger().onResponse(xid, call.request().op(), zxid);
         return pending.remove();
     }
 
@@ -388,12 +410,12 @@ final class Link implements FrameListener {
         lastHeardMs = Session.nowMs();
         guarded(() -> {
             int xid = beginning.int32();
-            if (phase == Phase.HANDSHAKE || xid < 0) {
+            if (phase == Phase.HANDSHAKE || (xid < 0 && !TrackedXid.isTracked(xid))) {
                 throw new MalformedRecord("a frame of " + length + " bytes that answers no request");
             }
-            Call<?> call = oldest(xid);
             long zxid = beginning.int64();
-            if (call.order == 0) { // A probe, for which other requests wait.
+            Call<?> call = oldest(xid, zxid);
+            if (call.order == 0) { // A probe or a question about a lost write, for which other requests wait.
                 settle(call, ErrorCode.MARSHALLING_ERROR.code(), zxid, null);
             }
             session.onZxid(zxid);

@@ -15,7 +15,10 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.WatchType;
+import io.paddock.common.protocol.WriteTracking;
+import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -287,6 +290,10 @@ final class Session {
         dispatcher.pump();
     }
 
+    WriteLedger<Call<?>> ledger() {
+        return dispatcher.ledger();
+    }
+
     void onWritable() {
         dispatcher.pump();
     }
@@ -338,8 +345,13 @@ final class Session {
 
     // ---- The connection.
 
-    ConnectRequest connectRequest() {
-        return identity.connectRequest(watches.lastZxid());
+    void writeConnectRequest(WireOutput out) {
+        ConnectRequest request = identity.connectRequest(watches.lastZxid());
+        if (options.writesTracked() && !identity.isTakenOver()) {
+            WriteTracking.writeAsking(request, out);
+        } else {
+            request.write(out);
+        }
     }
 
     void onConnectResponse(Link from, ConnectResponse response, long requestSentMs) {

@@ -79,7 +79,10 @@ class FaultsTest extends ClientSuite {
     }
 
     @Test
-    void aRequestThatWasLostAndOneWhoseReplyWasLostLookTheSame() throws Exception {
+    void aRequestThatWasLostAndOneWhoseReplyWasLostLookTheSameWithoutTracking() throws Exception {
+        client.async().close();
+        client = opened(through(Duration.ofSeconds(6)).trackWrites(false)).blocking();
+        client.sync("/");
         proxy.cutBeforeRequest(1);
         assertThatThrownBy(() -> client.create(NewNode.persistent(base + "/before")))
                 .isInstanceOfSatisfying(MayHaveHappenedException.class, e -> {

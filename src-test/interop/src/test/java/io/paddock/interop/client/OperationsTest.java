@@ -214,8 +214,7 @@ class OperationsTest extends ClientSuite {
                 .hasMessageContaining("requestBytesMax");
         BlockingClient wide =
                 opened(builder().requestBytesMax(Integer.MAX_VALUE)).blocking();
-        assertThatThrownBy(() -> wide.setData(path, new byte[largest + 1], ANY))
-                .isInstanceOf(MayHaveHappenedException.class);
+        assertThatThrownBy(() -> wide.setData(path, new byte[largest + 1], ANY)).isInstanceOf(oversizedWriteFailure());
         assertThat(client.exists(path).orElseThrow().version()).isEqualTo(1);
     }
 
@@ -315,6 +314,11 @@ class OperationsTest extends ClientSuite {
                 .hasMessageContaining("replyBytesMax");
     }
 
+    /** Only Paddock tells the client that the write was not executed. */
+    private Class<?> oversizedWriteFailure() {
+        return kind == ServerKind.PADDOCK ? DidNotHappenException.class : MayHaveHappenedException.class;
+    }
+
     @Test
     void anOversizedRequestLosesTheConnectionButNotTheSession() throws Exception {
         BlockingClient wide =
@@ -322,7 +326,7 @@ class OperationsTest extends ClientSuite {
         assertThat(wide.awaitConnected(SOON)).isTrue();
         long session = wide.async().session().orElseThrow().id();
         assertThatThrownBy(() -> wide.create(NewNode.persistent(base + "/huge").data(new byte[2 << 20])))
-                .isInstanceOf(MayHaveHappenedException.class);
+                .isInstanceOf(oversizedWriteFailure());
         wide.create(NewNode.persistent(base + "/after"));
         assertThat(wide.async().session().orElseThrow().id()).isEqualTo(session);
     }

@@ -1,0 +1,157 @@
+package io.paddock.client.session;
+
+import io.paddock.client.watch.WatchTable;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.GetWriteResult;
+import io.paddock.common.protocol.ReplyHeader;
+import io.paddock.common.protocol.ServerReply.WriteResultReply;
+import io.paddock.common.protocol.WriteStatus;
+import io.paddock.common.tracking.WriteLedger;
+import io.paddock.common.wire.WireInput;
+
+/**
+ * Asks the next server about the writes whose responses were lost with a connection, and completes or requeues their calls (client protocol,
+ * section 3.12). The {@link WriteLedger} makes the decisions.
+ *
+ * <p>A part of the {@link Dispatcher}. Owned by the I/O thread.
+ */
+final class LostWrites {
+
+    /** A server closes the connection on a request that is too large. Sending that again until its deadline would stop the whole client. */
+    private static final int LOSSES_MAX = 3;
+
+    private final WriteLedger<Call<?>> ledger = new WriteLedger<>(this::sendAgain, this::skip);
+    private final WaitingCalls waiting;
+    private final CallbackQueue callbacks;
+    private final WatchTable watches;
+    private final Runnable onAllResolved;
+
+    /** How the writes were lost, for messages. */
+    private String loss;
+
+    /** The error of the calls that fail now. */
+    private ErrorCode error = ErrorCode.CONNECTION_LOSS;
+
+    LostWrites(WaitingCalls waiting, CallbackQueue callbacks, WatchTable watches, Runnable onAllResolved) {
+        this.waiting = waiting;
+        this.callbacks = callbacks;
+        this.watches = watches;
+        this.onAllResolved = onAllResolved;
+    }
+
+    WriteLedger<Call<?>> ledger() {
+        return ledger;
+    }
+
+    boolean isEmpty() {
+        return !ledger.hasLostWrites();
+    }
+
+    void onDisconnected(String why) {
+        if (isEmpty()) {
+            loss = why;
+        }
+        ledger.onDisconnected();
+    }
+
+    /** Call after the credentials and watches are sent: events must precede the results that show their changes. */
+    void onConnected(Link to) {
+        if (!to.tracksWrites()) {
+            failAll(ErrorCode.CONNECTION_LOSS, to.server() + " does not report the results of writes");
+            return;
+        }
+        for (GetWriteResult question : ledger.questions()) {
+            to.send(new Call<>(callbacks, question.op(), null, question, new Report(to), () -> {}));
+        }
+    }
+
+    /** Reads the response to the question about the oldest lost write. */
+    private final class Report implements ReplyReader<Void> {
+        private final Link from;
+
+        private Report(Link from) {
+            this.from = from;
+        }
+
+        @Override
+        public Void read(WireInput body, long zxid) {
+            WriteResultReply reply = WriteResultReply.read(body);
+            if (reply.status() == WriteStatus.UNKNOWN) {
+                failOldest(from.server() + " does not remember whether the write was executed");
+            } else if (reply.status() == WriteStatus.EXECUTED) {
+                completeOldest(new WireInput(reply.response()));
+            } else {
+                ledger.resolveOldest(WriteStatus.NOT_EXECUTED);
+            }
+            return continueIfDone();
+        }
+
+        @Override
+        public Void refused(int code, OpCode op, String path) {
+            failOldest("the question to " + from.server() + " about the write failed with error " + code);
+            return continueIfDone();
+        }
+
+        private Void continueIfDone() {
+            if (isEmpty()) {
+                onAllResolved.run();
+            }
+            return null;
+        }
+    }
+
+    private void completeOldest(WireInput response) {
+        Call<?> call = ledger.oldestLost();
+        ledger.resolveOldest(WriteStatus.EXECUTED);
+        try {
+            ReplyHeader header = ReplyHeader.read(response);
+            call.settle(ErrorCode.reported(header.err()), header.zxid(), response, watches);
+        } catch (RuntimeException | Error e) {
+            call.settleUnknown(ErrorCode.MARSHALLING_ERROR, "the reply cannot be read: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    /** Call only while no question is in flight. */
+    void failOverdue(long nowMs, String why) {
+        while (!isEmpty() && nowMs > ledger.oldestLost().waitUntilMs) {
+            failOldest(why);
+        }
+    }
+
+    /** Call only while no question is in flight. */
+    void failAll(ErrorCode with, String why) {
+        error = with;
+        while (!isEmpty()) {
+            failOldest(why);
+        }
+        error = ErrorCode.CONNECTION_LOSS;
+    }
+
+    private void failOldest(String why) {
+        Call<?> call = ledger.oldestLost();
+        ledger.resolveOldest(WriteStatus.UNKNOWN);
+        call.settleUnknown(error, loss + "; " + why);
+    }
+
+    private void sendAgain(Call<?> call) {
+        if (Session.nowMs() > call.waitUntilMs) {
+            call.settleUnsent(error, loss + "; the write was not executed, and its deadline has passed");
+        } else if (++call.losses == LOSSES_MAX) {
+            call.settleUnsent(
+                    error,
+                    loss + "; the write was not executed on " + LOSSES_MAX
+                            + " connections. It, or a request near it, may exceed the servers' jute.maxbuffer");
+        } else {
+            waiting.putBack(call);
+        }
+    }
+
+    private void skip(Call<?> call) {
+        call.settleUnsent(
+                error,
+                loss
+                        + "; the write was not executed, and sending it again would put it after a later write or addAuth");
+    }
+}
