@@ -2,6 +2,7 @@ package io.paddock.benchmarks;
 
 import io.paddock.benchmarks.ObservedClient.Load;
 import io.paddock.benchmarks.ObservedClient.Observations;
+import io.paddock.benchmarks.ObservedSession.Library;
 import io.paddock.benchmarks.load.Frames;
 import io.paddock.benchmarks.load.Loader;
 import java.io.IOException;
@@ -24,7 +25,8 @@ final class FaultedEnsemble implements AutoCloseable {
         LONG_PAUSE("leader pauses for 3 s"),
         KILL("leader is killed"),
         STOP("leader is stopped"),
-        ROLLING_RESTART("rolling restart");
+        ROLLING_RESTART("rolling restart"),
+        ROLLING_RESTART_WITH_PADDOCK_CLIENT("rolling restart, Paddock's client");
 
         final String title;
 
@@ -34,9 +36,10 @@ final class FaultedEnsemble implements AutoCloseable {
     }
 
     private static final int CLIENTS = 10;
-    private static final Load PIPELINED = new Load(10_000, 8, 0);
-    private static final Load SHORT_SESSION = new Load(4_000, 1, 100);
-    private static final Load IDLE = new Load(10_000, 0, 0);
+    private static final Load PIPELINED = new Load(Library.ZOOKEEPER, 10_000, 8, 0);
+    private static final Load PIPELINED_PADDOCK = new Load(Library.PADDOCK, 10_000, 8, 0);
+    private static final Load SHORT_SESSION = new Load(Library.ZOOKEEPER, 4_000, 1, 100);
+    private static final Load IDLE = new Load(Library.ZOOKEEPER, 10_000, 0, 0);
     private static final int IDLE_CLIENTS_PER_SERVER = 5;
     private static final Duration WARM_UP = Duration.ofSeconds(6);
     private static final Duration LOAD_BEFORE_FAULT = Duration.ofMillis(1500);
@@ -69,8 +72,10 @@ final class FaultedEnsemble implements AutoCloseable {
         BenchedServer leader = ensemble.leader();
         List<BenchedServer> followers = new ArrayList<>(ensemble.members());
         followers.remove(leader);
-        boolean rolling = fault == Fault.ROLLING_RESTART;
-        List<ObservedClient> clients = connect(rolling ? ensemble.members() : followers, PIPELINED);
+        boolean paddockClient = fault == Fault.ROLLING_RESTART_WITH_PADDOCK_CLIENT;
+        boolean rolling = paddockClient || fault == Fault.ROLLING_RESTART;
+        List<ObservedClient> clients =
+                connect(rolling ? ensemble.members() : followers, paddockClient ? PIPELINED_PADDOCK : PIPELINED);
         List<ObservedClient> shortSessions = rolling ? List.of() : connect(followers, SHORT_SESSION);
         List<ObservedClient> busy =
                 Stream.concat(clients.stream(), shortSessions.stream()).toList();
@@ -87,7 +92,7 @@ final class FaultedEnsemble implements AutoCloseable {
             case LONG_PAUSE -> pause(leader, Duration.ofSeconds(3));
             case KILL -> leader.kill();
             case STOP -> leader.stop();
-            case ROLLING_RESTART -> {
+            case ROLLING_RESTART, ROLLING_RESTART_WITH_PADDOCK_CLIENT -> {
                 for (BenchedServer server :
                         Stream.concat(followers.stream(), Stream.of(leader)).toList()) {
                     server.stop();

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Measures what ZooKeeper's Java client notices when the leader pauses, is killed or is stopped, and during a rolling restart. It takes the
- * options of {@link ServerBenchmark}, such as {@code --rounds} (5 here) and {@code --servers paddock}. The table has the medians, and the
+ * Measures what ZooKeeper's Java client notices when the leader pauses, is killed or is stopped, and during a rolling restart. A second
+ * rolling restart uses Paddock's client. The benchmark takes the options of {@link ServerBenchmark}, such as {@code --rounds} (5 here) and {@code --servers paddock}. The table has the medians, and the
  * standard error output has each round.
  */
 public final class LeaderChangeBenchmark {
