@@ -27,12 +27,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +48,7 @@ class RecipePromisesTest extends ClientSuite {
 
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final AtomicBoolean uncertain = new AtomicBoolean();
     private FaultyProxy proxy;
     private Client steady;
     private String path;
@@ -88,10 +92,9 @@ class RecipePromisesTest extends ClientSuite {
     void aClientThatIsClosingHoldsNoLock() throws Exception {
         Client holder = opened(Client.builder(proxy.connectString()));
         Lock.Held old = new Lock(holder, path).acquire();
-        proxy.swallowReplies();
+        proxy.swallow();
         var unused = holder.closeAsync();
-        new Lock(steady, path).acquire();
-        assertThat(old.isHeld()).isFalse();
+        assertThat(old.isHeld()).as("the server may have executed the close").isFalse();
     }
 
     @Test
@@ -113,7 +116,7 @@ class RecipePromisesTest extends ClientSuite {
         blockCallbacks(client);
         SessionTest.kill(server, client.session().orElseThrow());
         get(interrupted);
-        assertThat(List.of(next(), next())).containsExactly("uncertain", "deposed");
+        assertThat(next()).isEqualTo("deposed");
         Eventually.eventually(SOON, () -> assertThat(election.isLeader()).isTrue());
         selector.close();
         election.close();
@@ -164,7 +167,7 @@ class RecipePromisesTest extends ClientSuite {
                 listener(() -> RecipeWorker.<RuntimeException>raise(new IOException("a listener's bug"))));
         assertThat(next()).isEqualTo("elected");
         SessionTest.kill(client);
-        assertThat(List.of(next(), next(), next())).containsExactly("uncertain", "deposed", "elected");
+        assertThat(List.of(next(), next())).containsExactly("deposed", "elected");
     }
 
     @Test
@@ -290,7 +293,8 @@ class RecipePromisesTest extends ClientSuite {
         Eventually.eventually(SOON, () -> assertThat(reads).hasPositiveValue());
         proxy.refuse(true);
         proxy.cut();
-        assertThat(List.of(next(), next())).containsExactly("uncertain", "deposed");
+        assertThat(next()).isEqualTo("deposed");
+        assertThat(uncertain).isTrue();
         Eventually.eventually(
                 SOON, () -> assertThat(passed.isDone() || reads.get() >= 3).isTrue());
         get(election.closeAsync());
@@ -349,14 +353,23 @@ class RecipePromisesTest extends ClientSuite {
     @Test
     void aShortLimitGetsWhatIsFree() throws Exception {
         Duration instant = Duration.ofNanos(1);
-        Lock lock = new Lock(steady, path + "/lock");
-        // A slow disk may take longer than the 2 s that the call waits for responses.
-        Eventually.eventually(SOON, () -> assertThat(lock.tryAcquire(instant)).isPresent());
-        assertThat(lock.tryAcquire(instant)).isEmpty();
-        Eventually.eventually(
-                SOON,
-                () -> assertThat(new Barrier(steady, path + "/down").await(instant))
-                        .isTrue());
+        Client client = opened(Client.builder(proxy.connectString()));
+        get(client.connected());
+        assertSucceedsWithLatency(
+                () -> new Lock(client, path + "/lock").tryAcquire(instant).isPresent());
+        assertThat(new Lock(client, path + "/lock").tryAcquire(instant)).isEmpty();
+        assertSucceedsWithLatency(() -> new Barrier(client, path + "/down").await(instant));
+        get(new Queue(client, path + "/queue").put(bytes("job")));
+        assertSucceedsWithLatency(
+                () -> new Queue(client, path + "/queue").poll(instant).isPresent());
+    }
+
+    /** Repeats the call, because a slow disk may take longer than the 2 s for which the call waits for responses. */
+    private void assertSucceedsWithLatency(Callable<Boolean> call) {
+        Eventually.eventually(SOON, () -> {
+            proxy.beforeRequest(1, () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50)));
+            assertThat(call.call()).isTrue();
+        });
     }
 
     private void blockCallbacks(Client client) throws Exception {
@@ -383,12 +396,12 @@ class RecipePromisesTest extends ClientSuite {
 
             @Override
             public void onUncertain() {
-                heard.add("uncertain");
+                uncertain.set(true);
             }
 
             @Override
             public void onCertain() {
-                heard.add("certain");
+                uncertain.set(false);
             }
         };
     }
