@@ -72,9 +72,12 @@ final class ExportReader implements AutoCloseable {
         if (e instanceof JsonEOFException) {
             problem = "the file ends inside a JSON object; it may be truncated";
         } else if (e instanceof JsonProcessingException syntax) {
-            // The parser's own locations do not count blank lines.
+            // The parser's own locations do not count blank lines, and a user cannot enable its features.
             problem = "invalid JSON: "
-                    + syntax.getOriginalMessage().replaceFirst(" \\((for|start marker) [^(]*\\[Source.*", "");
+                    + syntax.getOriginalMessage()
+                            .replaceFirst(
+                                    "( \\((for|start marker) [^(]*\\[Source|: enable `| \\(not recognized as one).*",
+                                    "");
         }
         int line = Math.max(1, lines.number());
         String start = firstLine == 0 || firstLine == line ? "" : " (the znode starts in line " + firstLine + ")";

@@ -185,7 +185,7 @@ class ImportCheckTest {
                 assertThat(e.getMessage())
                         .as(context)
                         .matches("line \\d+: [^\n]+")
-                        .doesNotContain("[Source");
+                        .doesNotContain("[Source", "Feature");
                 continue;
             }
             accepted++;
