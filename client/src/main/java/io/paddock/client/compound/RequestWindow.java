@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Limits the bytes that one operation of many requests has in flight. ZooKeeper builds every response in its heap as soon as the request arrives,
@@ -42,6 +43,7 @@ public final class RequestWindow implements AutoCloseable {
 
     private final Client client;
     private final Estimate nameBytes = new Estimate(256);
+    private final Estimate responseBytes = new Estimate(64 << 10);
     private final Estimate aclBytes = new Estimate(4 << 10);
 
     /** Guarded by this, like the fields below. */
@@ -142,9 +144,26 @@ public final class RequestWindow implements AutoCloseable {
 
     private void observeNames(List<String> names) {
         if (!names.isEmpty()) {
-            long bytes = names.stream().mapToLong(RequestWindow::utf8Length).sum();
-            nameBytes.observe(Integer.BYTES + bytes / names.size() + 1);
+            nameBytes.observe(bytesOfNames(names) / names.size() + 1);
         }
+    }
+
+    /** Returns the length of a listing in a response. */
+    public static long bytesOfNames(List<String> names) {
+        return names.stream()
+                .mapToLong(name -> Integer.BYTES + utf8Length(name))
+                .sum();
+    }
+
+    /** Sends a read without knowing a stat. It counts like the previous such reads, whose results {@code size} has measured. */
+    public <T> CompletableFuture<T> sendEstimated(Supplier<CompletableFuture<T>> request, ToLongFunction<T> size) {
+        return send(
+                responseBytes::get,
+                () -> request.get().whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        responseBytes.observe(OVERHEAD_BYTES + size.applyAsLong(result));
+                    }
+                }));
     }
 
     /** Sends a request that takes this many bytes together with its response. */
@@ -153,7 +172,7 @@ public final class RequestWindow implements AutoCloseable {
     }
 
     /** The size is asked for when the request is next, so it can depend on earlier responses. */
-    public <T> CompletableFuture<T> send(LongSupplier bytes, Supplier<CompletableFuture<T>> request) {
+    private <T> CompletableFuture<T> send(LongSupplier bytes, Supplier<CompletableFuture<T>> request) {
         CompletableFuture<T> result = new ClientFuture<>(client);
         synchronized (this) {
             if (closed) {

@@ -6,9 +6,11 @@ import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.compound.RecipeSupport;
+import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
+import io.paddock.common.Stat;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,6 +35,9 @@ public final class Queue {
     /** The view for steps. */
     private final Client client;
 
+    /** Concurrent takes and puts each list the whole backlog. */
+    private final RequestWindow window;
+
     private final String items;
     private final String claims;
     private final String takers;
@@ -52,6 +57,7 @@ public final class Queue {
     /** Items and claims are below this path, which is made when needed. */
     public Queue(Client client, String path) {
         this.client = Znodes.steps(client);
+        this.window = new RequestWindow(this.client);
         this.items = Znodes.join(path, "items");
         this.claims = Znodes.join(path, "claims");
         this.takers = Znodes.join(path, "takers");
@@ -79,15 +85,15 @@ public final class Queue {
         } catch (DidNotHappenException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return RecipeFuture.forCaller(client, QueuePut.start(client, items, data));
+        return RecipeFuture.forCaller(client, QueuePut.start(client, window, items, data));
     }
 
     /** The number of items that are not done, as the connected server knows it. */
     public CompletableFuture<Integer> size() {
         return RecipeFuture.forCaller(
                 client,
-                Retry.read(client, () -> Znodes.children(client, items))
-                        .thenApply(children -> children.names().size()));
+                Retry.read(client, () -> client.exists(items))
+                        .thenApply(stat -> stat.map(Stat::numChildren).orElse(0)));
     }
 
     /**
@@ -128,6 +134,10 @@ public final class Queue {
             throw e;
         }
         return Optional.of(client.blocking().await(taken));
+    }
+
+    RequestWindow window() {
+        return window;
     }
 
     String items() {

@@ -1,11 +1,13 @@
 package io.paddock.client.recipes;
 
+import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionInfo;
 import io.paddock.client.compound.Paths;
+import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.client.compound.Steps;
 import io.paddock.common.ErrorCode;
@@ -24,20 +26,22 @@ final class QueuePut {
     static final String LABEL = "item-";
 
     private final Client client;
+    private final RequestWindow window;
     private final String items;
     private final String prefix = "_c_" + UUID.randomUUID() + "-" + LABEL;
     private final byte[] data;
     private final Steps<Void> result;
 
-    private QueuePut(Client client, String items, byte[] data) {
+    private QueuePut(Client client, RequestWindow window, String items, byte[] data) {
         this.client = client;
+        this.window = window;
         this.items = items;
         this.data = data;
         this.result = new Steps<>(client);
     }
 
-    static CompletableFuture<Void> start(Client client, String items, byte[] data) {
-        QueuePut put = new QueuePut(client, items, data);
+    static CompletableFuture<Void> start(Client client, RequestWindow window, String items, byte[] data) {
+        QueuePut put = new QueuePut(client, window, items, data);
         put.create();
         return put.result;
     }
@@ -78,7 +82,7 @@ final class QueuePut {
 
     private void search(long zxidBefore, Throwable lost) {
         result.after(
-                Retry.read(client, () -> Znodes.synced(client, items, () -> Znodes.children(client, items))),
+                Retry.read(client, () -> Znodes.synced(client, items, this::listItems)),
                 children -> {
                     if (children.names().stream().anyMatch(name -> name.startsWith(prefix))) {
                         result.complete(null);
@@ -87,6 +91,11 @@ final class QueuePut {
                     }
                 },
                 failure -> result.completeExceptionally(Retry.unsettled(lost, failure)));
+    }
+
+    private CompletableFuture<Children> listItems() {
+        return window.sendEstimated(
+                () -> Znodes.children(client, items), children -> RequestWindow.bytesOfNames(children.names()));
     }
 
     /** The server deletes empty containers. If the znode is missing, its parent shows whether it has existed meanwhile. */

@@ -11,6 +11,7 @@ import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.TransactionRefusedException;
+import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.client.compound.Timers;
 import io.paddock.common.ErrorCode;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * One call of {@link Queue#take} or {@link Queue.Item#doneAndTake}. The claim transaction alone decides who gets an item. The rules below
@@ -150,7 +152,12 @@ final class QueueTaker {
         Part<NodeData> item = batch.data(queue.item(name));
         Part<NodeData> claim = batch.data(queue.claim(name));
         Part<List<String>> tickets = batch.children(queue.takers());
-        return read(batch)
+        return read(
+                        batch,
+                        result -> bytesOf(result, tickets)
+                                + (result.refusalOf(item) == null
+                                        ? result.of(item).stat().dataLength()
+                                        : 0))
                 .thenApply(result -> result.refusalOf(item) == null
                                 && result.refusalOf(claim) != null
                                 && names(result, tickets).isEmpty()
@@ -194,26 +201,28 @@ final class QueueTaker {
         Part<List<String>> items = batch.children(queue.items());
         Part<List<String>> claims = batch.children(queue.claims());
         Part<List<String>> tickets = batch.children(queue.takers());
-        then(read(batch), result -> {
-            List<String> all = sorted(names(result, items));
-            List<String> claimed = names(result, claims);
-            List<String> line = sorted(names(result, tickets));
-            List<String> free = without(all, claimed);
-            Created own = ticket;
-            int rank = own == null ? -1 : line.indexOf(own.name());
-            boolean alone = line.size() == (rank < 0 ? 0 : 1);
-            queue.remember(alone && claimed.isEmpty() ? all : List.of(), !alone);
-            if (rank >= 0) {
-                choose(free, line, rank, trigger);
-                return;
-            }
-            ticket = null;
-            if (alone && !free.isEmpty()) {
-                fetch(free.get(0));
-            } else {
-                lineUp();
-            }
-        });
+        then(
+                read(batch, result -> bytesOf(result, items) + bytesOf(result, claims) + bytesOf(result, tickets)),
+                result -> {
+                    List<String> all = sorted(names(result, items));
+                    List<String> claimed = names(result, claims);
+                    List<String> line = sorted(names(result, tickets));
+                    List<String> free = without(all, claimed);
+                    Created own = ticket;
+                    int rank = own == null ? -1 : line.indexOf(own.name());
+                    boolean alone = line.size() == (rank < 0 ? 0 : 1);
+                    queue.remember(alone && claimed.isEmpty() ? all : List.of(), !alone);
+                    if (rank >= 0) {
+                        choose(free, line, rank, trigger);
+                        return;
+                    }
+                    ticket = null;
+                    if (alone && !free.isEmpty()) {
+                        fetch(free.get(0));
+                    } else {
+                        lineUp();
+                    }
+                });
     }
 
     private void choose(List<String> free, List<String> line, int rank, Trigger trigger) {
@@ -417,11 +426,13 @@ final class QueueTaker {
     }
 
     /** The first request of a take fails if no connection comes up in time. Later requests wait while the session lives. */
-    private CompletableFuture<ReadBatchResult> read(ReadBatch batch) {
+    private CompletableFuture<ReadBatchResult> read(ReadBatch batch, ToLongFunction<ReadBatchResult> size) {
+        Supplier<CompletableFuture<ReadBatchResult>> read =
+                () -> queue.window().sendEstimated(() -> client.read(batch), size);
         if (session != 0) {
-            return inSession(() -> client.read(batch));
+            return inSession(read);
         }
-        return Retry.read(client, () -> client.read(batch)).thenApply(result -> {
+        return Retry.read(client, read).thenApply(result -> {
             session = Znodes.sessionId(client);
             return result;
         });
@@ -438,6 +449,10 @@ final class QueueTaker {
     /** The server deletes empty containers, so a missing parent has no children. */
     private static List<String> names(ReadBatchResult result, Part<List<String>> children) {
         return result.refusalOf(children) instanceof RefusedException.NoNode ? List.of() : result.of(children);
+    }
+
+    private static long bytesOf(ReadBatchResult result, Part<List<String>> children) {
+        return result.refusalOf(children) == null ? RequestWindow.bytesOfNames(result.of(children)) : 0;
     }
 
     private static List<String> without(List<String> items, List<String> claims) {

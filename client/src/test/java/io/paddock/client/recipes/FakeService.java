@@ -157,7 +157,8 @@ final class FakeService {
     }
 
     synchronized Optional<Stat> exists(String path) {
-        return Optional.ofNullable(nodes.get(path)).map(Node::stat);
+        return Optional.ofNullable(nodes.get(path))
+                .map(node -> node.stat(names(path).size()));
     }
 
     synchronized NodeData getData(String path) {

@@ -6,6 +6,7 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Transaction;
 import io.paddock.client.recipes.GroupMembership;
+import io.paddock.client.recipes.Queue;
 import io.paddock.client.recipes.TreeCache;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerProcess;
@@ -86,6 +87,27 @@ class BytesInFlightTest {
         assertThat(client.blocking().exists("/lists")).isEmpty();
         // The deletes have their own limit of 256 KB, which the last transaction may exceed.
         assertThat(meter.takePeakBytes()).isLessThan(IN_FLIGHT_BYTES_MAX * 3 / 2);
+    }
+
+    @Test
+    void concurrentTakersListALongQueueAFewAtATime() throws Exception {
+        Queue queue = new Queue(client, "/queue");
+        queue.put(new byte[0]).get();
+        Transaction backlog = new Transaction();
+        for (int i = 0; i < 2_000; i++) {
+            backlog.create(
+                    NewNode.persistent("/queue/items/" + "item-".repeat(10)).sequential());
+        }
+        client.blocking().commit(backlog);
+        meter.takePeakBytes();
+
+        assertThat(queue.size().get()).isEqualTo(2_001);
+        List<CompletableFuture<Queue.Item>> takes =
+                IntStream.range(0, 24).mapToObj(i -> queue.take()).toList();
+
+        takes.forEach(CompletableFuture::join);
+        assertThat(client.blocking().getChildren("/queue/claims").names()).hasSize(takes.size());
+        assertBounded("take");
     }
 
     @Test
