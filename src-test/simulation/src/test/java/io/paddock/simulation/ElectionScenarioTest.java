@@ -155,6 +155,25 @@ class ElectionScenarioTest {
         assertThat(roles(stage)).as("nobody writes, and nobody leaves").isEqualTo(roles);
     }
 
+    /** H20: the only follower promises the next epoch, and its disk hangs before it has entered that epoch. */
+    @Test
+    void theNextEpochWaitsForTheDisksOfAQuorum() {
+        Stage stage = withFewNumbers(0);
+        stage.boot(1, 2);
+        SimPeer leader = stage.leaderOf(1, 2);
+        SimPeer follower = stage.peer(leader.sid() == 1 ? 2 : 1);
+        long epoch = follower.acceptedEpochOnDisk();
+        Probe probe = stage.session(leader);
+        for (int i = 0; i < 19; i++) {
+            probe.create("/n" + i);
+        }
+        stage.await("the promise", () -> follower.acceptedEpochOnDisk() > epoch);
+        follower.storage().hangUntil(stage.nowMs() + 300);
+        Probe.Request next = probe.create("/next");
+        stage.done(next);
+        assertThat(Zxid.epoch(next.zxid())).isEqualTo(epoch + 1);
+    }
+
     /** H20: a server of another make knows only epochs that begin with an election, so there is one. */
     @Test
     void aLeaderOfOthersResignsWhenItsNumbersAreUsedUp() {
