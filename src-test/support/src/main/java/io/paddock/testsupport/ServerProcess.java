@@ -98,11 +98,26 @@ public final class ServerProcess implements AutoCloseable {
         port = chosen;
     }
 
-    /** Starts the process and waits for its end, for starts that must fail. */
+    /**
+     * Starts the process and waits for its end, for starts that must fail. Paddock's doctor must have foreseen the failure, so a test of a new
+     * refusal fails until the doctor knows that refusal.
+     */
     public int startAndAwaitExit() throws IOException {
         port = port == 0 ? FreePorts.one() : port;
+        if (installation().isPaddock()) {
+            demandBlocker();
+        }
         launch();
         return awaitExit();
+    }
+
+    private void demandBlocker() throws IOException {
+        Process doctor = setup.doctor(port).redirectErrorStream(true).start();
+        String report = new String(doctor.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (!report.contains("\nBLOCKER [")) {
+            throw new AssertionError(
+                    "The server is to refuse this start, but zkDoctor.sh finds no blocker:\n" + report);
+        }
     }
 
     /** Starts the process on the same port without waiting until it serves, for those who end it before. */

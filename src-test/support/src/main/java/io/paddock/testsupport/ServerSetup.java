@@ -141,12 +141,32 @@ public final class ServerSetup {
     }
 
     List<String> commandLine(int port) throws IOException {
+        return commandLine(configuration(port));
+    }
+
+    /** The doctor for this server's files, with the server's privileges and properties. */
+    ProcessBuilder doctor(int port) throws IOException {
+        List<String> command = new ArrayList<>(wrapper);
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(QUICK);
+        command.add("-Dslf4j.provider=io.paddock.client.cli.NoLog");
+        command.addAll(List.of("-cp", installation.classPathArgument(), "io.paddock.server.doctor.DoctorMain"));
+        command.add(configuration(port).toString());
+        StringJoiner flags = new StringJoiner("' '", "'", "'");
+        jvmArguments.forEach(flags::add);
+        properties.forEach((key, value) -> flags.add("-D" + key + "=" + value));
+        ProcessBuilder doctor = new ProcessBuilder(command).directory(directory.toFile());
+        doctor.environment().put("SERVER__JAVA_OPTIONS", flags.toString());
+        return doctor;
+    }
+
+    private Path configuration(int port) throws IOException {
         Files.createDirectories(directory);
         Path file = directory.resolve("zoo.cfg");
         if (!keepsConfiguration || !Files.exists(file)) {
             write(file, port);
         }
-        return commandLine(file);
+        return file;
     }
 
     private void write(Path file, int port) throws IOException {

@@ -122,7 +122,11 @@ final class Installed implements AutoCloseable {
         } finally {
             process.destroyForcibly();
         }
-        return new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
+        Outcome outcome = new Outcome(process.exitValue(), Files.readString(out), Files.readString(err));
+        if (command.equals(script("zkServer.sh"))) {
+            RefusedStart.demandBlocker(this, variables, List.of(arguments), outcome);
+        }
+        return outcome;
     }
 
     ProcessBuilder process(Map<String, String> variables, Path command, String... arguments) {
