@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
-import io.paddock.server.config.ListeningPort.Use;
+import io.paddock.server.config.ConfigResult.ListeningPort;
+import io.paddock.server.config.ConfigResult.ListeningPort.Use;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem.Severity;

@@ -1,8 +1,8 @@
 package io.paddock.server.doctor.installation;
 
 import io.paddock.server.config.BindFailure;
-import io.paddock.server.config.ListeningPort;
-import io.paddock.server.config.ListeningPort.Use;
+import io.paddock.server.config.ConfigResult.ListeningPort;
+import io.paddock.server.config.ConfigResult.ListeningPort.Use;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
