@@ -45,8 +45,11 @@ final class EnforcedCapacity {
         capacity = waits ? new Capacity(present.treeBytes(), accepted) : present;
     }
 
-    /** A client may have been idle for a third of its session timeout when it sends a write, and gives up its connection after two thirds. */
+    /**
+     * A client may have been idle for a third of its session timeout when it sends a write, and gives up its connection after two thirds. The write
+     * itself needs some of the third between.
+     */
     private static long waitMs(ClientSide clients) {
-        return Math.min(WAIT_MS_MAX, clients.shortestSessionTimeoutMs() / 3);
+        return Math.min(WAIT_MS_MAX, clients.shortestSessionTimeoutMs() / 4);
     }
 }
