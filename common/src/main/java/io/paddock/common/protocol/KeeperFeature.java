@@ -1,6 +1,7 @@
 package io.paddock.common.protocol;
 
 import io.paddock.common.Path;
+import java.util.Arrays;
 
 /** What a server can announce in {@link #FLAGS_PATH}. The ordinal is the number of the bit, counted from the highest bit of the first byte. */
 public enum KeeperFeature {
@@ -31,6 +32,17 @@ public enum KeeperFeature {
 
     public static boolean isDiscoveryPath(Path path) {
         return FLAGS_PATH.equals(path) || API_VERSION_PATH.equals(path);
+    }
+
+    /** Also true below a chroot, which some releases of ClickHouse put before every path. */
+    public static boolean endsWithDiscoveryPath(Path path) {
+        return path != null
+                && (endsWith(path.utf8(), FLAGS_PATH.utf8()) || endsWith(path.utf8(), API_VERSION_PATH.utf8()));
+    }
+
+    private static boolean endsWith(byte[] path, byte[] suffix) {
+        int start = path.length - suffix.length;
+        return start >= 0 && Arrays.equals(path, start, path.length, suffix, 0, suffix.length);
     }
 
     /** Encodes all features, or only those that a server offers without its leader's help. */

@@ -102,7 +102,7 @@ class ClientStateLimitTest {
         leak(leaker, 0);
         Client cache = bench.client(otherLoop).connect();
         SetWatches watches = restore(3_000);
-        assertThat(cache.error(watches)).isEqualTo(ErrorCode.API_ERROR);
+        assertThat(cache.error(watches)).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
         bench.pass(250);
 
         assertThat(leaker.closed).isTrue();
@@ -141,7 +141,7 @@ class ClientStateLimitTest {
         assertThat(memory.usedBytes()).isLessThan(LIMIT / 10);
 
         Client again = bench.client(otherLoop).resume(leaker);
-        assertThat(again.error(restore(1))).isEqualTo(ErrorCode.API_ERROR);
+        assertThat(again.error(restore(1))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
         assertThat(again.closed).isTrue();
 
         limit = 2 * LIMIT;

@@ -62,6 +62,11 @@ public final class WatchRequests {
         this.refusal = refusal;
     }
 
+    /** Returns the error of a refused setWatches. Paddock's client would not take {@code BadArguments} for a refusal. */
+    public ErrorCode restoreRefusal() {
+        return refusal == ErrorCode.QUOTA_EXCEEDED ? refusal : ErrorCode.API_ERROR;
+    }
+
     /** Sets the watch that a read of a znode asks for, if its result allows one. Returns the result, or the error of a refused watch. Needs no tree. */
     public ErrorCode watchAfter(Request read, ErrorCode err) {
         return watchAfter(read.connection(), read.body(), err);

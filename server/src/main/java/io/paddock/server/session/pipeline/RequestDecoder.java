@@ -94,7 +94,7 @@ public final class RequestDecoder {
     /** A client that asks for Keeper's features expects Keeper's multiRead from then on. Without the extensions, a batch that uses them is malformed. */
     private ClientRequest inDialect(Connection connection, ClientRequest body) {
         boolean discovers = body instanceof GetData get && KeeperFeature.isDiscoveryPath(get.path());
-        if (discovers) {
+        if (body instanceof GetData get && KeeperFeature.endsWithDiscoveryPath(get.path())) {
             connection.requests().markAsClickHouse();
         }
         if (!keeper.enabled()) {

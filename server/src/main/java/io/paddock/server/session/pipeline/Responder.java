@@ -202,8 +202,9 @@ public final class Responder {
      * A client restores its watches in several requests, and takes the zxid of each response as the newest that it has seen. This response sets that
      * zxid back. Otherwise the next server would not report the changes that the remaining watches have missed.
      */
-    private static void refuseRestore(Request request, SetWatches set, WireOutput out) {
-        Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), ErrorCode.API_ERROR.code()));
+    private void refuseRestore(Request request, SetWatches set, WireOutput out) {
+        int err = request.connection().errorCode(watches.restoreRefusal().code());
+        Replies.end(out, Replies.begin(out, request.xid(), set.relativeZxid(), err));
         request.connection().link().lingerOnClose();
     }
 

@@ -49,6 +49,7 @@ class SpaceErrorTest {
         "BadArguments,  false, /,                     -8,   -125",
         ",              true,  /keeper/feature_flags, -100, -100",
         "QuotaExceeded, false, /keeper/feature_flags, -100, -100",
+        "QuotaExceeded, false, /chroot/keeper/feature_flags, -100, -100",
         "QuotaExceeded, true,  /keeper/api_version,   -100, -100"
     })
     void theErrorFollowsTheKeyButClickHouseNeverGetsQuotaExceeded(
