@@ -250,7 +250,9 @@ class ElectionScenarioTest {
     @Test
     void theSameVotersWithOtherWeightsDoNotDecideAgainstEachOther() {
         Stage stage = new Stage(3);
-        stage.boot(1, 2);
+        stage.boot(1, 2, 3);
+        stage.leaderOf(1, 2, 3);
+        stage.peer(3).kill("its file is edited");
         SimPeer leader = stage.leaderOf(1, 2);
         stage.done(stage.session(leader).create("/a"));
         stage.weigh(3, 3, 5);
