@@ -392,6 +392,9 @@ public final class Replica {
 
     public void onSnapshotSaved(long zxid, Tree received) {
         adopt(received);
+        if (role().leadership() == null) {
+            results.distrustUntilSynchronized(); // A snapshot from ZooKeeper may already show later transactions.
+        }
         participation.onSnapshotSaved(zxid);
     }
 
@@ -751,6 +754,7 @@ public final class Replica {
         world.transition(from, to);
         if (to.serves()) {
             locals.forgive();
+            results.onSynchronized(history.end());
         }
         serving.begin();
         if (to.serves()) {

@@ -37,6 +37,9 @@ final class Sequencer {
     /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
     static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
 
+    /** A write is late by at most {@code syncLimit}. Far fewer sessions both move and close in that time. */
+    private static final int REMOVED_MARKERS_MAX = 16_384;
+
     /** After recursive deletes have visited this many znodes, later requests wait for a commit, so that the step ends and PINGs leave. */
     private static final int VISITS_PER_PAUSE = 10_000;
 
@@ -94,7 +97,9 @@ final class Sequencer {
         this.time = time;
         this.timeMs = timeMs;
         this.ticks = new Ticks(options.tickMs(), time.nowMs());
-        this.sessions = new SessionTable(options.tickMs());
+        // With local sessions, a late write of a closed session would pass for the write of a local session.
+        int removedMarkers = options.newSessions() == SessionScope.GLOBAL ? 0 : REMOVED_MARKERS_MAX;
+        this.sessions = new SessionTable(options.tickMs(), removedMarkers);
         this.proposed = new ProposedTree(tree);
         this.prepare = new Prepare(
                 tree,

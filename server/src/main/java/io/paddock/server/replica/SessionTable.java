@@ -2,6 +2,7 @@ package io.paddock.server.replica;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,8 +50,19 @@ final class SessionTable {
     /** The first session of each. */
     private final TreeMap<Long, Session> buckets = new TreeMap<>();
 
+    /** The last markers of the sessions that were removed most recently, oldest first. */
+    private final Map<Long, Long> removedMarkers = new LinkedHashMap<>();
+
+    private final int removedMarkersMax;
+
     SessionTable(int tickMs) {
+        this(tickMs, 0);
+    }
+
+    /** @param removedMarkersMax for how many removed sessions the markers go on fencing older connections */
+    SessionTable(int tickMs, int removedMarkersMax) {
         this.tickMs = tickMs;
+        this.removedMarkersMax = removedMarkersMax;
     }
 
     void add(long id, int timeoutMs, SessionOwner owner, long nowMs) {
@@ -98,7 +110,7 @@ final class SessionTable {
     /** Whether this leader has proposed no marker for a newer connection than the one with that token. */
     boolean isCurrent(long id, long token) {
         Session session = sessions.get(id);
-        return session == null || session.marker <= token;
+        return (session == null ? removedMarkers.getOrDefault(id, token) : session.marker) <= token;
     }
 
     /** A client came back: false if there is no such session. */
@@ -141,6 +153,16 @@ final class SessionTable {
         Session session = sessions.remove(id);
         if (session != null) {
             leaveBucket(session);
+            keepMarker(session);
+        }
+    }
+
+    private void keepMarker(Session removed) {
+        if (removed.marker > 0) {
+            removedMarkers.put(removed.id, removed.marker);
+        }
+        if (removedMarkers.size() > removedMarkersMax) {
+            removedMarkers.remove(removedMarkers.keySet().iterator().next());
         }
     }
 

@@ -109,6 +109,18 @@ public final class WriteResults {
         distrustedZxid = zxid;
     }
 
+    /** The same for a tree whose newest change is unknown until {@link #onSynchronized}. */
+    public void distrustUntilSynchronized() {
+        distrustedZxid = Long.MAX_VALUE;
+    }
+
+    /** This server has its leader's history up to that zxid, which includes all that a received snapshot shows. */
+    public void onSynchronized(long zxid) {
+        if (distrustedZxid == Long.MAX_VALUE) {
+            distrustedZxid = zxid;
+        }
+    }
+
     /** Keeps the record only if it has followed its tree up to that zxid. */
     public void continueAt(long zxid) {
         if (zxid != lastZxid) {

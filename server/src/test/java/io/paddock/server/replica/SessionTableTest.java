@@ -34,6 +34,20 @@ class SessionTableTest {
     }
 
     @Test
+    void theMarkersOfTheLatestRemovedSessionsStillFence() {
+        SessionTable remembering = new SessionTable(TICK_MS, 2);
+        for (long id = 1; id <= 3; id++) {
+            remembering.add(id, 2000, connection, 0);
+            remembering.onMarker(id, 7);
+            remembering.remove(id);
+        }
+        assertThat(remembering.isCurrent(3, 0)).isFalse();
+        assertThat(remembering.isCurrent(2, 0)).isFalse();
+        assertThat(remembering.isCurrent(2, 7)).isTrue();
+        assertThat(remembering.isCurrent(1, 0)).as("beyond the limit").isTrue();
+    }
+
+    @Test
     void aSessionLivesBetweenItsTimeoutAndOneTickMore() {
         for (long heard = 0; heard < 5000; heard += 37) {
             SessionTable one = new SessionTable(TICK_MS);

@@ -85,6 +85,20 @@ class WriteResultsTest {
     }
 
     @Test
+    void outcomesAfterAForeignSnapshotAreUnknownUntilSynchronizationEnds() {
+        results.distrustUntilSynchronized();
+        apply(SESSION, TrackedXid.of(0, 0), DELETE, DELETED);
+        results.onSynchronized(2);
+        results.onSynchronized(3);
+        apply(SESSION, TrackedXid.of(1, 1), DELETE, DELETED);
+        apply(SESSION, TrackedXid.of(2, 2), DELETE, DELETED);
+
+        assertThat(status(TrackedXid.of(0, 0))).isEqualTo(WriteStatus.UNKNOWN);
+        assertThat(status(TrackedXid.of(1, 1))).isEqualTo(WriteStatus.UNKNOWN);
+        assertThat(status(TrackedXid.of(2, 2))).isEqualTo(WriteStatus.EXECUTED);
+    }
+
+    @Test
     void aRecordThatHasMissedTransactionsStartsAgain() {
         results.continueAt(5);
         assertThat(status(TrackedXid.of(0, 0))).isEqualTo(WriteStatus.UNKNOWN);
