@@ -266,6 +266,11 @@ final class NamespaceView implements Client, Extensions, RecipeSupport {
     }
 
     @Override
+    public int countResults(int change) {
+        return RecipeSupport.of(client).countResults(change);
+    }
+
+    @Override
     public ConcurrentMap<String, Object> shared() {
         return RecipeSupport.of(client).shared();
     }

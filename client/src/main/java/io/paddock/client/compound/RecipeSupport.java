@@ -25,6 +25,11 @@ public interface RecipeSupport {
             }
 
             @Override
+            public int countResults(int change) {
+                return Integer.MAX_VALUE;
+            }
+
+            @Override
             public ConcurrentMap<String, Object> shared() {
                 return new ConcurrentHashMap<>();
             }
@@ -41,12 +46,16 @@ public interface RecipeSupport {
      * at a time and in the server's order. Code that runs there must not block, so it must neither call the application nor complete a future that
      * the application has.
      *
-     * <p>The view's state is connected only while a server has confirmed the session within 2/3 of its timeout.
+     * <p>The view's state is connected only while a server has confirmed the session within 2/3 of its timeout. Its session listeners also learn
+     * when that deadline passes, and when a server confirms the session again.
      */
     Client steps();
 
     /** Runs the task in the application's callback queue. */
     void callBack(Runnable task);
+
+    /** Changes the number of recipes' results that the application has yet to get. Returns how many more {@code outstandingMax} allows. */
+    int countResults(int change);
 
     /** Returns the state that all recipe objects of this client and its views share. A recipe removes its entries when it is done. */
     ConcurrentMap<String, Object> shared();

@@ -28,7 +28,7 @@ public final class Barrier {
 
     /** From now on, whoever comes waits. That it is up already is as good. */
     public CompletableFuture<Void> raise() {
-        return RecipeFuture.forCaller(client, Znodes.ensure(client, NewNode.persistent(path)));
+        return RecipeFuture.call(client, () -> Znodes.ensure(client, NewNode.persistent(path)));
     }
 
     /** Lets everybody pass. That it is down already is as good. */
@@ -41,7 +41,9 @@ public final class Barrier {
      * request, the wait lasts through any outage.
      */
     public CompletableFuture<Void> passed() {
-        return RecipeFuture.forOwner(client, pass(new CompletableFuture<>()), passed -> {});
+        return RecipeFuture.limited(
+                client,
+                () -> RecipeFuture.forOwner(client, pass(new CompletableFuture<>()), passed -> true, passed -> {}));
     }
 
     /** @param raised completes if the caller has to wait */
@@ -66,6 +68,7 @@ public final class Barrier {
                 return false;
             }
             client.blocking().await(passed);
+            RecipeFuture.awaitCallbacks(client);
             return true;
         } finally {
             passed.cancel(false);

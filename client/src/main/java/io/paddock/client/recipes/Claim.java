@@ -96,6 +96,19 @@ abstract class Claim {
         return wasGranted() && !isLeft() && !lost.isDone() && isInSession();
     }
 
+    /** Like {@link #isHeld}, but throws if the claim can never be held again. */
+    final boolean checkHeld() {
+        if (lost.isDone() || client.isEnded()) {
+            throw RecipeFuture.lostGrant();
+        }
+        return isHeld();
+    }
+
+    /** Whether the claim's thread held the lock already. */
+    boolean isReentry() {
+        return false;
+    }
+
     /** Stops waiting or holding. The future completes when the znodes are gone. */
     final CompletableFuture<Void> leave() {
         CompletableFuture<Void> attempt = new RecipeFuture<>(client);

@@ -16,16 +16,16 @@ final class Contenders {
     private Contenders() {}
 
     static CompletableFuture<Optional<String>> leader(Client client, String path, Place.Kind kind) {
-        return RecipeFuture.forCaller(
+        return RecipeFuture.call(
                 client,
-                read(Znodes.steps(client), path, kind::holders)
+                () -> read(Znodes.steps(client), path, kind::holders)
                         .thenApply(first -> first.stream().findFirst().map(NodeData::text)));
     }
 
     static CompletableFuture<List<String>> candidates(Client client, String path, Place.Kind kind) {
-        return RecipeFuture.forCaller(
+        return RecipeFuture.call(
                 client,
-                read(
+                () -> read(
                                 Znodes.steps(client),
                                 path,
                                 names -> names.stream()

@@ -96,7 +96,7 @@ public final class Counter {
 
     /** Returns the number as the connected server knows it. */
     public CompletableFuture<Long> get() {
-        return RecipeFuture.forCaller(client, Retry.read(client, this::read).thenApply(State::value));
+        return RecipeFuture.call(client, () -> Retry.read(client, this::read).thenApply(State::value));
     }
 
     /**
@@ -122,6 +122,10 @@ public final class Counter {
     }
 
     private CompletableFuture<Long> change(LongUnaryOperator function) {
+        return RecipeFuture.call(client, () -> enqueue(function));
+    }
+
+    private CompletableFuture<Long> enqueue(LongUnaryOperator function) {
         Change change = new Change(function, new CompletableFuture<>());
         List<Change> first = new ArrayList<>();
         shared.compute(key, (same, backlog) -> {
@@ -142,7 +146,7 @@ public final class Counter {
                 throw invalidPath;
             }
         }
-        return RecipeFuture.forCaller(client, change.result());
+        return change.result();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.

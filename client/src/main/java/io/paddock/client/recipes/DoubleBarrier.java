@@ -88,6 +88,10 @@ public final class DoubleBarrier {
      * @throws IllegalStateException if this participant has called {@code enter} and has not left since
      */
     public CompletableFuture<Void> enter() {
+        return RecipeFuture.limited(client, this::startVisit);
+    }
+
+    private CompletableFuture<Void> startVisit() {
         Visit next;
         synchronized (this) {
             if (visit != null && !visit.entered.isCompletedExceptionally()) {
@@ -97,7 +101,7 @@ public final class DoubleBarrier {
             visit = next;
         }
         next.enter();
-        return RecipeFuture.forOwner(client, next.entered, missed -> next.giveUp());
+        return RecipeFuture.forOwner(client, next.entered, entered -> true, missed -> next.giveUp());
     }
 
     /**

@@ -27,7 +27,7 @@ public final class LeaderElection implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
-    /** No event reports that a server has confirmed the session again after slow responses, or that the client has ended. */
+    /** No event reports a doubt about the session that ends within one tick of its clock, or that the client has ended. */
     private static final long RECHECK_MS = 100;
 
     /** The view for steps. */
@@ -65,7 +65,7 @@ public final class LeaderElection implements AutoCloseable {
         /** We lead no more: the session ended, or somebody deleted the znode. Told once per election, unless closed. */
         void onDeposed();
 
-        /** The connection is lost while we lead: another may be elected soon. A careful leader pauses here. */
+        /** The connection is lost, or no server has confirmed the session in time, while we lead: another may be elected soon. A careful leader pauses here. */
         default void onUncertain() {}
 
         /** The connection is back and we still lead. */
@@ -108,21 +108,29 @@ public final class LeaderElection implements AutoCloseable {
     public boolean await(Duration limit) throws InterruptedException {
         RecipeFuture.requireOutside(client);
         long deadlineNanos = System.nanoTime() + Math.max(0, RecipeFuture.nanos(limit));
-        synchronized (this) {
-            while (!isLeader()) {
-                long leftNanos = deadlineNanos - System.nanoTime();
-                if (leftNanos <= 0 || closed || client.isEnded()) {
-                    return false;
-                }
-                TimeUnit.NANOSECONDS.timedWait(this, Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)));
+        while (awaitLeading(deadlineNanos)) {
+            RecipeFuture.awaitCallbacks(client);
+            if (isLeader()) {
+                return true;
             }
-            return true;
         }
+        return false;
     }
 
     /** Like {@link #await(Duration)}, without a time limit. */
     public boolean await() throws InterruptedException {
         return await(Duration.ofSeconds(Long.MAX_VALUE));
+    }
+
+    private synchronized boolean awaitLeading(long deadlineNanos) throws InterruptedException {
+        while (!isLeader()) {
+            long leftNanos = deadlineNanos - System.nanoTime();
+            if (leftNanos <= 0 || closed || client.isEnded()) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(RECHECK_MS)));
+        }
+        return true;
     }
 
     /** The name of the leader as the servers see it now; empty if nobody stands. */

@@ -164,6 +164,7 @@ public final class LeaderSelector implements AutoCloseable {
             return;
         }
         mine.then(mine.lost(), reason -> onLost(mine));
+        RecipeFuture.awaitCallbacks(client);
         if (!beginTask()) {
             return;
         }

@@ -100,7 +100,7 @@ public final class Lock {
      * A multi-lock lists the holders of each of its locks.
      */
     public CompletableFuture<List<NodeData>> holders() {
-        return RecipeFuture.forCaller(client, claims.holders());
+        return RecipeFuture.call(client, claims::holders);
     }
 
     /**
@@ -117,9 +117,13 @@ public final class Lock {
     /**
      * Completes when the lock is held. Fails with a {@link io.paddock.client.DidNotHappenException} if the session ends
      * before. Cancelling or completing the future, for example with a timeout, leaves the queue. So does an interrupt of a thread
-     * that waits in its {@code get}.
+     * that waits in its {@code get}. A grant that has waited behind other callbacks is delivered only while the lock is {@linkplain Held#isHeld held}.
      */
     public CompletableFuture<Held> acquireAsync() {
+        return RecipeFuture.limited(client, this::startAsync);
+    }
+
+    private CompletableFuture<Held> startAsync() {
         Claim claim = claims.start(new Claim.Request(null, () -> true, data));
         CompletableFuture<Held> held = claim.granted().thenApply(granted -> new Held(claim));
         // The caller can cancel the future at the moment of the grant, too.
@@ -128,7 +132,7 @@ public final class Lock {
                 claim.leaveInBackground();
             }
         });
-        return RecipeFuture.forOwner(client, held, missed -> claim.leaveInBackground());
+        return RecipeFuture.forOwner(client, held, granted -> claim.checkHeld(), missed -> claim.leaveInBackground());
     }
 
     /**
@@ -186,6 +190,10 @@ public final class Lock {
     private Held await(Claim claim) throws InterruptedException {
         try {
             client.blocking().await(claim.granted());
+            if (!claim.isReentry()) {
+                RecipeFuture.awaitCallbacks(client);
+                claim.checkHeld();
+            }
             return new Held(claim);
         } catch (InterruptedException | RuntimeException | Error e) {
             claim.leaveInBackground();

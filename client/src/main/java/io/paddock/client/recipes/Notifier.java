@@ -14,7 +14,8 @@ import java.util.Deque;
  */
 final class Notifier {
 
-    private static final long LOSS_DELAY_MS_MAX = 100;
+    /** How long the application's callbacks can delay news of a loss, or a grant for which a thread waits. */
+    static final long DELAY_MS_MAX = 100;
 
     private final RecipeSupport support;
 
@@ -35,8 +36,13 @@ final class Notifier {
     }
 
     void postLoss(Runnable notification) {
-        post(notification);
-        Timers.after(LOSS_DELAY_MS_MAX, this::run);
+        synchronized (this) {
+            // A timer that outlived its notification would run later ones off the application's executor.
+            Runnable cancelTimer = Timers.after(DELAY_MS_MAX, this::run);
+            waiting.add(cancelTimer);
+            waiting.add(notification);
+        }
+        support.callBack(this::run);
     }
 
     private void run() {

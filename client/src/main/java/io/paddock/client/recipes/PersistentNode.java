@@ -162,6 +162,9 @@ public final class PersistentNode implements AutoCloseable {
 
     /** Sets the data: at once if the current session owns the znode, and for every later creation. */
     public CompletableFuture<Void> update(byte[] newData) {
+        if (RecipeSupport.of(client).countResults(0) <= 0) {
+            return RecipeFuture.rejected();
+        }
         byte[] before;
         synchronized (this) {
             if (replaced) {

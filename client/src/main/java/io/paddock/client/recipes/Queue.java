@@ -4,6 +4,7 @@ import io.paddock.client.Client;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.RefusedException;
+import io.paddock.client.SessionState;
 import io.paddock.client.Transaction;
 import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.RequestWindow;
@@ -28,9 +29,6 @@ import java.util.concurrent.CompletableFuture;
  * <p>Usable by any thread.
  */
 public final class Queue {
-
-    /** Smaller items are not measured against the client's limit for requests. */
-    private static final int LARGE_ITEM_BYTES = 4096;
 
     /** The view for steps. */
     private final Client client;
@@ -72,27 +70,25 @@ public final class Queue {
      */
     public CompletableFuture<Void> put(byte[] data) {
         try {
-            if (data != null
-                    && data.length >= LARGE_ITEM_BYTES
-                    && !RecipeSupport.of(client).fits(QueueTaker.largestClaim(this, data))) {
+            if (!RecipeSupport.of(client).fits(QueueTaker.largestClaim(this, data))) {
                 throw new DidNotHappenException(
                         ErrorCode.MARSHALLING_ERROR,
                         OpCode.CREATE2,
                         items,
-                        "no consumer could claim an item of " + data.length
+                        "no consumer could claim an item of " + (data == null ? 0 : data.length)
                                 + " bytes, because the request would exceed ClientBuilder.requestBytesMax; put less data");
             }
         } catch (DidNotHappenException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return RecipeFuture.forCaller(client, QueuePut.start(client, window, items, data));
+        return RecipeFuture.call(client, () -> QueuePut.start(client, window, items, data));
     }
 
     /** The number of items that are not done, as the connected server knows it. */
     public CompletableFuture<Integer> size() {
-        return RecipeFuture.forCaller(
+        return RecipeFuture.call(
                 client,
-                Retry.read(client, () -> client.exists(items))
+                () -> Retry.read(client, () -> client.exists(items))
                         .thenApply(stat -> stat.map(Stat::numChildren).orElse(0)));
     }
 
@@ -103,7 +99,11 @@ public final class Queue {
      * released.
      */
     public CompletableFuture<Item> take() {
-        return RecipeFuture.forOwner(client, QueueTaker.take(this, client, () -> {}), Item::releaseInBackground);
+        return RecipeFuture.limited(client, () -> forOwner(QueueTaker.take(this, client, () -> {})));
+    }
+
+    private CompletableFuture<Item> forOwner(CompletableFuture<Item> taken) {
+        return RecipeFuture.forOwner(client, taken, Item::checkClaimed, Item::releaseInBackground);
     }
 
     /**
@@ -133,7 +133,10 @@ public final class Queue {
             }
             throw e;
         }
-        return Optional.of(client.blocking().await(taken));
+        Item item = client.blocking().await(taken);
+        RecipeFuture.awaitCallbacks(client);
+        item.checkClaimed();
+        return Optional.of(item);
     }
 
     RequestWindow window() {
@@ -251,8 +254,16 @@ public final class Queue {
          * does; {@link #release} then frees this item if it is not done. After a cancellation this item may not be done yet; call {@link #done} to be sure.
          */
         public CompletableFuture<Item> doneAndTake() {
-            return RecipeFuture.forOwner(
-                    client, QueueTaker.takeAfter(this, Queue.this, client), Item::releaseInBackground);
+            return forOwner(QueueTaker.takeAfter(this, Queue.this, client));
+        }
+
+        /** Returns false while the claim's session is in doubt, and throws if it is over. */
+        private boolean checkClaimed() {
+            boolean connected = client.state() == SessionState.CONNECTED;
+            if (client.isEnded() || Znodes.sessionId(client) != session) {
+                throw RecipeFuture.lostGrant();
+            }
+            return connected;
         }
 
         void addDeletes(Transaction transaction) {

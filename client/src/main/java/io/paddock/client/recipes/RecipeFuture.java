@@ -1,18 +1,27 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.ClientException;
+import io.paddock.client.DidNotHappenException;
 import io.paddock.client.SessionState;
 import io.paddock.client.compound.ClientFuture;
 import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.compound.Timers;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A future that a recipe completes in callbacks of its client, and that refuses to be waited for there.
@@ -24,6 +33,9 @@ final class RecipeFuture<T> extends ClientFuture<T> {
 
     private static final long RESPONSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
+    /** How often a postponed delivery is tried again. */
+    private static final long RECHECK_MS = 100;
+
     RecipeFuture(Client client) {
         super(client);
     }
@@ -34,26 +46,41 @@ final class RecipeFuture<T> extends ClientFuture<T> {
         return future;
     }
 
+    /** Starts the operation unless too many results are pending. A release must not go through here, because it must never be rejected. */
+    static <T> CompletableFuture<T> limited(Client client, Supplier<CompletableFuture<T>> operation) {
+        return RecipeSupport.of(client).countResults(0) > 0 ? operation.get() : rejected();
+    }
+
+    static <T> CompletableFuture<T> rejected() {
+        return failedFuture(new DidNotHappenException(
+                ErrorCode.THROTTLED_OP,
+                OpCode.MULTI,
+                null,
+                "too many calls of recipes are waiting for their results (ClientBuilder.outstandingMax)"));
+    }
+
+    /** {@link #limited} and {@link #forCaller}. */
+    static <T> CompletableFuture<T> call(Client client, Supplier<CompletableFuture<T>> operation) {
+        return limited(client, () -> forCaller(client, operation.get()));
+    }
+
     /** Returns a copy that completes in the application's callback queue. Cancelling the copy does not affect the operation. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
     static <T> RecipeFuture<T> forCaller(Client client, CompletableFuture<T> operation) {
-        RecipeFuture<T> copy = new RecipeFuture<>(client);
-        if (operation.isDone()) {
-            operation.whenComplete(copy::end);
-        } else {
-            operation.whenComplete(
-                    (result, failure) -> RecipeSupport.of(client).callBack(() -> copy.end(result, failure)));
-        }
-        return copy;
+        RecipeSupport.of(client).countResults(1);
+        return copyOf(client, operation, result -> true, 1);
     }
 
     /**
      * Like {@link #forCaller}, for an operation that must not outlast the caller's interest. If the caller cancels or completes the copy, or is
-     * interrupted while it waits, the operation is cancelled. A result that the caller has missed by then goes to {@code giveBack}.
+     * interrupted while it waits, the operation is cancelled. A result that the caller does not get goes to {@code giveBack}. The operation may wait
+     * for other clients, so it counts as pending only once it has ended.
+     *
+     * @param isValid is asked at the delivery, which may be long after the grant. False postpones the delivery, and an exception fails the copy.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The stage handles both outcomes.
-    static <T> CompletableFuture<T> forOwner(Client client, CompletableFuture<T> operation, Consumer<T> giveBack) {
-        RecipeFuture<T> copy = forCaller(client, operation);
+    static <T> CompletableFuture<T> forOwner(
+            Client client, CompletableFuture<T> operation, Predicate<T> isValid, Consumer<T> giveBack) {
+        RecipeFuture<T> copy = copyOf(client, operation, isValid, 0);
         copy.cancelOnInterrupt();
         copy.whenComplete((result, failure) -> {
             operation.cancel(false);
@@ -65,11 +92,59 @@ final class RecipeFuture<T> extends ClientFuture<T> {
         return copy;
     }
 
-    private void end(T result, Throwable failure) {
-        if (failure == null) {
-            complete(result);
-        } else {
-            completeExceptionally(Retry.cause(failure));
+    /** @param counted 1 if the operation counts as pending already, else 0 */
+    @SuppressWarnings("FutureReturnValueIgnored") // The stage passes both outcomes on.
+    private static <T> RecipeFuture<T> copyOf(
+            Client client, CompletableFuture<T> operation, Predicate<T> isValid, int counted) {
+        RecipeSupport support = RecipeSupport.of(client);
+        RecipeFuture<T> copy = new RecipeFuture<>(client);
+        Executor delivery = operation.isDone() ? Runnable::run : support::callBack;
+        operation.whenComplete((result, failure) -> {
+            support.countResults(1 - counted);
+            delivery.execute(() -> {
+                support.countResults(-1);
+                if (failure == null) {
+                    copy.deliver(support, result, isValid);
+                } else {
+                    copy.completeExceptionally(Retry.cause(failure));
+                }
+            });
+        });
+        return copy;
+    }
+
+    private void deliver(RecipeSupport support, T result, Predicate<T> isValid) {
+        try {
+            if (isDone() || isValid.test(result)) {
+                complete(result);
+            } else {
+                Timers.after(RECHECK_MS, () -> support.callBack(() -> deliver(support, result, isValid)));
+            }
+        } catch (ClientException lost) {
+            completeExceptionally(lost);
+        }
+    }
+
+    /** The failure of a grant that the caller can no longer use. */
+    static DidNotHappenException lostGrant() {
+        return new DidNotHappenException(
+                ErrorCode.SESSION_EXPIRED,
+                OpCode.CREATE2,
+                null,
+                "the claim was lost before it could be delivered: the session ended, or another client deleted its znode");
+    }
+
+    /**
+     * Lets the callbacks that are queued now run before a thread acts on a grant, so that watchers have seen the previous holder's changes. A stuck
+     * callback delays the thread only briefly. An interrupt ends the wait and stays set.
+     */
+    static void awaitCallbacks(Client client) {
+        CountDownLatch reached = new CountDownLatch(1);
+        RecipeSupport.of(client).callBack(reached::countDown);
+        try {
+            reached.await(Notifier.DELAY_MS_MAX, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

@@ -44,10 +44,10 @@ final class ReentrantClaims implements Claim.Source {
                 hold = new Hold(owner, lock.start(request), ConcurrentHashMap.newKeySet());
                 holds.put(owner, hold);
             }
-            entry = new Entry(hold);
+            entry = new Entry(hold, first);
             hold.entries().add(entry);
         }
-        entry.start(first);
+        entry.start();
         return entry;
     }
 
@@ -71,13 +71,15 @@ final class ReentrantClaims implements Claim.Source {
     private final class Entry extends Claim {
 
         private final Hold hold;
+        private final boolean first;
 
-        Entry(Hold hold) {
+        Entry(Hold hold, boolean first) {
             super(ReentrantClaims.this.client);
             this.hold = hold;
+            this.first = first;
         }
 
-        void start(boolean first) {
+        void start() {
             Claim shared = hold.claim();
             if (first) {
                 // One callback serves all entries. A callback for each would accumulate for as long as the thread holds
@@ -89,6 +91,11 @@ final class ReentrantClaims implements Claim.Source {
             } else {
                 then(shared.granted(), done -> grant());
             }
+        }
+
+        @Override
+        boolean isReentry() {
+            return !first;
         }
 
         @Override

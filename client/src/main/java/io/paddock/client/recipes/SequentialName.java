@@ -28,7 +28,7 @@ public final class SequentialName {
 
     /** Returns the prefix and a number of 10 digits. Fails after about 2 billion names, when the znode's counter overflows. */
     public CompletableFuture<String> next() {
-        return RecipeFuture.forCaller(client, createName());
+        return RecipeFuture.call(client, this::createName);
     }
 
     private CompletableFuture<String> createName() {
@@ -58,7 +58,7 @@ public final class SequentialName {
      * leaves nothing behind.
      */
     public CompletableFuture<Long> nextId() {
-        return RecipeFuture.forCaller(client, createId());
+        return RecipeFuture.call(client, this::createId);
     }
 
     private CompletableFuture<Long> createId() {

@@ -2,6 +2,7 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.DidNotHappenException;
+import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
@@ -37,6 +38,9 @@ final class SerialUpdates {
         Update update = new Update(start, new RecipeFuture<>(client));
         boolean first;
         synchronized (this) {
+            if (waiting.size() >= RecipeSupport.of(client).countResults(0)) {
+                return RecipeFuture.rejected();
+            }
             waiting.add(update);
             first = !running;
             running = true;

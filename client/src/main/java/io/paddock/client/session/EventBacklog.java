@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Bounds the events of persistent watches that wait in the callback queue. Above the limit, one {@link Kind#EVENTS_MISSED} replaces the events of a
  * watch. The client cannot stop reading instead: it would then notice neither a dead connection nor a lost lock.
  *
- * <p>Nothing else in the queue needs this limit, because each result and each one-time event has a request of its own.
+ * <p>Nothing else in the queue needs this limit, because {@code outstandingMax} bounds the results of requests and of recipes, and each one-time
+ * event has a request of its own.
  *
  * <p>The I/O thread adds events, and the callback queue removes them.
  */

@@ -73,6 +73,9 @@ final class Session {
     /** SASL authentication has succeeded. */
     private boolean loggedIn;
 
+    /** The recipes were told that the session is in doubt, although its connection is open. */
+    private boolean doubted;
+
     private boolean over;
     /** Why it is over. Written by the I/O thread before the state, read by any. */
     private volatile String endReason;
@@ -80,6 +83,9 @@ final class Session {
     private boolean abandoned;
     private Call<Void> closing;
     private ScheduledFuture<?> closeTimeout;
+
+    /** Completes the future of the call that ends the session. */
+    private Runnable reportClosed = () -> {};
 
     private final SessionEnd end;
 
@@ -240,8 +246,12 @@ final class Session {
     void abandon(Runnable done) {
         execute(() -> {
             abandoned = true;
-            finish(SessionState.CLOSED, "the client was closed");
-            callbacks.add(done::run);
+            if (over) {
+                callbacks.add(done::run);
+            } else {
+                reportClosed = done;
+                finish(SessionState.CLOSED, "the client was closed");
+            }
             callbacks.publish();
         });
     }
@@ -480,7 +490,24 @@ final class Session {
                 expireIfTooLate();
             }
         }
+        reportDoubt();
         callbacks.publish();
+    }
+
+    /**
+     * Events and late responses keep a connection open, but do not show that the server hears the client. Closing the connection instead would fail
+     * the requests of a client that merely has a long pipeline.
+     */
+    private void reportDoubt() {
+        if (state.isConnected() && doubted == isConfirmed()) {
+            doubted = !doubted;
+            SessionState reported = doubted ? SessionState.CONNECTING : state;
+            for (SessionListener listener : listeners) {
+                if (listener instanceof RecipeListener) {
+                    steps.add(() -> listener.onSession(reported));
+                }
+            }
+        }
     }
 
     private void keepTicketFresh() {
@@ -542,16 +569,17 @@ final class Session {
         watches.endAll();
         setState(last);
         connectionWaiters.ended(this::ended);
-        if (closing != null) {
-            closing.settleLocally(null);
-        }
         LOG.info(
                 "Session {} of {} {}.",
                 identity.name(),
                 options.connectString().servers(),
                 abandoned ? "is left to its timeout" : "has ended: " + last);
         acceptAll(); // Calls that came after the end fail now.
-        steps.add(() -> callBack(end::leave)); // After the callbacks with which the recipes report the end.
+        steps.add(() -> {
+            // After the callbacks with which the recipes report the end.
+            callBack(reportClosed);
+            callBack(end::leave);
+        });
         callbacks.publish();
         end.watch();
     }
@@ -572,6 +600,7 @@ final class Session {
             return;
         }
         closing = call;
+        reportClosed = call::deliver;
         if (!connector.tryStay()) {
             abandoned = true;
             finish(SessionState.CLOSED, "the client was closed");
@@ -603,6 +632,7 @@ final class Session {
 
     private void setState(SessionState next) {
         state = next;
+        doubted = false;
         for (SessionListener listener : listeners) {
             CallbackQueue queue = listener instanceof RecipeListener ? steps : callbacks;
             queue.add(() -> listener.onSession(next));

@@ -86,6 +86,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     private final int outstandingMax;
     private final List<RequestListener> requestListeners;
     private final AtomicInteger outstanding = new AtomicInteger();
+    private final AtomicInteger recipeResults = new AtomicInteger();
     private final Runnable onDelivered = outstanding::decrementAndGet;
     private final AtomicReference<CompletableFuture<Void>> closing;
     private final ConcurrentMap<String, Object> shared;
@@ -458,6 +459,11 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     @Override
     public void callBack(Runnable task) {
         session.callBack(task);
+    }
+
+    @Override
+    public int countResults(int change) {
+        return outstandingMax - steps.recipeResults.addAndGet(change);
     }
 
     @Override

@@ -136,6 +136,11 @@ final class FaultyProxy implements AutoCloseable {
         halfOpen.addAll(sockets);
     }
 
+    /** Takes what the client sends and gives the server nothing. */
+    void swallowRequests() {
+        toServer = Flow.SWALLOWED;
+    }
+
     /** Takes what the server sends and gives the client nothing. */
     void swallowReplies() {
         toClient = Flow.SWALLOWED;

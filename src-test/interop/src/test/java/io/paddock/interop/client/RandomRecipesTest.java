@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,8 @@ class RandomRecipesTest extends ClientSuite {
 
     /** When each client's outage ends, as {@link System#nanoTime}; null without an outage. */
     private final Long[] outageEnds = new Long[CLIENTS];
+
+    private CompletableFuture<?> longBlock = CompletableFuture.completedFuture(null);
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // Each wait below has its own limit.
@@ -83,6 +86,7 @@ class RandomRecipesTest extends ClientSuite {
         for (RecipeWorker worker : workers) {
             worker.awaitEnd(SOON);
         }
+        longBlock.get();
         assertNothingIsLeft();
         Client steady = client().async();
         Queue queue = new Queue(steady, RecipeWorker.QUEUE);
@@ -126,9 +130,28 @@ class RandomRecipesTest extends ClientSuite {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20L * amount));
                 }
             });
+        } else if (fault < 50 && index == 1 && longBlock.isDone()) {
+            longBlock = client.sync("/").handle((done, failure) -> {
+                if (client.isCallbackThread()) {
+                    client.session().ifPresent(session -> blockBeyond(session, client));
+                }
+                return null;
+            });
         } else {
             worker.interrupt();
         }
+    }
+
+    /** Blocks the callbacks while grants pile up behind them, ends the session, and returns only when the client has a new one. */
+    private void blockBeyond(SessionInfo session, Client client) {
+        LockSupport.parkNanos(SHORT_SESSION.toNanos());
+        SessionInfo old = client.session().orElse(session);
+        ledger.onKilled(old);
+        SessionTest.kill(server, old);
+        Eventually.eventually(
+                SOON,
+                () -> assertThat(client.session().filter(now -> now.id() != old.id()))
+                        .hasValueSatisfying(renewed -> ledger.onRenewed(old, renewed)));
     }
 
     /** The server keeps a watch that a client has forgotten. A new connection has only the watches that the client still wants. */

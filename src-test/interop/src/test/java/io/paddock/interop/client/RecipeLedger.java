@@ -34,6 +34,10 @@ final class RecipeLedger {
 
     private final List<Hold> holds = new ArrayList<>();
     private final Set<Long> killed = new HashSet<>();
+
+    /** For a renewed session, a zxid of the session before it. */
+    private final Map<Long, Long> renewals = new HashMap<>();
+
     private final Map<String, Outcome> puts = new HashMap<>();
     private final Map<String, List<Outcome>> removals = new HashMap<>();
     private final List<Outcome> additions = new ArrayList<>();
@@ -44,6 +48,18 @@ final class RecipeLedger {
     /** No client can know at once that another client has closed its session. An ordinary expiry has no such excuse. */
     synchronized void onKilled(SessionInfo session) {
         killed.add(session.id());
+    }
+
+    /** Called in a callback, so it precedes every later delivery of that client. */
+    synchronized void onRenewed(SessionInfo old, SessionInfo renewed) {
+        renewals.put(renewed.id(), old.lastZxid());
+    }
+
+    /** Judges a grant by its token, without asking the recipe whether it is held. */
+    synchronized void onDelivered(long token, long session) {
+        if (token <= renewals.getOrDefault(session, 0L)) {
+            violations.add("delivered a lock of an expired session, with token " + token);
+        }
     }
 
     synchronized void begin(Hold hold) {

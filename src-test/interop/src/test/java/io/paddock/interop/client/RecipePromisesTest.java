@@ -8,6 +8,8 @@ import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
+import io.paddock.client.SessionInfo;
+import io.paddock.client.SessionState;
 import io.paddock.client.Transaction;
 import io.paddock.client.recipes.Barrier;
 import io.paddock.client.recipes.ConfigNode;
@@ -17,15 +19,20 @@ import io.paddock.client.recipes.LeaderElection;
 import io.paddock.client.recipes.LeaderSelector;
 import io.paddock.client.recipes.Lock;
 import io.paddock.client.recipes.Queue;
+import io.paddock.client.recipes.ReadWriteLock;
+import io.paddock.client.recipes.Semaphore;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.WatchType;
 import io.paddock.testsupport.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +93,154 @@ class RecipePromisesTest extends ClientSuite {
         assertThat(old.isHeld()).isFalse();
         get(old.lost());
         old.close();
+    }
+
+    @Test
+    void aGrantThatExpiresInTheCallbackQueueIsNotDelivered() throws Exception {
+        Client client = opened(Client.builder(proxy.connectString()).renewSession());
+        List<CompletableFuture<?>> grants = grantBehindABlockedCallback(client);
+        SessionInfo old = client.session().orElseThrow();
+        SessionTest.kill(server, old);
+        Eventually.eventually(
+                SOON, () -> assertThat(client.session().map(SessionInfo::id)).isNotEqualTo(Optional.of(old.id())));
+        released.complete(null);
+        for (CompletableFuture<?> grant : grants) {
+            assertFails(grant, ErrorCode.SESSION_EXPIRED);
+        }
+    }
+
+    @Test
+    void aGrantIsNotDeliveredWhileItsSessionIsInDoubt() throws Exception {
+        Client client = opened(Client.builder(proxy.connectString()).sessionTimeout(Duration.ofSeconds(60)));
+        List<CompletableFuture<?>> grants = grantBehindABlockedCallback(client);
+        proxy.refuse(true);
+        proxy.cut();
+        Eventually.eventually(SOON, () -> assertThat(client.state()).isEqualTo(SessionState.CONNECTING));
+        CompletableFuture<?> laterCallback =
+                client.forgetWatches("/none", WatchType.ANY).exceptionally(none -> null);
+        released.complete(null);
+        get(laterCallback);
+        assertThat(grants).noneMatch(CompletableFuture::isDone);
+        proxy.heal();
+        for (CompletableFuture<?> grant : grants) {
+            get(grant);
+        }
+    }
+
+    /** Returns a grant of each kind. The server has made them all, and their delivery waits for {@link #released}. */
+    private List<CompletableFuture<?>> grantBehindABlockedCallback(Client client) throws Exception {
+        List<CompletableFuture<?>> grants = new ArrayList<>();
+        get(new Queue(client, path + "/queue").put(bytes("job")));
+        blockCallbacks(client);
+        CompletableFuture<Void> requested = new CompletableFuture<>();
+        proxy.beforeRequest(1, requested::join);
+        grants.add(new Queue(client, path + "/queue").take());
+        for (Lock lock : List.of(
+                new Lock(client, path + "/lock"),
+                new ReadWriteLock(client, path + "/rw").write(),
+                new Semaphore(client, path + "/semaphore", 2).leases(2),
+                Lock.allOf(List.of(new Lock(client, path + "/a"), new Lock(client, path + "/b"))))) {
+            grants.add(lock.acquireAsync());
+        }
+        requested.complete(null);
+        for (String parent : List.of("/queue/claims", "/lock", "/rw", "/semaphore/leases", "/b")) {
+            Eventually.eventually(
+                    SOON,
+                    () -> assertThat(steady.blocking().exists(path + parent))
+                            .hasValueSatisfying(
+                                    stat -> assertThat(stat.numChildren()).isPositive()));
+        }
+        new Lock(client, path + "/later").acquire().close(); // Its steps follow those of the grants.
+        return grants;
+    }
+
+    @Test
+    void aLeaderWhoseRequestsVanishIsUncertainAlthoughEventsArrive() throws Exception {
+        Client client = opened(Client.builder(proxy.connectString()).sessionTimeout(Duration.ofSeconds(6)));
+        client.blocking().addWatch(path, AddWatchMode.PERSISTENT, event -> {});
+        LeaderElection.stand(client, path + "/election", "a", listener(() -> {}));
+        assertThat(next()).isEqualTo("elected");
+        proxy.swallowRequests();
+        Eventually.eventually(SOON, () -> {
+            steady.blocking().setData(path, null, Client.ANY_VERSION);
+            assertThat(uncertain).isTrue();
+        });
+        assertThat(client.state())
+                .as("the signal precedes the end of the connection")
+                .isEqualTo(SessionState.CONNECTED);
+    }
+
+    @Test
+    void resultsBehindABlockedCallbackAreBoundedButReleasesAreNotRejected() throws Exception {
+        Client client = opened(builder().outstandingMax(20));
+        Lock lock = new Lock(client, path + "/lock");
+        Lock.Held held = lock.acquire();
+        Counter counter = new Counter(client, path + "/counter");
+        Queue queue = new Queue(client, path + "/queue");
+        blockCallbacks(client);
+        List<CompletableFuture<Long>> adds = new ArrayList<>();
+        // An add that finishes before its call returns needs no callback.
+        while (adds.stream().filter(add -> !add.isDone()).count() < 20) {
+            adds.add(counter.add(1));
+        }
+        for (CompletableFuture<?> call :
+                List.of(counter.add(1), queue.put(bytes("job")), queue.take(), lock.acquireAsync())) {
+            assertThat(call).isDone();
+            assertFails(call, ErrorCode.THROTTLED_OP);
+        }
+        CompletableFuture<Void> release = held.releaseAsync();
+        released.complete(null);
+        get(release);
+        adds.forEach(CompletableFuture::join);
+        assertThat(get(counter.add(1))).isEqualTo(adds.size() + 1);
+    }
+
+    @Test
+    void aBlockingGrantWaitsForEarlierCallbacks() throws Exception {
+        Client client = opened(builder());
+        get(new Queue(client, path + "/queue").put(bytes("job")));
+        for (Callable<?> grant : List.<Callable<?>>of(
+                new Lock(client, path + "/lock")::acquire,
+                new Queue(client, path + "/queue")::takeAndWait,
+                () -> new Barrier(client, path + "/down").await(SOON))) {
+            CompletableFuture<Void> returned = new CompletableFuture<>();
+            CompletableFuture<Void> blocked = new CompletableFuture<>();
+            var unused = inCallback(client, () -> {
+                blocked.complete(null);
+                return returned.join();
+            });
+            get(blocked);
+            long start = System.nanoTime();
+            grant.call();
+            returned.complete(null);
+            // A lower bound, which a slow machine cannot break.
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+        }
+    }
+
+    @Test
+    void closeAsyncCompletesAfterTheLossSignals() throws Exception {
+        Client client = opened(builder());
+        Lock.Held held = new Lock(client, path + "/lock").acquire();
+        LeaderElection.stand(client, path + "/election", "a", listener(() -> {}));
+        assertThat(next()).isEqualTo("elected");
+        List<Boolean> signalled =
+                get(client.closeAsync().thenApply(closed -> List.of(held.lost().isDone(), heard.contains("deposed"))));
+        assertThat(signalled).containsOnly(true);
+    }
+
+    @Test
+    void aSmallItemThatCannotBeClaimedIsRejected() throws Exception {
+        Queue queue = new Queue(opened(builder().requestBytesMax(4096)), path);
+        assertFails(queue.put(new byte[3900]), ErrorCode.MARSHALLING_ERROR);
+    }
+
+    private static void assertFails(CompletableFuture<?> call, ErrorCode error) throws Exception {
+        Throwable problem = get(call.handle((result, failure) -> failure));
+        assertThat(problem)
+                .isInstanceOfSatisfying(
+                        DidNotHappenException.class,
+                        e -> assertThat(e.is(error)).as("%s", e).isTrue());
     }
 
     @Test

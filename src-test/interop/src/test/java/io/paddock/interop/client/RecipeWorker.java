@@ -182,7 +182,7 @@ final class RecipeWorker {
     private boolean hold(Lock lock, int share, String... resources) throws Exception {
         Optional<Lock.Held> acquired = switch (random.nextInt(3)) {
             case 0 -> Optional.of(lock.acquire());
-            case 1 -> Optional.of(lock.acquireAsync().get());
+            case 1 -> Optional.of(acquireAsync(lock));
             default -> lock.tryAcquire(patience());
         };
         if (acquired.isEmpty()) {
@@ -193,6 +193,16 @@ final class RecipeWorker {
             work(held::isHeld, share, resources);
         }
         return true;
+    }
+
+    private Lock.Held acquireAsync(Lock lock) throws Exception {
+        CompletableFuture<Lock.Held> grant = lock.acquireAsync();
+        var unused = grant.thenAccept(held -> {
+            if (client.isCallbackThread()) {
+                client.session().ifPresent(session -> ledger.onDelivered(held.token(), session.id()));
+            }
+        });
+        return grant.get();
     }
 
     /** Keeps the resources for a moment. A holder without a connection keeps them for longer than its session lives. */
