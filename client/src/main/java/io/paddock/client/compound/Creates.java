@@ -99,7 +99,7 @@ public final class Creates {
             } else if (parentMode != null && !isRoot && Retry.is(failure, ErrorCode.NO_NODE)) {
                 result.after(parents(client, request.path(), parentMode), created -> attempt(), this::fail);
             } else {
-                fail(failure);
+                fail(mark != null && request.mode().isEphemeral() ? Retry.ofEphemeral(failure) : failure);
             }
         });
     }

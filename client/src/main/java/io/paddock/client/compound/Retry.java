@@ -118,6 +118,13 @@ public final class Retry {
         return client.session().map(SessionInfo::id).orElse(0L);
     }
 
+    /** For the create of an ephemeral znode: once the session is over, an unknown outcome is as good as no znode. */
+    public static Throwable ofEphemeral(Throwable failure) {
+        return cause(failure) instanceof MayHaveHappenedException e && e.is(ErrorCode.SESSION_EXPIRED)
+                ? sessionOver()
+                : failure;
+    }
+
     private static DidNotHappenException sessionOver() {
         return new DidNotHappenException(
                 ErrorCode.SESSION_EXPIRED, OpCode.CREATE_SESSION, null, "the session has ended");

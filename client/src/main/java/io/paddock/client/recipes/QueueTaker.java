@@ -339,7 +339,7 @@ final class QueueTaker {
             } else if (Retry.isLoss(failure)) {
                 findClaim(name, item, failure);
             } else if (!(Retry.cause(failure) instanceof TransactionRefusedException refusal)) {
-                fail(failure);
+                fail(Retry.ofEphemeral(failure));
             } else if (refusal.failedIndex() == 0 && refusal.is(ErrorCode.NO_NODE)) {
                 then(ensure(queue.claims()), made -> claim(name, item));
             } else if (refusal.is(ErrorCode.NODE_EXISTS)
