@@ -78,7 +78,7 @@ class RandomRecipesTest extends ClientSuite {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
         long latest = end + SOON.toNanos();
         while (System.nanoTime() - end < 0 || (!ledger.hasCompletedEveryUse() && System.nanoTime() - latest < 0)) {
-            injectFault(random);
+            injectFault(random, System.nanoTime() - end < 0);
             Thread.sleep(random.nextInt(80));
         }
         proxies.forEach(FaultyProxy::heal);
@@ -97,7 +97,8 @@ class RandomRecipesTest extends ClientSuite {
         ledger.check(new Counter(steady, RecipeWorker.COUNTER).get().get());
     }
 
-    private void injectFault(Random random) {
+    /** @param mayBlockLong false in the extra time for the remaining uses, because a blocked holder stalls the other workers */
+    private void injectFault(Random random, boolean mayBlockLong) {
         int index = random.nextInt(CLIENTS);
         FaultyProxy proxy = proxies.get(index);
         Client client = clients.get(index);
@@ -130,7 +131,7 @@ class RandomRecipesTest extends ClientSuite {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20L * amount));
                 }
             });
-        } else if (fault < 50 && index == 1 && longBlock.isDone()) {
+        } else if (fault < 50 && index == 1 && mayBlockLong && longBlock.isDone()) {
             longBlock = client.sync("/").handle((done, failure) -> {
                 if (client.isCallbackThread()) {
                     client.session().ifPresent(session -> blockBeyond(session, client));
