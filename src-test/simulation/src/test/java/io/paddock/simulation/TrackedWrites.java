@@ -10,6 +10,7 @@ import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 import io.paddock.simulation.CommittedHistory.Write;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -30,6 +31,9 @@ final class TrackedWrites {
 
     private record Sent(ClientRequest body, Write write, Consumer<Response> callback) {}
 
+    /** As in the client library: a request above the server's limit closes every connection. */
+    private static final int LOSSES_MAX = 3;
+
     private final ClientSession session;
     private final Workload workload;
     private final ResponseChecker responses;
@@ -39,6 +43,8 @@ final class TrackedWrites {
 
     /** Every attempt of the session, in the order sent. */
     private final List<Write> attempts = new ArrayList<>();
+
+    private final IdentityHashMap<ClientRequest, Integer> losses = new IdentityHashMap<>();
 
     private boolean offered;
 
@@ -114,6 +120,10 @@ final class TrackedWrites {
 
     private void repeat() {
         for (Sent sent : toRepeat) {
+            if (losses.merge(sent.body, 1, Integer::sum) >= LOSSES_MAX) {
+                fates.add(Fate.SKIPPED);
+                continue;
+            }
             for (Write later : attempts.subList(attempts.lastIndexOf(sent.write), attempts.size())) {
                 if (later.wasExecuted()) {
                     throw new Broken("C12", session + " repeats " + sent.body.op() + " after a later write");
