@@ -4,7 +4,7 @@
  */
 import { ask } from './server.js';
 
-/** A counter does not advance to a number that is further away, because each step is two writes. */
+/** A counter stops once the gaps between the imported numbers add up to more, because each step is two writes. */
 const GAP_MAX = 1_000_000;
 /** Numbers from here on are usually Unix times, and get no warning. */
 const TIMES_MIN = 1_000_000_000;
@@ -28,8 +28,8 @@ export async function advanceCounter(path, numbers, signal) {
   let counter = await advance(0);
   let target = counter;
   let far;
-  for (const number of numbers.sort((a, b) => a - b)) {
-    if (number - target > GAP_MAX) {
+  for (const [names, number] of numbers.sort((a, b) => a - b).entries()) {
+    if (number - counter - names > GAP_MAX) {
       far = number;
       break;
     }

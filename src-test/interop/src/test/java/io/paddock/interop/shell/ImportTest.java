@@ -64,14 +64,18 @@ class ImportTest {
                     + lines("/old", "/old/n-0000004999", "/far", "/far/n-0007000000")
                     + lines("/times", "/times/n-1769356740");
 
-            ShellOutcome outcome = importText(server, text);
+            // Each of these gaps is below the limit, and their sum is above it.
+            String gaps = lines("/gaps", "/gaps/n-0000004999", "/gaps/n-0001004000");
+
+            ShellOutcome outcome = importText(server, text + gaps);
 
             assertThat(next(client, "/app/near")).isEqualTo("n-0000000004");
             assertThat(next(client, "/app/old")).isEqualTo("n-0000005000");
             assertThat(next(client, "/app/far")).isEqualTo("n-0000000001");
+            assertThat(next(client, "/app/gaps")).isEqualTo("n-0000005000");
             assertThat(next(client, "/app/times")).isEqualTo("n-0000000001");
             assertThat(client.getChildren("/app/old").names()).hasSize(2);
-            assertThat(outcome.err()).hasLineCount(1).contains("/app/far", "0007000000");
+            assertThat(outcome.err()).hasLineCount(2).contains("/app/far", "0007000000", "/app/gaps");
             assertThat(outcome.exitCode()).isZero();
 
             importText(server, text);

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class SequenceCounters {
 
-    /** A counter does not advance to a number that is further away, because each step is two writes. */
+    /** A counter stops once the gaps between the imported numbers add up to more, because each step is two writes. */
     static final int GAP_MAX = 1_000_000;
 
     private static final int DIGITS = 10;
@@ -45,7 +45,7 @@ final class SequenceCounters {
     private final RequestWindow window;
     private final String scratchName = "import-" + UUID.randomUUID().toString().substring(0, 8);
 
-    /** The numbers below each parent, by their multiple of {@link #GAP_MAX}. No gap within a range is too large, so its two ends are enough. */
+    /** The numbers below each parent, by their multiple of {@link #GAP_MAX}. A counter advances past a whole range, or not into it. */
     private final Map<String, SortedMap<Integer, IntSummaryStatistics>> parents = new LinkedHashMap<>();
 
     /** The result is a warning if the counter stays below a number. */
@@ -90,14 +90,16 @@ final class SequenceCounters {
             }
             long counter = counterOf(stat.get());
             long target = counter;
+            long names = 0;
             Optional<String> warning = Optional.empty();
             for (IntSummaryStatistics range : ranges.values()) {
-                if (range.getMin() - target > GAP_MAX) {
+                if (range.getMin() - counter - names > GAP_MAX) {
                     warning =
                             range.getMin() < TIMES_MIN ? Optional.of(warning(parent, target, range.getMin())) : warning;
                     break;
                 }
                 target = Math.max(target, range.getMax() + 1L);
+                names += range.getCount();
             }
             step(parent, target - counter, warning, result);
         });
