@@ -47,7 +47,7 @@ final class JvmCheck {
             Pattern.compile("(?s)(-javaagent:|-agentlib:|-agentpath:|-Xrun|-D(?!java\\.)).*");
 
     private static final Pattern ONLY_PARSED = Pattern.compile(
-            "(?s)(-D|-Xlog|-Xshare:dump|-XX:(?![+-]|\\w+=-?[\\d.]+[kmgtKMGT]?$)"
+            "(?s)(-D(?!java\\.security\\.manager=allow$)|-Xlog|-Xshare:dump|-XX:\\+AutoCreateSharedArchive|-XX:(?![+-]|\\w+=-?[\\d.]+[kmgtKMGT]?$)"
                     // These take the running server's memory, open a socket, wait, or write outside the working
                     // directory.
                     + "|-XX:\\+(AlwaysPreTouch|UseLargePages|UseHugeTLBFS|UseSHM|ManagementServer|StartAttachListener|PauseAt|Dump)).*");

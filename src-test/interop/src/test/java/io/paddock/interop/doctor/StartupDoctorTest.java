@@ -15,6 +15,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +90,15 @@ class StartupDoctorTest {
     void theJvmJudgesItsFlags(String flags, String named) throws Exception {
         write("java.env", "SERVER_JVMFLAGS=\"" + flags + "\"");
         assertFinds(atMost(named == null ? null : "blocker environment .*" + named));
+    }
+
+    @Test
+    @EnabledForJreRange(minVersion = 24)
+    void aNewJavaRefusesTheSecurityManagerAndAcceptsAnAutomaticArchive() throws Exception {
+        write("java.env", "JVMFLAGS='-XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=@/classes.jsa'");
+        assertFinds();
+        write("java.env", "JVMFLAGS=-Djava.security.manager=allow");
+        assertFinds("blocker environment .*Security Manager");
     }
 
     @Test
