@@ -99,6 +99,8 @@ class ClientScenarioTest {
         }
         alone.boot(1);
         alone.pass(500);
+        simulation.world().workload().heal();
+        alone.pass(7_000); // A client may have left a half-open connection, which the server notices up to 6 s later.
         simulation.drainClients();
         assertThat(simulation.world().workload().answers()).isPositive();
     }
