@@ -28,6 +28,7 @@ final class SpaceFaults {
 
     private static final long STABLE_MS = 3_000;
     private static final int OPERATOR_SESSION_MS = 8_000;
+    private static final int DELETES_AT_ONCE = 50;
     private static final DiskLevel[] LEVELS = DiskLevel.values();
 
     private final Simulation simulation;
@@ -214,8 +215,10 @@ final class SpaceFaults {
                         !path.isRoot() && (!path.startsWith("/zookeeper") || path.startsWith("/zookeeper/quota/")))
                 .sorted(Comparator.comparingInt(Path::length).reversed())
                 .toList();
-        if (operator.isEstablished()) {
-            paths.forEach(path -> operator.send(new Delete(path, -1)));
+        // In batches: under the smallest budgets, a server takes one write per round trip.
+        for (int from = 0; from < paths.size() && operator.isEstablished(); from += DELETES_AT_ONCE) {
+            paths.subList(from, Math.min(paths.size(), from + DELETES_AT_ONCE))
+                    .forEach(path -> operator.send(new Delete(path, -1)));
             simulation.awaitResponses(List.of(operator));
         }
         List<Response> responses = new ArrayList<>();
