@@ -25,6 +25,7 @@ final class RefusedStart {
         if (start.exitCode() == 0
                 || arguments.stream().noneMatch(argument -> argument.matches("start|start-foreground|restart"))
                 || output.contains("already running as process")
+                || output.contains("exited with exit code 0")
                 || output.contains("binding to port")) {
             return;
         }
