@@ -158,8 +158,10 @@ class FaultsTest extends ClientSuite {
         CompletableFuture.allOf(lost.toArray(CompletableFuture[]::new))
                 .exceptionally(e -> null)
                 .get(30, TimeUnit.SECONDS);
-        assertThat(lost).anyMatch(CompletableFuture::isCompletedExceptionally);
-        assertThat(client.exists(base)).isPresent();
+        // Paddock reports on the lost writes, so the client sends them again. With ZooKeeper they fail.
+        long succeeded =
+                lost.stream().filter(write -> !write.isCompletedExceptionally()).count();
+        assertThat((long) client.exists(base).orElseThrow().version()).isBetween(succeeded, 50L);
     }
 
     @Test
