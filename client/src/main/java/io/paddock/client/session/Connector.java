@@ -66,6 +66,10 @@ final class Connector {
         return moving || (link != null && link.stay());
     }
 
+    int serverCount() {
+        return servers.count();
+    }
+
     void attempt() {
         // The only server may have just started and may ignore early connections. The session must outlive that.
         int attempts = Math.max(servers.count(), identity.isResumable() ? ATTEMPTS_MIN : 1);

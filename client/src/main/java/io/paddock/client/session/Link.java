@@ -136,6 +136,10 @@ final class Link implements FrameListener {
         return phase == Phase.OPEN && !features.isProbing() && channel.isWritable();
     }
 
+    int otherServers() {
+        return session.serverCount() - 1;
+    }
+
     boolean tracksWrites() {
         return tracksWrites;
     }

@@ -21,6 +21,9 @@ final class LostWrites {
     /** A server closes the connection on a request that is too large. Sending that again until its deadline would stop the whole client. */
     private static final int LOSSES_MAX = 3;
 
+    /** A server that has just received a snapshot does not know earlier results, but another server may. Each attempt costs a reconnect. */
+    private static final int OTHER_SERVERS_MAX = 2;
+
     private final WriteLedger<Call<?>> ledger = new WriteLedger<>(this::sendAgain, this::skip);
     private final WaitingCalls waiting;
     private final CallbackQueue callbacks;
@@ -29,6 +32,12 @@ final class LostWrites {
 
     /** How the writes were lost, for messages. */
     private String loss;
+
+    /** How many connections were given up to ask another server about these writes. */
+    private int serversLeft;
+
+    /** The connection that was given up last. Its remaining reports are ignored. */
+    private Link left;
 
     /** The error of the calls that fail now. */
     private ErrorCode error = ErrorCode.CONNECTION_LOSS;
@@ -51,6 +60,7 @@ final class LostWrites {
     void onDisconnected(String why) {
         if (isEmpty()) {
             loss = why;
+            serversLeft = 0;
         }
         ledger.onDisconnected();
     }
@@ -77,7 +87,15 @@ final class LostWrites {
         @Override
         public Void read(WireInput body, long zxid) {
             WriteResultReply reply = WriteResultReply.read(body);
-            if (reply.status() == WriteStatus.UNKNOWN) {
+            if (from.equals(left)) {
+                return null;
+            } else if (reply.status() == WriteStatus.UNKNOWN
+                    && serversLeft < Math.min(OTHER_SERVERS_MAX, from.otherServers())) {
+                serversLeft++;
+                left = from;
+                from.close("it does not remember a lost write, and another server may");
+                return null;
+            } else if (reply.status() == WriteStatus.UNKNOWN) {
                 failOldest(from.server() + " does not remember whether the write was executed");
             } else if (reply.status() == WriteStatus.EXECUTED) {
                 completeOldest(new WireInput(reply.response()));
@@ -89,6 +107,9 @@ final class LostWrites {
 
         @Override
         public Void refused(int code, OpCode op, String path) {
+            if (from.equals(left)) {
+                return null;
+            }
             failOldest("the question to " + from.server() + " about the write failed with error " + code);
             return continueIfDone();
         }

@@ -304,6 +304,10 @@ final class Session {
         return dispatcher.ledger();
     }
 
+    int serverCount() {
+        return connector.serverCount();
+    }
+
     void onWritable() {
         dispatcher.pump();
     }
