@@ -1,6 +1,7 @@
 package io.paddock.server.auth;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.access.Identities;
 import java.security.cert.X509Certificate;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.paddock.server.auth;
 
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
+import io.paddock.server.access.Identities;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import javax.security.sasl.SaslException;

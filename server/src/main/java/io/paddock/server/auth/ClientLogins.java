@@ -2,6 +2,9 @@ package io.paddock.server.auth;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.login.JaasSection;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.Identities;
+import io.paddock.server.access.SaslScheme;
 import io.paddock.server.config.SaslConfig;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,6 +1,7 @@
 package io.paddock.server.auth;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.access.Decision;
 import io.paddock.server.auth.provider.AuthProvider;
 import io.paddock.server.config.AccessConfig;
 import java.io.IOException;

@@ -76,7 +76,7 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
     }
 
     private static ProviderCheck check(String name, String className, ClassLoader loader) {
-        if (AuthOptions.isBuiltIn(className)) {
+        if (BuiltInProviders.isBuiltIn(className)) {
             return new ProviderCheck(name, className, Verdict.BUILT_IN, null);
         }
         Verdict verdict = Verdict.UNUSABLE;

@@ -4,6 +4,11 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.paddock.common.AuthId;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.access.CustomScheme;
+import io.paddock.server.access.Decision;
+import io.paddock.server.access.Identities;
+import io.paddock.server.access.IdentityList;
 import io.paddock.server.auth.provider.AuthProvider;
 import io.paddock.server.auth.provider.AuthRequest;
 import io.paddock.server.metrics.Repetition;

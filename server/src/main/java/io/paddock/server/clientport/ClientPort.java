@@ -21,7 +21,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
-import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.replica.stream.WakeFilter;
 import io.paddock.server.session.GradualClose;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;

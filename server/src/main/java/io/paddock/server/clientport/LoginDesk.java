@@ -2,10 +2,10 @@ package io.paddock.server.clientport;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.common.AuthId;
+import io.paddock.server.access.Decision;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
-import io.paddock.server.auth.Decision;
 import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.paddock.server.clientport;
 
 import io.netty.util.concurrent.EventExecutor;
-import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.replica.stream.WakeFilter;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.ShardMeter;
 import java.util.concurrent.RejectedExecutionException;

@@ -21,7 +21,7 @@ import io.paddock.server.peerport.transport.PeerPortOptions;
 import io.paddock.server.peerport.transport.PeerTls;
 import io.paddock.server.peerport.transport.Sockets;
 import io.paddock.server.storage.transfer.SnapshotIntake;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,9 +1,17 @@
 package io.paddock.server.replica;
 
+import io.paddock.server.replica.connection.Attachment;
+import io.paddock.server.replica.connection.CloseReason;
+import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.requests.Attachments;
+import io.paddock.server.replica.requests.PendingRequests;
+import io.paddock.server.replica.requests.Serving;
+import io.paddock.server.replica.sessions.LocalSessions;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
-import io.paddock.server.zab.Leadership;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.Leadership;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -98,7 +106,7 @@ final class ConnectionHold {
     }
 
     /**
-     * Extends the {@link ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not hold for a
+     * Extends the {@code ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not hold for a
      * session whose expiry came before it.
      */
     void confirm(EnsembleRole role) {

@@ -1,10 +1,10 @@
 package io.paddock.server.replica;
 
 import io.paddock.server.election.Notification;
-import io.paddock.server.zab.Configuration;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.Proposal;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.function.Consumer;
 
 /**

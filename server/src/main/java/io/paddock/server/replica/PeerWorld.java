@@ -1,13 +1,14 @@
 package io.paddock.server.replica;
 
 import io.paddock.server.election.ElectionEffects;
-import io.paddock.server.zab.EnsembleEffects;
+import io.paddock.server.replica.connection.HoldResult;
 import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.peer.EnsembleEffects;
 
 /**
  * What a {@link Replica} asks of the world, carried out by the runtime or by the simulator: what its role and its election ask
  * for, and what concerns the whole server. What happens comes in by the methods of {@link Replica}; what clients are told leaves
- * by the {@link Applied} stream.
+ * by the {@code Applied} stream.
  */
 public interface PeerWorld extends EnsembleEffects, ElectionEffects {
 

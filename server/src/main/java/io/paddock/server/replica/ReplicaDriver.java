@@ -1,6 +1,6 @@
 package io.paddock.server.replica;
 
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -27,7 +27,7 @@ public final class ReplicaDriver {
         /** Writes the proposals to the log, and takes ownership of the list. Completion arrives as {@link ReplicaInput.LogSynced}. */
         void log(List<Proposal> proposals);
 
-        /** Notifies the client event loops that the {@link Applied} stream may have grown. */
+        /** Notifies the client event loops that the {@code Applied} stream may have grown. */
         void wakeClientLoops();
 
         /** Whether the server still serves the clients that connected in this term. */

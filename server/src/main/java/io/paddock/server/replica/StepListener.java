@@ -1,5 +1,7 @@
 package io.paddock.server.replica;
 
+import io.paddock.server.replica.stream.Applied;
+
 /** Observes the phases of a {@link ReplicaDriver}'s step, for metrics. Must not block or change the replica. */
 public interface StepListener {
 

@@ -2,7 +2,7 @@ package io.paddock.server.session;
 
 import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.Hold;
-import io.paddock.server.replica.ResponseLease;
+import io.paddock.server.replica.connection.ResponseLease;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ShardClock;
 import java.util.ArrayList;

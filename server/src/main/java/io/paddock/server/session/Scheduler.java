@@ -1,7 +1,7 @@
 package io.paddock.server.session;
 
 import io.paddock.server.flow.WorkBudget;
-import io.paddock.server.replica.WakeFilter;
+import io.paddock.server.replica.stream.WakeFilter;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.session.pipeline.ReadyQueue;

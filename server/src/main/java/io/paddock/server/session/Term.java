@@ -1,7 +1,7 @@
 package io.paddock.server.session;
 
-import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.session.pipeline.ReadGate;
 import io.paddock.server.tree.Tree;
 import java.util.function.Consumer;

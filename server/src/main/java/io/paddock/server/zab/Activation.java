@@ -3,6 +3,12 @@ package io.paddock.server.zab;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Arrays;
 
 /**

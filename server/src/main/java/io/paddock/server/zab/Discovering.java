@@ -2,6 +2,17 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.LookingVoters;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Set;
 
 /**

@@ -1,13 +1,19 @@
 package io.paddock.server.zab;
 
 import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.leader.SessionReports;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.Leadership;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Set;
 
 /**
- * The role of a peer in an ensemble. Each event is answered with the role that follows, which mostly is the same. {@link
+ * The role of a peer in an ensemble. Each event is answered with the role that follows, which mostly is the same. {@code
  * History} has been told of what the disk answers before the role is.
  *
- * <p>A packet that breaks the protocol is a {@link ProtocolViolation} or a {@link
+ * <p>A packet that breaks the protocol is a {@code ProtocolViolation} or a {@link
  * io.paddock.common.wire.MalformedRecord}; whoever steps the role then calls {@link #onUnlinked} as if the link had broken.
  */
 public sealed interface EnsembleRole

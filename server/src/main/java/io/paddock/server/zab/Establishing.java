@@ -2,6 +2,18 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Learner;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.LookingVoters;
+import io.paddock.server.zab.leader.SessionReports;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -215,7 +227,7 @@ public final class Establishing implements EnsembleRole {
 
     /**
      * Not who has a vote only among the members that are proposed: nothing is decided without those in force, so what it has more is
-     * not ({@link Agreement}). The others may need it, and nobody would follow it.
+     * not ({@code Agreement}). The others may need it, and nobody would follow it.
      */
     private boolean decides(Learner learner) {
         return !self.quorums().isVoter(learner.sid())

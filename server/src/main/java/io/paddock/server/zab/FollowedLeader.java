@@ -2,6 +2,20 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.SessionReports;
+import io.paddock.server.zab.learner.EpochAhead;
+import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.CapacityPacket;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
  * The leader of a learner in sync, with a vote or without: how long it has been silent, what it is told of sessions, and what it

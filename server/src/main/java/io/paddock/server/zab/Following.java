@@ -1,6 +1,17 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayDeque;
 
 /**
@@ -18,7 +29,7 @@ public final class Following implements InSync {
     private final ObserverMaster observers;
     private final boolean takesObservers;
 
-    /** How far the leader has acknowledged ({@link LeaderAcks}). */
+    /** How far the leader has acknowledged ({@code LeaderAcks}). */
     private long leaderAcked;
     /** The last that was committed by that. COMMITs up to here tell nothing new. */
     private long committedEarly = Long.MIN_VALUE;

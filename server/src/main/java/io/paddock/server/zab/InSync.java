@@ -1,6 +1,12 @@
 package io.paddock.server.zab;
 
 import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.learner.HeardSessions;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.Leadership;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /** A learner that has all that its leader had established: it follows, with a vote or without, and serves clients. */
 public sealed interface InSync extends EnsembleRole permits Following, Observing {

@@ -1,5 +1,11 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.LeaderInfo;
+
 /**
  * For how long a learner has heard nothing of its leader, and whether that is too long. The limit is that of the
  * configuration, which every leader can keep. A leader of ours sends PINGs much more often than it must, and says of itself

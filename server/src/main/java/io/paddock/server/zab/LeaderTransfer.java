@@ -1,6 +1,14 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Learner;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 

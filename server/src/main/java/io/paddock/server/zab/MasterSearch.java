@@ -1,5 +1,7 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.learner.Master;
 import java.util.List;
 
 /**

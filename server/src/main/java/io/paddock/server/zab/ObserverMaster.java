@@ -1,6 +1,17 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Followership;
+import io.paddock.server.zab.leader.Learner;
+import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**
@@ -131,7 +142,7 @@ public final class ObserverMaster {
         observers.tell(proposal.zxid(), commit, inform, effects);
     }
 
-    /** The leader has gone on in that epoch ({@link NextEpoch}). Observers of ours that serve are told so; all others come anew. */
+    /** The leader has gone on in that epoch ({@code NextEpoch}). Observers of ours that serve are told so; all others come anew. */
     void onNextEpoch(long next, EnsembleEffects effects) {
         epoch = next;
         for (Learner observer : List.copyOf(observers.all())) {

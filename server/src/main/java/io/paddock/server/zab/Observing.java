@@ -1,5 +1,15 @@
 package io.paddock.server.zab;
 
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
+
 /**
  * Follows without a vote (specification, quorum protocol 14): is told what is committed, logs and applies it, acknowledges
  * nothing.

@@ -1,6 +1,15 @@
 package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.history.TxnFootprint;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 

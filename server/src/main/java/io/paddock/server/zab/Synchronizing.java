@@ -3,6 +3,17 @@ package io.paddock.server.zab;
 import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.history.TxnFootprint;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.Leadership;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 

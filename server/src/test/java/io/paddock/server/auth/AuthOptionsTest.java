@@ -2,6 +2,7 @@ package io.paddock.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.config.AccessConfig;
 import java.util.List;
 import java.util.Map;
@@ -25,17 +26,17 @@ class AuthOptionsTest {
             String provider, boolean securePort, boolean sasl, boolean x509, boolean ensemble) {
         AccessConfig access = access(Map.of("1", "org.apache.zookeeper.server.auth." + provider));
 
-        AuthOptions options = AuthOptions.of(access, securePort, true);
+        AuthOptions options = BuiltInProviders.options(access, securePort, true);
 
         assertThat(options.saslEnabled()).isEqualTo(sasl);
         assertThat(options.x509Enabled()).isEqualTo(x509);
         assertThat(options.ensembleEnabled()).isEqualTo(ensemble);
-        assertThat(access.providers().values()).allMatch(AuthOptions::isBuiltIn);
+        assertThat(access.providers().values()).allMatch(BuiltInProviders::isBuiltIn);
     }
 
     @Test
     void withoutAnySettingTheOptionsAreTheDefaults() {
-        assertThat(AuthOptions.of(access(Map.of()), false, true)).isEqualTo(AuthOptions.DEFAULT);
+        assertThat(BuiltInProviders.options(access(Map.of()), false, true)).isEqualTo(AuthOptions.DEFAULT);
     }
 
     private static AccessConfig access(Map<String, String> providers) {

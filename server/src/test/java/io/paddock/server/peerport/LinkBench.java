@@ -3,9 +3,9 @@ package io.paddock.server.peerport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.LearnerInfo;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.extension.AfterEachCallback;

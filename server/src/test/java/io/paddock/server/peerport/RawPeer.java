@@ -4,7 +4,7 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.election.Greeting;
 import io.paddock.server.election.Notification;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package io.paddock.server.peerport;
 import io.paddock.server.election.Notification;
 import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -8,38 +8,43 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.SetData;
-import io.paddock.server.auth.AccessRules;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.WriteRequest;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A replica with a log in memory and a clock that stands still until it is told the time. */
-final class ReplicaBench {
+public final class ReplicaBench {
 
     static final int TICK_MS = 1000;
     static final ReplicaOptions OPTIONS = new ReplicaOptions(1, TICK_MS, 60_000, 10_000, 0, true);
     static final List<AuthId> ANYBODY = List.of(new AuthId("ip", "127.0.0.1"));
 
     /** Who waits for an answer. */
-    record Asker(String name) implements WriteRequest.Origin {}
+    public record Asker(String name) implements WriteRequest.Origin {}
 
-    final Tree tree;
-    final Replica replica;
-    final List<Proposal> log = new ArrayList<>();
+    public final Tree tree;
+    public final Replica replica;
+    public final List<Proposal> log = new ArrayList<>();
     long nowMs = 50_000;
     long wallMs = 1_700_000_000_000L;
     private int cxid;
 
-    ReplicaBench() {
+    public ReplicaBench() {
         this(new Tree(4), OPTIONS);
     }
 
-    ReplicaBench(Tree tree, ReplicaOptions options) {
+    public ReplicaBench(Tree tree, ReplicaOptions options) {
         this(tree, options, SpaceOptions.UNLIMITED);
     }
 
@@ -57,7 +62,7 @@ final class ReplicaBench {
     }
 
     /** Time passes, tick by tick. */
-    void pass(long ms) {
+    public void pass(long ms) {
         for (long end = nowMs + ms; nowMs < end; ) {
             long step = Math.min(TICK_MS / 4, end - nowMs);
             nowMs += step;
@@ -75,19 +80,19 @@ final class ReplicaBench {
     }
 
     /** Everything that was appended is on disk; answers what the step has done. */
-    Applied sync() {
+    public Applied sync() {
         if (!log.isEmpty()) {
             replica.onLogSynced(log.get(log.size() - 1).zxid());
         }
         return replica.applyCommitted();
     }
 
-    long open(ClientConnection connection, int timeoutMs) {
+    public long open(ClientConnection connection, int timeoutMs) {
         replica.onOpenSession(connection, timeoutMs);
         return sync().opened().get(0).sessionId();
     }
 
-    void write(Asker asker, long session, ClientConnection connection, ClientRequest body) {
+    public void write(Asker asker, long session, ClientConnection connection, ClientRequest body) {
         write(asker, session, connection, body.op(), body);
     }
 
@@ -95,21 +100,21 @@ final class ReplicaBench {
         replica.onWrite(new WriteRequest(asker, session, ++cxid, type, body, ANYBODY), connection);
     }
 
-    static Create create(String path, CreateMode mode) {
+    public static Create create(String path, CreateMode mode) {
         OpCode op = mode == CreateMode.CONTAINER ? OpCode.CREATE_CONTAINER : OpCode.CREATE;
         return new Create(op, Path.of(path), new byte[1], Acl.OPEN, mode);
     }
 
-    static Create ttl(String path, long ttlMs) {
+    public static Create ttl(String path, long ttlMs) {
         return new Create(
                 OpCode.CREATE_TTL, Path.of(path), null, Acl.OPEN, CreateMode.PERSISTENT_WITH_TTL.flags(), ttlMs);
     }
 
-    static SetData setData(String path) {
+    public static SetData setData(String path) {
         return new SetData(Path.of(path), new byte[2], -1);
     }
 
-    boolean exists(String path) {
+    public boolean exists(String path) {
         return tree.find(Path.of(path)) != Tree.NONE;
     }
 }

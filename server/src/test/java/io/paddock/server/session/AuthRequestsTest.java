@@ -12,7 +12,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.Sasl;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.access.AuthOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

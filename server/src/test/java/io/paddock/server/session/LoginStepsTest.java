@@ -8,7 +8,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Sasl;
 import io.paddock.common.protocol.ServerReply.SaslReply;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.session.connection.LoginStep;
 import java.util.ArrayList;
 import java.util.List;

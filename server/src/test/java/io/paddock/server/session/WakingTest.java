@@ -10,7 +10,7 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.GetChildren;
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -16,8 +16,8 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.WatchEventType;
-import io.paddock.server.auth.AccessRules;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,10 @@ package io.paddock.server.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.LeaderInfo;
 import org.junit.jupiter.api.Test;
 
 /** With the default timing: tickTime 2000 ms, syncLimit 5. */

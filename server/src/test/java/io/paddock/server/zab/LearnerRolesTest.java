@@ -5,6 +5,14 @@ import static io.paddock.server.zab.Zab.z;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecentTxns;
+import io.paddock.server.zab.learner.Master;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;

@@ -2,17 +2,24 @@ package io.paddock.server.zab;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Writes down what a role asks for, what it commits, and what it tells the clients' side, a line each. */
-final class Recorder implements EnsembleEffects, ClientSide {
+public final class Recorder implements EnsembleEffects, ClientSide {
 
     final List<String> asked = new ArrayList<>();
     private final Supplier<History> history;
 
-    Recorder(Supplier<History> history) {
+    public Recorder(Supplier<History> history) {
         this.history = history;
     }
 
@@ -30,7 +37,7 @@ final class Recorder implements EnsembleEffects, ClientSide {
     }
 
     /** What was asked since the last call. */
-    List<String> take() {
+    public List<String> take() {
         addCommitted();
         List<String> taken = List.copyOf(asked);
         asked.clear();

@@ -8,20 +8,29 @@ import io.paddock.server.ensemble.Peer;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.RecentTxns;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Transactions, packets and peers for tests of roles. */
-final class Zab {
+public final class Zab {
 
     private Zab() {}
 
-    static Proposal txn(long zxid) {
+    public static Proposal txn(long zxid) {
         TxnHeader header = new TxnHeader(1, 0, zxid, 0, OpCode.CREATE_SESSION);
         return Proposal.of(new LoggedTxn(header, new Txn.CreateSession(1000), null));
     }
 
-    static List<Proposal> txns(long... zxids) {
+    public static List<Proposal> txns(long... zxids) {
         List<Proposal> txns = new ArrayList<>();
         for (long zxid : zxids) {
             txns.add(txn(zxid));
@@ -33,17 +42,17 @@ final class Zab {
         return QuorumPacket.of(PacketType.PROPOSAL, zxid, txn(zxid).payload());
     }
 
-    static QuorumPacket followerInfo(long sid, long acceptedEpoch) {
+    public static QuorumPacket followerInfo(long sid, long acceptedEpoch) {
         byte[] info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
         return QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(acceptedEpoch, 0), info);
     }
 
-    static QuorumPacket observerInfo(long sid) {
+    public static QuorumPacket observerInfo(long sid) {
         byte[] info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0).toBytes();
         return QuorumPacket.of(PacketType.OBSERVER_INFO, 0, info);
     }
 
-    static QuorumPacket ackEpoch(long zxid, int currentEpoch) {
+    public static QuorumPacket ackEpoch(long zxid, int currentEpoch) {
         return QuorumPacket.of(
                 PacketType.ACK_EPOCH,
                 zxid,
@@ -51,14 +60,14 @@ final class Zab {
     }
 
     /** Zxid 0x100000007 of {@code 1.7}. */
-    static long z(String text) {
+    public static long z(String text) {
         String[] halves = text.split("\\.");
         return halves.length == 1
                 ? Long.parseLong(text)
                 : Zxid.of(Long.parseLong(halves[0]), Long.parseLong(halves[1]));
     }
 
-    static Self self(long sid, int voters, History history) {
+    public static Self self(long sid, int voters, History history) {
         List<Peer> peers = new ArrayList<>();
         for (long peer = 1; peer <= voters; peer++) {
             peers.add(new Peer(peer, List.of(new Peer.Address("h", 1, 2)), true, null));
@@ -67,7 +76,7 @@ final class Zab {
     }
 
     /** A peer with these transactions on disk, all of the first epoch. */
-    static History history(int transactions) {
+    public static History history(int transactions) {
         long[] zxids = new long[transactions];
         for (int i = 0; i < transactions; i++) {
             zxids[i] = Zxid.of(1, i + 1);

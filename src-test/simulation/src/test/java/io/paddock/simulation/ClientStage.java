@@ -11,7 +11,7 @@ import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.SetData;
 import io.paddock.server.zab.InSync;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,7 +9,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.PacketType;
+import io.paddock.server.zab.wire.PacketType;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

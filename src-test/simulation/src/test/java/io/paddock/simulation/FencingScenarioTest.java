@@ -12,8 +12,8 @@ import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.TryRemove;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.Revalidation;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Revalidation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

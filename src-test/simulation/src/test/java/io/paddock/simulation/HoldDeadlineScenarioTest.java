@@ -3,8 +3,8 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.Ping;
-import io.paddock.server.zab.HeardSessions;
 import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.learner.HeardSessions;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;

@@ -15,7 +15,7 @@ import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.Sync;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Leading;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.server.storage.SimDisk.Loss;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -11,10 +11,10 @@ import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
-import io.paddock.server.zab.ObserverOptions;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.Synchronizing;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ObserverOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

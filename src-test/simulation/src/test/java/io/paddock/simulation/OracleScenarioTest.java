@@ -2,7 +2,7 @@ package io.paddock.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.zab.ObserverOptions;
+import io.paddock.server.zab.peer.ObserverOptions;
 import org.junit.jupiter.api.Test;
 
 /** Two voters and an observer, and an oracle that says yes to server 1. */

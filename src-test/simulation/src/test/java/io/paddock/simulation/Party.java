@@ -1,7 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.server.election.Notification;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /** Who can be reached over the network, and what a crash would leave of it: one of our peers, or a {@link Stranger}. */
 interface Party {

@@ -4,9 +4,9 @@ import io.paddock.common.ErrorCode;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceOptions;
-import io.paddock.server.zab.LearnerInfo;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /** The space limits and the disk level of one machine. Change the limits only while its process is down. */
 final class ServerSpace {

@@ -9,7 +9,7 @@ import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Ping;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.zab.Following;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.PacketType;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.paddock.simulation;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.election.Notification;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.paddock.simulation;
 
 import io.paddock.server.election.ElectionOptions;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
 import java.util.List;
 

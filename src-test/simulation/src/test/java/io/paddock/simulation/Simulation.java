@@ -4,7 +4,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.LeaderTransfer;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.testsupport.history.Linearizability;
 import io.paddock.testsupport.history.Verdict;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.tree.Tree;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;

@@ -6,9 +6,9 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.EnsembleText;
-import io.paddock.server.zab.LearnerInfo;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayList;
 import java.util.List;
 

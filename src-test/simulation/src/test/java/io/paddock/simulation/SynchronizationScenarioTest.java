@@ -6,9 +6,9 @@ import io.paddock.common.Zxid;
 import io.paddock.server.storage.SimDisk.Loss;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.PacketType;
 import io.paddock.server.zab.Synchronizing;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.PacketType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -20,7 +20,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.server.space.DiskLevel;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.simulation.TrackedWrites.Fate;
 import java.util.Collections;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.paddock.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.zab.LeaderTransfer;
-import io.paddock.server.zab.ObserverOptions;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ObserverOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 

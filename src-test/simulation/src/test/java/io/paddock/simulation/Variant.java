@@ -2,7 +2,7 @@ package io.paddock.simulation;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Oracle;
-import io.paddock.server.zab.ObserverOptions;
+import io.paddock.server.zab.peer.ObserverOptions;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.SetData;
-import io.paddock.server.zab.ZabOptions;
+import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

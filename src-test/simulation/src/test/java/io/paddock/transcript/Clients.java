@@ -1,6 +1,6 @@
 package io.paddock.transcript;
 
-import io.paddock.server.replica.ClientConnection;
+import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.txn.WriteRequest;
 import java.util.Map;
 import java.util.TreeMap;

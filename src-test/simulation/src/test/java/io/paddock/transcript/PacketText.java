@@ -11,12 +11,12 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.ForwardedRequest;
-import io.paddock.server.zab.LearnerInfo;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.QuorumPacket;
-import io.paddock.server.zab.Revalidation;
-import io.paddock.server.zab.Touch;
+import io.paddock.server.zab.wire.ForwardedRequest;
+import io.paddock.server.zab.wire.LearnerInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.Revalidation;
+import io.paddock.server.zab.wire.Touch;
 import java.util.List;
 import java.util.Locale;
 

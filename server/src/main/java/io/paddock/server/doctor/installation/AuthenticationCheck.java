@@ -1,8 +1,9 @@
 package io.paddock.server.doctor.installation;
 
 import io.paddock.common.login.JaasSection;
-import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.auth.AuthPackets;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.ProviderCheck;
 import io.paddock.server.config.PeerSaslConfig;
 import io.paddock.server.config.SaslConfig;
@@ -75,7 +76,7 @@ final class AuthenticationCheck {
             }
         }
         // A custom provider names its scheme only when it runs.
-        AuthOptions options = AuthOptions.of(
+        AuthOptions options = BuiltInProviders.options(
                 config.access(), config.tls().clients() != null, config.tls().clientName() == null);
         for (String scheme : allBuiltIn ? new AuthPackets(options).unavailableEnforcedSchemes() : List.<String>of()) {
             report.add(

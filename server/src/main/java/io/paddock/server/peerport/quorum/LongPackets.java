@@ -1,6 +1,6 @@
 package io.paddock.server.peerport.quorum;
 
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
  * The long packets that one link has queued. The longest does not count toward the link's limit. Otherwise one request could close the link, and

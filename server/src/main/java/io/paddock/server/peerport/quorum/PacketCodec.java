@@ -7,7 +7,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.buffers.LongFrames;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.paddock.server.peerport.transport;
 
 import io.paddock.server.election.Notification;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 
 /**
  * What a {@code PeerPort} tells. Called by the driver of its loop, while that looks at the

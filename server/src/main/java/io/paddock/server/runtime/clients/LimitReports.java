@@ -8,7 +8,7 @@ import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.replica.CloseReason;
+import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LimitListener;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.clients;
 
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;

@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.clients;
 
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.threads.TreeGate;
 import io.paddock.server.session.pipeline.ReadGate;
 import java.util.function.BooleanSupplier;

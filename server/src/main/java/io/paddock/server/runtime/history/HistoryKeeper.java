@@ -17,7 +17,7 @@ import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.storage.transfer.SnapshotSpool;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.zab.Lack;
+import io.paddock.server.zab.peer.Lack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;

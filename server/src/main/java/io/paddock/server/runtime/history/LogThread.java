@@ -8,7 +8,7 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.GroupCommit;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.TxnLog;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

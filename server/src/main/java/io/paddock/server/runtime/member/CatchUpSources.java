@@ -9,7 +9,7 @@ import io.paddock.server.runtime.history.HistoryKeeper;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.transfer.LogDiff;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.zab.Lack;
+import io.paddock.server.zab.peer.Lack;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

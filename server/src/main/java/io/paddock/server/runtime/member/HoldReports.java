@@ -2,8 +2,8 @@ package io.paddock.server.runtime.member;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.replica.CloseReason;
-import io.paddock.server.replica.HoldResult;
+import io.paddock.server.replica.connection.CloseReason;
+import io.paddock.server.replica.connection.HoldResult;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.session.SessionShard;
 import java.util.List;

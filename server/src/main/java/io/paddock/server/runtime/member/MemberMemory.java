@@ -5,7 +5,7 @@ import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.zab.Configuration;
+import io.paddock.server.zab.peer.Configuration;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -7,9 +7,9 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Observing;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.QuorumPacket;
 import io.paddock.server.zab.Synchronizing;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.concurrent.TimeUnit;
 
 /** Measures what a member does between two terms, and what passes between it and others (operations, section 11). */

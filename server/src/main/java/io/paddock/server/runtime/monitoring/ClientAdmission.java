@@ -2,11 +2,11 @@ package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.AuthId;
 import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.access.Decision;
 import io.paddock.server.admin.http.DataAccess.Judgement;
 import io.paddock.server.admin.http.Sender;
 import io.paddock.server.auth.CertificateLogin;
 import io.paddock.server.auth.CustomProviders;
-import io.paddock.server.auth.Decision;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;

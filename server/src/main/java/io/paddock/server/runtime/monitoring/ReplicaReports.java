@@ -6,7 +6,7 @@ import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Namespaces;
-import io.paddock.server.replica.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.runtime.audit.AuditTrail;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.SpaceRefusal;

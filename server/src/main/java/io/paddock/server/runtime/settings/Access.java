@@ -1,12 +1,13 @@
 package io.paddock.server.runtime.settings;
 
 import io.paddock.common.AuthId;
-import io.paddock.server.auth.AccessRules;
-import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.auth.AuthPackets;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
+import io.paddock.server.access.AuthPackets;
+import io.paddock.server.access.Decision;
+import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
-import io.paddock.server.auth.Decision;
 import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
@@ -37,7 +38,7 @@ public record Access(
 
     /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
     public static Access of(AccessConfig config, SaslConfig sasl, TlsConfig tls) {
-        AuthOptions options = AuthOptions.of(config, tls.clients() != null, tls.clientName() == null);
+        AuthOptions options = BuiltInProviders.options(config, tls.clients() != null, tls.clientName() == null);
         CustomProviders providers = CustomProviders.start(config);
         AuthPackets packets = new AuthPackets(options, providers.schemes());
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();

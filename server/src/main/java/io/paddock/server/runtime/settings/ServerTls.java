@@ -1,11 +1,11 @@
 package io.paddock.server.runtime.settings;
 
 import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.access.Identities;
 import io.paddock.server.admin.http.Https;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.CertificateLogin;
 import io.paddock.server.auth.CertificateName;
-import io.paddock.server.auth.Identities;
 import io.paddock.server.clientport.ClientTls;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsConfig;
@@ -112,8 +112,8 @@ public final class ServerTls implements AutoCloseable {
     public CertificateLogin login() {
         return new CertificateLogin(
                 new CertificateName(config.tls().clientName()),
-                new Identities(
-                        AuthOptions.of(config.access(), true, config.tls().clientName() == null)));
+                new Identities(BuiltInProviders.options(
+                        config.access(), true, config.tls().clientName() == null)));
     }
 
     @Override

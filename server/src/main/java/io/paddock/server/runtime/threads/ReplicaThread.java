@@ -14,7 +14,7 @@ import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

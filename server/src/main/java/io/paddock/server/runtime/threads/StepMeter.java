@@ -2,10 +2,10 @@ package io.paddock.server.runtime.threads;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.replica.Applied;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.StepListener;
+import io.paddock.server.replica.stream.Applied;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 

@@ -4,8 +4,8 @@ import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.flow.WriteBatcher;
-import io.paddock.server.replica.ClientConnection;
-import io.paddock.server.replica.ResponseLease;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.ResponseLease;
 import java.util.List;
 
 /** One client connection: its identity, its phase and its parts. Owned by its event loop. */

@@ -3,7 +3,7 @@ package io.paddock.server.session.connection;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.flow.Hold;
-import io.paddock.server.replica.CloseReason;
+import io.paddock.server.replica.connection.CloseReason;
 import java.util.Collection;
 
 /** Told when a limit matters, to count it and to tell the operator. Called by the event loop of the shard alone. */

@@ -5,7 +5,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.server.read.DeferredRead;
-import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.stream.Answer;
 import java.util.List;
 
 /**

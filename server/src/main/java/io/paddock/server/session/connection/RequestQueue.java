@@ -5,7 +5,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.flow.Credit;
 import io.paddock.server.read.DeferredRead;
-import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.txn.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

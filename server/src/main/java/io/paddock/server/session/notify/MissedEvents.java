@@ -6,7 +6,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.SetWatches;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
-import io.paddock.server.replica.RecentChanges;
+import io.paddock.server.replica.stream.RecentChanges;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.txn.Change;

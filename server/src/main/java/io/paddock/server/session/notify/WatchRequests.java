@@ -15,7 +15,7 @@ import io.paddock.common.protocol.WatchEventType;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.read.NodeReads;
-import io.paddock.server.replica.RecentChanges;
+import io.paddock.server.replica.stream.RecentChanges;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.Replies;
 import io.paddock.server.session.connection.Request;

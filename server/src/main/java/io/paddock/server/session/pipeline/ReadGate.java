@@ -1,6 +1,6 @@
 package io.paddock.server.session.pipeline;
 
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 
 /** Between {@link #enter} and {@link #leave} the tree stands still. Never held over I/O. */
 public interface ReadGate {

@@ -17,7 +17,7 @@ import io.paddock.server.flow.FlowControl;
 import io.paddock.server.flow.WorkBudget;
 import io.paddock.server.read.DeferredRead;
 import io.paddock.server.read.NodeReads;
-import io.paddock.server.replica.Answer;
+import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.Outbox;
 import io.paddock.server.session.connection.Output;

@@ -1,10 +1,10 @@
 package io.paddock.server.session.pipeline;
 
-import io.paddock.server.replica.Answer;
-import io.paddock.server.replica.Applied;
-import io.paddock.server.replica.ClientWrite;
-import io.paddock.server.replica.Revocation;
-import io.paddock.server.replica.SessionOpened;
+import io.paddock.server.replica.connection.Revocation;
+import io.paddock.server.replica.connection.SessionOpened;
+import io.paddock.server.replica.stream.Answer;
+import io.paddock.server.replica.stream.Applied;
+import io.paddock.server.replica.stream.ClientWrite;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.notify.WatchDelivery;
 import io.paddock.server.txn.Change;

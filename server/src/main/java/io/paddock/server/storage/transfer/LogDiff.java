@@ -1,11 +1,11 @@
 package io.paddock.server.storage.transfer;
 
 import io.paddock.server.storage.Disk;
-import io.paddock.server.zab.Lack;
-import io.paddock.server.zab.PacketType;
-import io.paddock.server.zab.Proposal;
-import io.paddock.server.zab.QuorumPacket;
-import io.paddock.server.zab.TxnFootprint;
+import io.paddock.server.zab.history.TxnFootprint;
+import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.recovery.RecoveryOptions;
-import io.paddock.server.zab.Lack;
+import io.paddock.server.zab.peer.Lack;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -18,7 +18,7 @@ import io.paddock.server.peerport.TestPeers;
 import io.paddock.server.peerport.Told;
 import io.paddock.server.peerport.authentication.AuthPacket.Status;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

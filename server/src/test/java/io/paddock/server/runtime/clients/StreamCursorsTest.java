@@ -2,13 +2,13 @@ package io.paddock.server.runtime.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.auth.AccessRules;
-import io.paddock.server.auth.AuthOptions;
-import io.paddock.server.replica.Applied;
-import io.paddock.server.replica.Beginning;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.replica.Replica;
-import io.paddock.server.replica.ReplicaListener;
-import io.paddock.server.replica.ReplicaOptions;
+import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import org.junit.jupiter.api.Test;

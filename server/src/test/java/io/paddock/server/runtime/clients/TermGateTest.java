@@ -2,7 +2,7 @@ package io.paddock.server.runtime.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.threads.TreeGate;
 import org.junit.jupiter.api.Test;
 

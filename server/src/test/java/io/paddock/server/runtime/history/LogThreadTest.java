@@ -14,7 +14,7 @@ import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package io.paddock.server.runtime.threads;
 
-import io.paddock.server.auth.AccessRules;
-import io.paddock.server.auth.AuthOptions;
+import io.paddock.server.access.AccessRules;
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.peerport.transport.PeerLoop;
-import io.paddock.server.replica.Applied;
-import io.paddock.server.replica.Beginning;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaDriver;
-import io.paddock.server.replica.ReplicaListener;
-import io.paddock.server.replica.ReplicaOptions;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.clients.ThreadClock;
 import io.paddock.server.runtime.history.LogThread;
 import io.paddock.server.runtime.history.SnapshotSchedule;

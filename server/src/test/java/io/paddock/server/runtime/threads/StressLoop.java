@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.threads;
 
-import io.paddock.server.replica.Applied;
+import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.session.SessionShard;
 import java.util.ArrayList;
 import java.util.List;

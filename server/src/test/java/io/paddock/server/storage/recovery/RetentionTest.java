@@ -17,7 +17,7 @@ import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
-import io.paddock.server.zab.Proposal;
+import io.paddock.server.zab.wire.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

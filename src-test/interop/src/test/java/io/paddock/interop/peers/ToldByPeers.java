@@ -3,7 +3,7 @@ package io.paddock.interop.peers;
 import io.paddock.server.election.Notification;
 import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.zab.QuorumPacket;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,0 @@
-package io.paddock.server.replica;
-
-/** Tells the event loops to close the connection of a session. The session itself stays. */
-public record Revocation(long sessionId, CloseReason reason) {}

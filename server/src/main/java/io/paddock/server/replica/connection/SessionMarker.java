@@ -1,0 +1,34 @@
+package io.paddock.server.replica.connection;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+
+/**
+ * The transaction that a leader commits before a session continues on a new connection. It is an error transaction, so it changes no data, and
+ * every ZooKeeper version can log and apply it.
+ *
+ * <p>The zxid of a marker is the <em>fencing token</em> of the new connection. Each write carries the token of its connection to the leader,
+ * which refuses the write if it has proposed a later marker. A server that applies a later marker closes the connection. Together, these two rules
+ * keep a session's old connections from writing, under this leader and under all later ones.
+ */
+public final class SessionMarker {
+
+    /** Client libraries use only a few small negative xids. A client that sends this one can only close its own connection. */
+    public static final int CXID = Integer.MIN_VALUE;
+
+    /** The token of the connection that created its session. */
+    public static final long FIRST_TOKEN = 0;
+    /** ZooKeeper's value in the zxid of a REQUEST. The leader then checks which server the write comes from. */
+    public static final long NO_TOKEN = -1;
+
+    private SessionMarker() {}
+
+    public static boolean isMarker(LoggedTxn txn) {
+        return txn.header().cxid() == CXID && isSessionMoved(txn);
+    }
+
+    public static boolean isSessionMoved(LoggedTxn txn) {
+        return txn.txn() instanceof Txn.Failure failure && failure.err() == ErrorCode.SESSION_MOVED.code();
+    }
+}

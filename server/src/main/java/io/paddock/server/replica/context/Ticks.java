@@ -1,0 +1,24 @@
+package io.paddock.server.replica.context;
+
+/** Tells by the time between two ticks whether the process has stood still: nobody could be heard then. Owned by the replica thread. */
+public final class Ticks {
+
+    private final int tickMs;
+    private long lastMs;
+
+    public Ticks(int tickMs, long nowMs) {
+        this.tickMs = tickMs;
+        this.lastMs = nowMs;
+    }
+
+    /** To be called at each tick. They come many times in a {@code tickMs}. Answers for how long it has stood still; 0 if it has not. */
+    public long pauseMs(long nowMs) {
+        long sinceMs = nowMs - lastMs;
+        lastMs = nowMs;
+        return sinceMs > tickMs ? sinceMs : 0;
+    }
+
+    public long lastMs() {
+        return lastMs;
+    }
+}

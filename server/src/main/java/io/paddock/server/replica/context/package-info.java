@@ -1,0 +1,6 @@
+/**
+ * What every part of a replica is given: its options, its listener and the time of the current step.
+ *
+ * <p><b>Owner:</b> the replica thread. <b>Uses:</b> no other part of {@code replica}.
+ */
+package io.paddock.server.replica.context;

@@ -1,0 +1,28 @@
+package io.paddock.server.replica.leader;
+
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.SessionIds;
+import io.paddock.server.replica.sessions.SessionTable;
+import io.paddock.server.txn.KnownSessions;
+
+/** The sessions that may make requests: those of the table, and with local sessions those that only their own servers know. */
+record KnownToLeader(SessionTable sessions, LocalSessions locals, ReplicaOptions options) implements KnownSessions {
+
+    @Override
+    public boolean isOpen(long id) {
+        return sessions.isOpen(id) || (!sessions.contains(id) && isLocal(id));
+    }
+
+    /** Other servers vouch for theirs; of its own this one knows whether they live. */
+    private boolean isLocal(long id) {
+        boolean opensSuch = options.newSessions() != SessionScope.GLOBAL;
+        return opensSuch && (locals.contains(id) || !SessionIds.isOf(options.serverId(), id));
+    }
+
+    @Override
+    public boolean isGlobal(long id) {
+        return sessions.isOpen(id);
+    }
+}

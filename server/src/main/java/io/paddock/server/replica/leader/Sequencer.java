@@ -1,0 +1,311 @@
+package io.paddock.server.replica.leader;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.replica.connection.SessionOwner;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.context.Ticks;
+import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.SessionTable;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Prepare;
+import io.paddock.server.txn.PrepareOptions;
+import io.paddock.server.txn.ProposedTree;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.Proposal;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * The leader's desk: everything that changes state passes here, in one order. It decides about sessions in the same step in
+ * which it gives away the number of their end, so nothing of a session is numbered behind its close (hazard H40).
+ *
+ * <p>Begins with a leadership and ends with it. Owned by the replica thread.
+ */
+public final class Sequencer {
+
+    /**
+     * Sessions that are ended in one step, and the bytes of these transactions, about: some milliseconds of work. Tens of thousands may
+     * be due at once, and no PING leaves during a step.
+     */
+    public static final int PORTION_SESSIONS = 256;
+
+    public static final int PORTION_BYTES = 256 << 10;
+
+    /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
+    static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;
+
+    /** A write is late by at most {@code syncLimit}. Far fewer sessions both move and close in that time. */
+    private static final int REMOVED_MARKERS_MAX = 16_384;
+
+    /** After recursive deletes have visited this many znodes, later requests wait for a commit, so that the step ends and PINGs leave. */
+    private static final int VISITS_PER_PAUSE = 10_000;
+
+    private final Leading leading;
+    /** Where there may be followers. */
+    private final boolean enforcesQuotas;
+
+    private final EnsembleEffects effects;
+    private final StepTime time;
+    private final ReplicaListener listener;
+    private final SessionTable sessions;
+    private final ProposedTree proposed;
+    private final Prepare prepare;
+    private final Sweeper sweeper;
+    /** Sessions that own ephemerals and that nobody has opened, as far as the tree knows. */
+    private final TreeSet<Long> unknownOwners;
+    /** Of the last transaction. Does not go back with the clock of the machine (hazard H34), as long as it is {@link StepTime#plausible}. */
+    private long timeMs;
+
+    private final Ticks ticks;
+
+    /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for it. */
+    private long portionEnd;
+
+    /** The first of the present portions was. Before that this leader may be cut off, which is why it hears no session. */
+    private boolean portionsAreCommitted;
+
+    /** As {@link #portionEnd}, of deletions by the sweeper. A tick does not wait for it. */
+    private long sweptEnd;
+
+    /** Of all that was proposed here. */
+    private long proposedBytes;
+
+    private long lastExpiryZxid;
+
+    private long visitsAtPause;
+    private long pausedUntilZxid;
+
+    /** @param timeMs no transaction before has a later time */
+    public Sequencer(
+            Tree tree,
+            AclRules acls,
+            PrepareOptions prepareOptions,
+            ReplicaOptions options,
+            Leading leading,
+            boolean alone,
+            EnsembleEffects effects,
+            StepTime time,
+            LocalSessions locals,
+            ReplicaListener listener,
+            long timeMs) {
+        this.leading = leading;
+        this.enforcesQuotas = !alone && prepareOptions.enforceQuota();
+        this.effects = effects;
+        this.time = time;
+        this.timeMs = timeMs;
+        this.ticks = new Ticks(options.tickMs(), time.nowMs());
+        // With local sessions, a late write of a closed session would pass for the write of a local session.
+        int removedMarkers = options.newSessions() == SessionScope.GLOBAL ? 0 : REMOVED_MARKERS_MAX;
+        this.sessions = new SessionTable(options.tickMs(), removedMarkers);
+        this.proposed = new ProposedTree(tree);
+        this.prepare = new Prepare(
+                tree,
+                proposed,
+                acls,
+                new KnownToLeader(sessions, locals, options),
+                new EnsembleChanges(leading, listener),
+                prepareOptions,
+                listener);
+        this.listener = listener;
+        this.sweeper = new Sweeper(tree, proposed, options);
+        tree.sessions().forEach((id, timeoutMs) -> sessions.add(id, timeoutMs, null, time.nowMs()));
+        this.unknownOwners = new TreeSet<>(tree.ephemeralOwners());
+        unknownOwners.removeAll(tree.sessions().keySet());
+    }
+
+    /**
+     * Ends sessions that own ephemerals and are in no table: old releases leave such data. Their ephemerals go by a
+     * transaction, so that every copy loses them at the same place of the history. The first proposals of a leader.
+     */
+    void closeUnknownOwners() {
+        for (long id : List.copyOf(unknownOwners)) {
+            listener.unknownOwnerClosed(id);
+            write(new WriteRequest(null, id, 0, OpCode.CLOSE_SESSION, null, List.of()));
+        }
+        unknownOwners.clear();
+    }
+
+    SessionTable sessions() {
+        return sessions;
+    }
+
+    long lastExpiryZxid() {
+        return lastExpiryZxid;
+    }
+
+    boolean isPaused() {
+        return leading.committed() < pausedUntilZxid;
+    }
+
+    ProposedTree proposed() {
+        return proposed;
+    }
+
+    /**
+     * A new session. If the id is in use an error is numbered instead: two clients must not share one (hazard H33).
+     *
+     * @param owner the connection, or the learner, that it comes by
+     */
+    void openSession(long id, int timeoutMs, SessionOwner owner) {
+        prepare.limitTo(leading.capacity());
+        LoggedTxn txn;
+        if (sessions.contains(id)) {
+            txn = failure(id, 0, ErrorCode.SESSION_EXPIRED);
+        } else if (!prepare.admitsSession(id)) {
+            txn = failure(id, 0, ErrorCode.QUOTA_EXCEEDED);
+        } else {
+            sessions.add(id, timeoutMs, owner, time.nowMs());
+            txn = prepare.createSession(id, timeoutMs, leading.nextZxid(), txnTimeMs());
+        }
+        propose(txn);
+    }
+
+    /** Proposes the marker that fences the older connections of an open session. Returns its zxid. */
+    long mark(long id) {
+        LoggedTxn marker = failure(id, SessionMarker.CXID, ErrorCode.SESSION_MOVED);
+        sessions.onMarker(id, marker.zxid());
+        propose(marker);
+        return marker.zxid();
+    }
+
+    /**
+     * A write of a client.
+     *
+     * @param owner as for {@link #openSession}; decides only if the write has no token
+     */
+    void write(WriteRequest request, SessionOwner owner, long token) {
+        long id = request.sessionId();
+        boolean allowed = request.type() == OpCode.CLOSE_SESSION
+                || (token < SessionMarker.FIRST_TOKEN
+                        ? sessions.takeOrIsOwnedBy(id, owner)
+                        : sessions.isCurrent(id, token));
+        if (allowed) {
+            write(request);
+        } else {
+            propose(failure(id, request.cxid(), ErrorCode.SESSION_MOVED));
+        }
+    }
+
+    private void write(WriteRequest request) {
+        if (!leading.accepts()) {
+            return; // Clients wait for the next epoch elsewhere. What the server itself wants it will want again.
+        }
+        prepare.limitTo(leading.capacity());
+        LoggedTxn txn = prepare.prepare(request, leading.nextZxid(), txnTimeMs());
+        if (request.type() == OpCode.CLOSE_SESSION) {
+            sessions.markClosing(request.sessionId());
+        } else if (proposed.visits() - visitsAtPause >= VISITS_PER_PAUSE) {
+            visitsAtPause = proposed.visits();
+            pausedUntilZxid = txn.zxid();
+        }
+        propose(txn);
+    }
+
+    private LoggedTxn failure(long sessionId, int cxid, ErrorCode code) {
+        TxnHeader header = new TxnHeader(sessionId, cxid, leading.nextZxid(), txnTimeMs(), OpCode.ERROR);
+        return new LoggedTxn(header, new Txn.Failure(code), null);
+    }
+
+    private void propose(LoggedTxn txn) {
+        Proposal proposal = Proposal.of(txn);
+        proposedBytes += proposal.bytes();
+        if (enforcesQuotas && changesQuota(txn.txn())) {
+            leading.commitsNextFirst(); // Limits are those of the tree.
+        }
+        leading.onProposed(proposal, time.memberMs(), effects);
+    }
+
+    private static boolean changesQuota(Txn txn) {
+        if (txn instanceof Txn.Multi multi) {
+            return multi.parts().stream().anyMatch(Sequencer::changesQuota);
+        }
+        return (txn instanceof Txn.Create create && isOfQuota(create.path()))
+                || (txn instanceof Txn.SetData set && isOfQuota(set.path()))
+                || (txn instanceof Txn.Delete delete && isOfQuota(delete.path()));
+    }
+
+    private static boolean isOfQuota(Path path) {
+        return path.startsWith("/zookeeper/quota/");
+    }
+
+    void onTick() {
+        long nowMs = time.nowMs();
+        long pauseMs = ticks.pauseMs(nowMs);
+        if (pauseMs > 0) {
+            // What was said meanwhile still waits in buffers, here and at the learners.
+            sessions.onPause(pauseMs, nowMs);
+        }
+        if (portionEnd == 0) {
+            expirePortion();
+        }
+        onSwept(sweeper.onTick(nowMs, time.wallMs(), this::write));
+    }
+
+    private void onSwept(boolean leftSome) {
+        sweptEnd = leftSome && leading.accepts() ? leading.nextZxid() - 1 : 0;
+    }
+
+    void afterCommits() {
+        if (sweptEnd != 0 && leading.committed() >= sweptEnd && leading.accepts()) {
+            onSwept(sweeper.deletePortion(time.nowMs(), time.wallMs(), this::write));
+        }
+        if (portionEnd != 0 && (leading.committed() >= portionEnd || mayRunAhead())) {
+            portionEnd = 0;
+            expirePortion();
+            portionsAreCommitted = portionEnd != 0;
+        }
+    }
+
+    /** A round trip for each portion would take seconds on a long line. */
+    private boolean mayRunAhead() {
+        return portionsAreCommitted
+                && leading.durable() >= portionEnd
+                && leading.outstanding() < OUTSTANDING_MAX
+                && leading.hasRoom();
+    }
+
+    /** As of the last tick: only a tick knows whether the process has stood still. */
+    private void expirePortion() {
+        long bytesEnd = proposedBytes + PORTION_BYTES;
+        int ended = 0;
+        for (long id : sessions.expired(ticks.lastMs(), PORTION_SESSIONS)) {
+            if (!leading.accepts()) {
+                return;
+            }
+            long zxid = leading.nextZxid();
+            lastExpiryZxid = zxid;
+            listener.sessionExpired(id, sessions.timeoutMs(id));
+            write(new WriteRequest(null, id, 0, OpCode.CLOSE_SESSION, null, List.of()));
+            if (++ended == PORTION_SESSIONS || proposedBytes >= bytesEnd) {
+                portionEnd = zxid;
+                return;
+            }
+        }
+    }
+
+    void onClosed(long sessionId) {
+        sessions.remove(sessionId);
+    }
+
+    void onApplied(long zxid) {
+        prepare.applied(zxid);
+    }
+
+    /** The wall clock, or the time of the last transaction if that is later. */
+    private long txnTimeMs() {
+        timeMs = Math.max(time.plausible(timeMs), time.wallMs());
+        return timeMs;
+    }
+}

@@ -1,0 +1,321 @@
+package io.paddock.server.replica.leader;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.replica.connection.SessionOwner;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.requests.Attachments;
+import io.paddock.server.replica.requests.PendingRequests;
+import io.paddock.server.replica.requests.Serving;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.leader.SyncRounds;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ForwardedRequest;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.Revalidation;
+import io.paddock.server.zab.wire.Touch;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A leader serves: its own clients, and those of its learners, go through one {@link Sequencer}.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class ServingAsLeader implements Serving {
+
+    /** @param answer runs when the marker is committed; a reconnect without a marker has 0 */
+    private record Reconnect(long markerZxid, Runnable answer) {}
+
+    private final Leading leading;
+    private final Sequencer sequencer;
+    private final Attachments attachments;
+    private final PendingRequests requests;
+    private final Map<Long, Integer> committedSessions;
+    private final EnsembleEffects effects;
+    private final StepTime time;
+
+    /** Oldest first, because a learner matches the answers to its questions by their order. */
+    private final ArrayDeque<Reconnect> reconnects = new ArrayDeque<>();
+
+    /**
+     * What came while there was no number to give or no room, and all that came behind it, in its order: a session has to find all that
+     * it has asked for before. As much as the servers take from their clients.
+     */
+    private final ArrayDeque<Runnable> held = new ArrayDeque<>();
+
+    /** The oldest of them is being carried out. */
+    private boolean releasing;
+
+    private boolean stopping;
+
+    public ServingAsLeader(
+            Leading leading,
+            Sequencer sequencer,
+            Attachments attachments,
+            PendingRequests requests,
+            Map<Long, Integer> committedSessions,
+            EnsembleEffects effects,
+            StepTime time) {
+        this.leading = leading;
+        this.sequencer = sequencer;
+        this.attachments = attachments;
+        this.requests = requests;
+        this.committedSessions = committedSessions;
+        this.effects = effects;
+        this.time = time;
+    }
+
+    /** The first proposals of this leader: see {@link Sequencer#closeUnknownOwners}. */
+    @Override
+    public void begin() {
+        sequencer.closeUnknownOwners();
+    }
+
+    /** The next epoch has begun. It may end while these are numbered. */
+    @Override
+    public void onNextEpoch() {
+        release();
+    }
+
+    @Override
+    public void afterCommits() {
+        answerReconnects();
+        if (!stopping) {
+            sequencer.afterCommits();
+        }
+        release();
+    }
+
+    private void release() {
+        while (!held.isEmpty() && mayPropose()) {
+            releasing = true;
+            held.remove().run();
+            releasing = false;
+        }
+    }
+
+    private boolean mayPropose() {
+        return leading.accepts() && leading.hasRoom() && !sequencer.isPaused();
+    }
+
+    private boolean holds(Runnable request) {
+        return !releasing && (!held.isEmpty() || !mayPropose()) && held.add(request);
+    }
+
+    @Override
+    public void openSession(long id, int timeoutMs, ClientConnection connection) {
+        if (holds(() -> openSession(id, timeoutMs, connection))) {
+            return;
+        }
+        sequencer.openSession(id, timeoutMs, connection);
+    }
+
+    @Override
+    public void resumeSession(Resumption resumption) {
+        if (holds(() -> resumeSession(resumption))) {
+            return;
+        }
+        long id = resumption.sessionId();
+        if (!sequencer
+                .sessions()
+                .resume(id, resumption.timeoutMs(), resumption.attachment().connection(), time.nowMs())) {
+            leading.onSessionRefused(id);
+            attachments.refuse(resumption, committedSessions.containsKey(id));
+        } else if (usesMarkers()) {
+            long marker = sequencer.mark(id);
+            reconnects.add(new Reconnect(marker, () -> attachments.grant(resumption, marker)));
+        } else {
+            leading.onSessionSync(id, SyncRounds.HERE, resumption, effects);
+        }
+    }
+
+    private void answerReconnects() {
+        while (!reconnects.isEmpty() && reconnects.peek().markerZxid <= leading.committed()) {
+            reconnects.remove().answer.run();
+        }
+    }
+
+    @Override
+    public boolean usesMarkers() {
+        return leading.leadership() != null;
+    }
+
+    @Override
+    public void touched(long id, long heardMs) {
+        sequencer.sessions().touch(id, heardMs);
+    }
+
+    @Override
+    public void write(WriteRequest request, ClientConnection connection, long token) {
+        if (!holds(() -> write(request, connection, token))) {
+            sequencer.write(request, connection, token);
+        }
+    }
+
+    @Override
+    public void sync(WriteRequest request) {
+        if (holds(() -> sync(request))) {
+            return;
+        }
+        leading.onSessionSync(request.sessionId(), SyncRounds.HERE, request.origin(), effects);
+    }
+
+    @Override
+    public long lastExpiryZxid() {
+        return sequencer.lastExpiryZxid();
+    }
+
+    @Override
+    public void onSessionClosed(long id) {
+        sequencer.onClosed(id);
+    }
+
+    @Override
+    public void onApplied(long zxid) {
+        sequencer.onApplied(zxid);
+    }
+
+    @Override
+    public void onTick() {
+        if (!stopping && leading.accepts()) { // Nobody is heard any more then: no session's silence means anything.
+            sequencer.onTick();
+        }
+    }
+
+    @Override
+    public void onStopping() {
+        stopping = true;
+    }
+
+    @Override
+    public int shortestSessionTimeoutMs() {
+        return sequencer.sessions().shortestTimeoutMs();
+    }
+
+    @Override
+    public void onSynced(WriteRequest.Origin origin) {
+        requests.onSynced(origin);
+    }
+
+    @Override
+    public void onRequested(long link, QuorumPacket packet) {
+        if (stopping) {
+            return;
+        } else if (packet.type() == PacketType.PING) {
+            Touch.readAll(packet.data()).forEach(touch -> sequencer.sessions().touch(touch.sessionId(), time.nowMs()));
+            return;
+        }
+        // Read now: whoever sends what is malformed loses this link, not a later one.
+        Runnable request = switch (packet.type()) {
+            case REVALIDATE -> revalidation(link, packet);
+            case REQUEST -> forwarded(link, packet);
+            default -> null;
+        };
+        if (request != null && !holds(request)) {
+            request.run();
+        }
+    }
+
+    private Runnable revalidation(long link, QuorumPacket packet) {
+        Revalidation.Question question = Revalidation.Question.read(packet.data());
+        sequencer.sessions().touch(question.sessionId(), time.nowMs()); // The rest may be held.
+        return () -> {
+            boolean valid = sequencer
+                    .sessions()
+                    .resume(question.sessionId(), question.timeoutMs(), new SessionOwner.AtLearner(link), time.nowMs());
+            if (!valid) {
+                leading.onSessionRefused(question.sessionId());
+            }
+            byte[] answer = new Revalidation.Answer(question.sessionId(), valid).toBytes();
+            long marker = valid && usesMarkers() ? sequencer.mark(question.sessionId()) : 0;
+            QuorumPacket response =
+                    QuorumPacket.of(PacketType.REVALIDATE, marker == 0 ? packet.zxid() : marker, answer);
+            reconnects.add(new Reconnect(marker, () -> effects.send(link, response)));
+            answerReconnects();
+        };
+    }
+
+    /** Null for what no client may ask for. */
+    private Runnable forwarded(long link, QuorumPacket packet) {
+        ForwardedRequest request = ForwardedRequest.read(packet.data());
+        OpCode type = request.opCode() == ForwardedRequest.KEEPER_MULTI ? OpCode.MULTI : OpCode.of(request.opCode());
+        if (type == OpCode.SYNC && packet.zxid() == ForwardedRequest.SESSION_SYNC) {
+            return () -> leading.onSessionSync(request.sessionId(), link, null, effects);
+        } else if (type == OpCode.SYNC) {
+            return () -> leading.onSync(link, null, effects);
+        } else if (type == OpCode.CREATE_SESSION) {
+            int timeoutMs = request.readBody().int32();
+            return () -> sequencer.openSession(request.sessionId(), timeoutMs, new SessionOwner.AtLearner(link));
+        } else if (type != null && (type.kind() == OpCode.Kind.WRITE || type == OpCode.CHECK)) {
+            // Decoded only when it is proposed: a held multi would take many times its size.
+            return () -> sequencer.write(
+                    decode(type, request, packet),
+                    new SessionOwner.AtLearner(link),
+                    usesMarkers() ? packet.zxid() : SessionMarker.NO_TOKEN);
+        }
+        return null;
+    }
+
+    private static WriteRequest decode(OpCode type, ForwardedRequest request, QuorumPacket packet) {
+        return new WriteRequest(
+                null,
+                request.sessionId(),
+                request.cxid(),
+                type,
+                body(type, request),
+                packet.identities() == null ? List.of() : packet.identities());
+    }
+
+    private static ClientRequest body(OpCode type, ForwardedRequest request) {
+        try {
+            ClientRequest body = ClientRequest.read(type, request.readBody());
+            return request.opCode() == OpCode.MULTI.code() && body.usesKeeperExtension() ? null : body;
+        } catch (MalformedRecord e) {
+            return null; // Becomes an error transaction, which the learner is waiting for.
+        }
+    }
+
+    @Override
+    public boolean leads() {
+        return true;
+    }
+
+    @Override
+    public int heldRequests() {
+        return held.size();
+    }
+
+    @Override
+    public int waitingSyncs() {
+        return leading.waitingSyncs();
+    }
+
+    @Override
+    public long changesQueued() {
+        return sequencer.proposed().queued();
+    }
+
+    @Override
+    public long changesRemoved() {
+        return sequencer.proposed().removed();
+    }
+
+    @Override
+    public TreeMap<Long, List<Long>> sessionsByDeadline() {
+        return sequencer.sessions().byDeadline();
+    }
+
+    @Override
+    public Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
+        return sequencer.sessions().deadlinesOf(sessionIds);
+    }
+}

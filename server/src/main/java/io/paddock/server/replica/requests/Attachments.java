@@ -1,0 +1,197 @@
+package io.paddock.server.replica.requests;
+
+import io.paddock.server.replica.connection.Attachment;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.CloseReason;
+import io.paddock.server.replica.connection.ResponseLease;
+import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.replica.connection.Revocation;
+import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.replica.connection.SessionOpened;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.stream.AppliedStream;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Which connection of this server may use each session, and for how long that session is safe from expiry. An entry stays until its session ends,
+ * because the writes of a closed connection can still arrive. Owned by the replica thread.
+ */
+public final class Attachments {
+
+    /**
+     * @param activeMs when the client was active, by the clock of sessions
+     * @param reportedMs when the role was told, by the clock of servers
+     */
+    private record Activity(Attachment attachment, long activeMs, long reportedMs) {}
+
+    private final AppliedStream stream;
+    private final StepTime time;
+
+    private final Map<Long, Attachment> bySession = new LinkedHashMap<>();
+    private final ArrayDeque<Activity> unconfirmed = new ArrayDeque<>();
+    /** Includes those that a newer connection has replaced: their clients wait for a response too. */
+    private final Set<Attachment> resuming = new LinkedHashSet<>();
+
+    private ResponseLease.OfServer leases = new ResponseLease.OfServer();
+
+    public Attachments(AppliedStream stream, StepTime time) {
+        this.stream = stream;
+        this.time = time;
+    }
+
+    /** May return null. */
+    Attachment of(long sessionId) {
+        return bySession.get(sessionId);
+    }
+
+    public Collection<Attachment> all() {
+        return bySession.values();
+    }
+
+    /** Attaches the connection of a new session, or of a local one. Neither needs a marker. */
+    public Attachment attach(long sessionId, ClientConnection connection, int timeoutMs) {
+        Attachment attachment = replace(sessionId, connection, timeoutMs);
+        attachment.setToken(SessionMarker.FIRST_TOKEN);
+        return attachment;
+    }
+
+    private Attachment replace(long sessionId, ClientConnection connection, int timeoutMs) {
+        Attachment attachment = new Attachment(sessionId, connection, timeoutMs, time.nowMs(), leases);
+        Attachment former = bySession.put(sessionId, attachment);
+        if (former != null) {
+            former.revoke(); // Its event loop closes it when the new connection opens.
+            attachment.onMarker(former.lastMarker());
+        }
+        return attachment;
+    }
+
+    // Reconnecting.
+
+    /** A client wants to continue its session. The role then calls {@link #grant} or {@link #refuse}. */
+    public Resumption beginResumption(long sessionId, ClientConnection connection, int timeoutMs) {
+        Attachment attachment = replace(sessionId, connection, timeoutMs);
+        resuming.add(attachment);
+        return new Resumption(attachment);
+    }
+
+    /** Everything that the session's earlier connections can have written is committed here. */
+    public void grant(Resumption resumption, long token) {
+        Attachment attachment = resumption.attachment();
+        if (!resuming.remove(attachment)) {
+            return; // Refused before its sync was answered.
+        }
+        attachment.setToken(token);
+        closeIfFenced(attachment);
+        if (attachment.isRevoked()) {
+            turnAway(attachment);
+        } else {
+            stream.synced(resumption);
+        }
+    }
+
+    /** @param inTree the session's end is not committed, so a later leader may continue it */
+    public void refuse(Resumption resumption, boolean inTree) {
+        Attachment attachment = resumption.attachment();
+        if (resuming.remove(attachment)) {
+            stream.opened(resumption.refusal());
+            close(attachment, CloseReason.SESSION_MOVED);
+            if (!inTree) {
+                bySession.remove(attachment.sessionId(), attachment);
+            }
+        }
+    }
+
+    /** The leader is gone, and may or may not have proposed the markers. */
+    public void cancelResumptions() {
+        for (Attachment attachment : resuming) {
+            close(attachment, CloseReason.SESSION_MOVED);
+            turnAway(attachment);
+        }
+        resuming.clear();
+    }
+
+    /** Closes a connection that still waits for its session, so that the client tries another server. */
+    public void turnAway(Attachment attachment) {
+        stream.opened(SessionOpened.elsewhere(attachment.connection(), attachment.sessionId()));
+    }
+
+    // Closing.
+
+    public void onMarker(long sessionId, long zxid) {
+        Attachment attachment = of(sessionId);
+        if (attachment != null) {
+            attachment.onMarker(zxid);
+            closeIfFenced(attachment);
+        }
+    }
+
+    /** The zxid of the session's last marker since it has been attached here, or 0. It also fences connections that were replaced here. */
+    public long lastMarker(long sessionId) {
+        Attachment attachment = of(sessionId);
+        return attachment == null ? 0 : attachment.lastMarker();
+    }
+
+    private void closeIfFenced(Attachment attachment) {
+        if (attachment.isFenced()) {
+            close(attachment, CloseReason.SESSION_MOVED);
+        }
+    }
+
+    /** Does nothing if the attachment is null or revoked. */
+    public void close(Attachment attachment, CloseReason reason) {
+        if (attachment != null && !attachment.isRevoked()) {
+            attachment.revoke();
+            stream.revoked(new Revocation(attachment.sessionId(), reason));
+        }
+    }
+
+    public void onSessionEnded(long sessionId) {
+        Attachment attachment = bySession.remove(sessionId);
+        if (attachment != null) {
+            attachment.onSessionEnded();
+        }
+    }
+
+    /** The term has ended, so nothing arrives from its connections any more. */
+    public void clear() {
+        bySession.clear();
+        unconfirmed.clear();
+        resuming.clear();
+        leases = new ResponseLease.OfServer();
+    }
+
+    // Confirming.
+
+    /** Until then, by the clock of sessions, every connection may get responses. */
+    public void connectedUntil(long ms) {
+        leases.connectedUntil(ms);
+    }
+
+    public void onActive(long sessionId, long activeMs) {
+        Attachment attachment = of(sessionId);
+        if (attachment != null && !attachment.isRevoked()) {
+            unconfirmed.add(new Activity(attachment, activeMs, time.memberMs()));
+        }
+    }
+
+    public void confirmBefore(long ms) {
+        while (!unconfirmed.isEmpty() && unconfirmed.peek().reportedMs < ms) {
+            Activity activity = unconfirmed.remove();
+            activity.attachment.onConfirmed(activity.activeMs);
+        }
+    }
+
+    /** Reports all unconfirmed activity to a new role. */
+    public void reportAgain(Serving serving) {
+        for (int left = unconfirmed.size(); left > 0; left--) {
+            Activity activity = unconfirmed.remove();
+            serving.touched(activity.attachment.sessionId(), activity.activeMs);
+            unconfirmed.add(new Activity(activity.attachment, activity.activeMs, time.memberMs()));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.paddock.server.replica.requests;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.wire.ForwardedRequest;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import io.paddock.server.zab.wire.Revalidation;
+import java.util.ArrayDeque;
+
+/**
+ * Encodes what a learner passes on to its leader, and knows who waits for the answers to syncs and revalidations. It belongs to one link and ends
+ * with it: an answer of another link never matches (hazard H35).
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class Forwarded {
+
+    /** An observer behind this follower waits for the answer. */
+    record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
+
+    /** Enough for a usual request of the greatest length. What is written there again and again stays in the processor's cache. */
+    private static final int SCRATCH_BYTES_KEPT = 2 << 20;
+
+    private final long link;
+    private final WireOutput scratch = new WireOutput();
+    private final ArrayDeque<WriteRequest.Origin> resumes = new ArrayDeque<>();
+    private final ArrayDeque<WriteRequest.Origin> syncs = new ArrayDeque<>();
+
+    public Forwarded(long link) {
+        this.link = link;
+    }
+
+    long link() {
+        return link;
+    }
+
+    QuorumPacket open(long sessionId, int timeoutMs) {
+        byte[] timeout = new WireOutput(4).int32(timeoutMs).toByteArray();
+        ForwardedRequest forwarded = new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), timeout);
+        return new QuorumPacket(PacketType.REQUEST.code(), -1, forwarded.toBytes(), null);
+    }
+
+    /** @param zxid of the packet: the fencing token of a write */
+    QuorumPacket packet(WriteRequest request, long zxid) {
+        scratch.clear();
+        boolean keeperMulti = request.type() == OpCode.MULTI && request.usesKeeperExtension();
+        int code = keeperMulti ? ForwardedRequest.KEEPER_MULTI : request.type().code();
+        ForwardedRequest.writeHeader(scratch, request.sessionId(), request.cxid(), code);
+        if (request.body() != null) {
+            request.body().write(scratch);
+        }
+        byte[] data = scratch.toByteArray();
+        if (scratch.array().length > SCRATCH_BYTES_KEPT) {
+            scratch.release();
+        }
+        return new QuorumPacket(PacketType.REQUEST.code(), zxid, data, request.identities());
+    }
+
+    QuorumPacket resume(Resumption resumption) {
+        resumes.add(resumption);
+        byte[] question = new Revalidation.Question(resumption.sessionId(), resumption.timeoutMs()).toBytes();
+        return QuorumPacket.of(PacketType.REVALIDATE, -1, question);
+    }
+
+    public QuorumPacket sync(WriteRequest request, boolean ofSessionOnly) {
+        syncs.add(request.origin());
+        return packet(request, ofSessionOnly ? ForwardedRequest.SESSION_SYNC : -1);
+    }
+
+    /** The leader answers in the order of the questions, whoever has asked. */
+    void relayedSync(OfObserver asker) {
+        syncs.add(asker);
+    }
+
+    void relayedRevalidation(OfObserver asker) {
+        resumes.add(asker);
+    }
+
+    /** Who waits for this answer: a {@link Resumption}, an observer, or null for nobody. */
+    WriteRequest.Origin revalidated(Revalidation.Answer answer) {
+        WriteRequest.Origin oldest = resumes.peek();
+        boolean matches = oldest instanceof Resumption own
+                ? own.sessionId() == answer.sessionId()
+                : oldest instanceof OfObserver observer && observer.sessionId() == answer.sessionId();
+        return matches ? resumes.remove() : null;
+    }
+
+    /** Who asked first; null if nobody did. */
+    public WriteRequest.Origin synced() {
+        return syncs.poll();
+    }
+
+    public int waitingSyncs() {
+        return syncs.size();
+    }
+
+    int resumptions() {
+        return resumes.size();
+    }
+}

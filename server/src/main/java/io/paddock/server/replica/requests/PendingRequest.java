@@ -1,0 +1,126 @@
+package io.paddock.server.replica.requests;
+
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.server.replica.connection.Attachment;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.txn.KeeperOutcomes;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.TxnShape;
+import io.paddock.server.txn.WriteRequest;
+import java.util.List;
+
+/** A write, a sync or a session creation of this server's clients that has no answer yet. Compared by identity. Owned by the replica thread. */
+public final class PendingRequest implements WriteRequest.Origin {
+
+    private final long number;
+    private final WriteRequest request;
+    private final ClientConnection connection;
+    private final Attachment attachment;
+
+    /** Whether the request went to the leader with a fencing token. */
+    private boolean fenced;
+
+    /** The leader would not understand the request, and was sent a substitute. */
+    private boolean unsupported;
+
+    /**
+     * @param number orders the requests of this server
+     * @param attachment null if the connection has no claim to the session
+     */
+    PendingRequest(long number, WriteRequest request, ClientConnection connection, Attachment attachment) {
+        this.number = number;
+        this.request = request;
+        this.connection = connection;
+        this.attachment = attachment;
+    }
+
+    /** Returns the request that creates a global session, for a new client or in place of a local session. */
+    static PendingRequest creation(long number, Attachment attachment) {
+        WriteRequest request =
+                new WriteRequest(null, attachment.sessionId(), 0, OpCode.CREATE_SESSION, null, List.of());
+        return new PendingRequest(number, request, attachment.connection(), attachment);
+    }
+
+    long number() {
+        return number;
+    }
+
+    public WriteRequest request() {
+        return request;
+    }
+
+    public Attachment attachment() {
+        return attachment;
+    }
+
+    boolean isSync() {
+        return request.type() == OpCode.SYNC;
+    }
+
+    public boolean createsSession() {
+        return request.type() == OpCode.CREATE_SESSION;
+    }
+
+    /**
+     * Whether a transaction for which {@link #isResultOf} holds may be the result of another connection's write with the same xid.
+     *
+     * @param lastMarker the zxid of the session's last marker that this server has applied
+     */
+    public boolean mayBeOfAnotherConnection(Txn txn, long lastMarker) {
+        return (attachment != null && attachment.isFencedBy(lastMarker))
+                || (!fenced && !TxnShape.fits(request.body(), txn));
+    }
+
+    public boolean isAttached() {
+        return attachment != null && !attachment.isRevoked();
+    }
+
+    void sendTo(Serving serving) {
+        long sessionId = request.sessionId();
+        if (isSync()) {
+            serving.sync(new WriteRequest(
+                    this, sessionId, request.cxid(), OpCode.SYNC, request.body(), request.identities()));
+        } else if (createsSession()) {
+            serving.openSession(sessionId, attachment.timeoutMs(), connection);
+        } else {
+            long token = attachment != null && serving.usesMarkers() ? attachment.token() : SessionMarker.NO_TOKEN;
+            fenced = token != SessionMarker.NO_TOKEN;
+            unsupported = !serving.acceptsKeeperWrites() && request.usesKeeperExtension();
+            serving.write(unsupported ? substitute() : request, connection, token);
+        }
+    }
+
+    /** Every leader turns a multi without a body into an error transaction. So the refusal keeps its place among the connection's other writes. */
+    private WriteRequest substitute() {
+        return new WriteRequest(null, request.sessionId(), request.cxid(), OpCode.MULTI, null, request.identities());
+    }
+
+    /** Returns what the client is told about this request's transaction. */
+    public Outcome outcome(Txn txn, Outcome applied) {
+        if (unsupported && applied.err() == ErrorCode.MARSHALLING_ERROR.code()) {
+            return new Outcome(OpCode.ERROR, ErrorCode.UNIMPLEMENTED.code(), null, null, null);
+        }
+        return KeeperOutcomes.perOperation(request.body(), txn, applied);
+    }
+
+    boolean isResultOf(LoggedTxn txn) {
+        TxnHeader header = txn.header();
+        return header.sessionId() == request.sessionId()
+                && header.cxid() == request.cxid()
+                && mayBecome(header.type())
+                // Before a later marker, such an error is for an older connection that used the same xid.
+                && !(fenced && !attachment.isRevoked() && SessionMarker.isSessionMoved(txn));
+    }
+
+    private boolean mayBecome(OpCode type) {
+        boolean translated = type == OpCode.MULTI || type == OpCode.CREATE || type == OpCode.DELETE;
+        return type == request.type()
+                || type == OpCode.ERROR
+                || (translated && request.type().isKeeperExtension());
+    }
+}

@@ -1,0 +1,203 @@
+package io.paddock.server.replica.requests;
+
+import io.paddock.common.OpCode;
+import io.paddock.server.replica.connection.Attachment;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.CloseReason;
+import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.replica.connection.SessionMarker;
+import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.stream.Answer;
+import io.paddock.server.replica.stream.AppliedStream;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.wire.ForwardedRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The requests of this server's clients, from their submission to their answer, in every role and between two roles.
+ *
+ * <p>A leader proposes the writes of one server in the order in which they were sent. So a committed transaction is either the result of the oldest
+ * pending write, or of none. That also holds in the history of a later leader, where the surviving writes are a prefix of those sent.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class PendingRequests {
+
+    private record Barrier() implements WriteRequest.Origin {}
+
+    private final Attachments attachments;
+    private final LocalSessions locals;
+    private final AppliedStream stream;
+
+    /** Sent to a leader, oldest first. */
+    private final ArrayDeque<PendingRequest> writes = new ArrayDeque<>();
+    /** Sent to a leader. */
+    private final Set<PendingRequest> syncs = new LinkedHashSet<>();
+    /** Submitted during a hold. */
+    private final List<PendingRequest> unsent = new ArrayList<>();
+
+    /** Null during a hold. */
+    private Serving serving = Serving.NOBODY;
+
+    private long submitted;
+    private boolean barrierPassed;
+
+    public PendingRequests(Attachments attachments, LocalSessions locals, AppliedStream stream) {
+        this.locals = locals;
+        this.attachments = attachments;
+        this.stream = stream;
+    }
+
+    // From clients.
+
+    public void createSession(Attachment attachment) {
+        submit(PendingRequest.creation(submitted++, attachment));
+    }
+
+    public void write(WriteRequest request, ClientConnection connection) {
+        Attachment attachment = attachments.of(request.sessionId());
+        boolean stale = attachment != null && !attachment.belongsTo(connection);
+        PendingRequest write = new PendingRequest(submitted++, request, connection, stale ? null : attachment);
+        if (stale && request.type() != OpCode.CLOSE_SESSION) {
+            drop(write);
+        } else {
+            submit(write);
+        }
+    }
+
+    public void sync(WriteRequest request) {
+        submit(new PendingRequest(submitted++, request, null, attachments.of(request.sessionId())));
+    }
+
+    private void submit(PendingRequest request) {
+        if (serving == null) {
+            unsent.add(request);
+        } else if (serving != Serving.NOBODY) {
+            // Not earlier: if a hold drops the request, the session must still be local.
+            if (request.isAttached() && locals.mustBecomeGlobal(request.request())) {
+                locals.handOver(request.request().sessionId());
+                submit(PendingRequest.creation(request.number(), request.attachment()));
+            }
+            (request.isSync() ? syncs : writes).add(request);
+            request.sendTo(serving);
+        }
+    }
+
+    /** The request gets no response, and its event loop closes the connection. */
+    private void drop(PendingRequest request) {
+        if (request.createsSession()) {
+            attachments.turnAway(request.attachment());
+        } else if (request.request().origin() != null) {
+            stream.answered(new Answer(request.request().origin(), 0, null));
+        }
+    }
+
+    // From the leader.
+
+    /** Removes and returns the write that became this committed transaction, or returns null. */
+    public PendingRequest take(LoggedTxn txn) {
+        if (!writes.isEmpty() && writes.peek().isResultOf(txn)) {
+            return writes.remove();
+        } else if (serving == null && txn.header().cxid() != 0 && !SessionMarker.isSessionMoved(txn)) {
+            // A write of a held connection should have matched. Sending its writes again could repeat one.
+            attachments.close(attachments.of(txn.header().sessionId()), CloseReason.UNKNOWN_OUTCOME);
+        }
+        return null;
+    }
+
+    /** The leader has answered a sync of a client, or the sync that ends a reconnect under a leader without markers. */
+    public void onSynced(WriteRequest.Origin origin) {
+        if (origin instanceof Resumption resumption) {
+            // Behind a ZooKeeper observer master, the history has markers, but nothing says which one is this
+            // connection's.
+            attachments.grant(resumption, SessionMarker.NO_TOKEN);
+        } else if (origin instanceof Barrier) {
+            barrierPassed = true;
+        } else if (origin instanceof PendingRequest sync && syncs.remove(sync)) {
+            stream.synced(sync.request().origin());
+        }
+    }
+
+    /**
+     * An observer master has refused this write, because the session has moved to another of its servers. A client may repeat an xid, so the xid does
+     * not identify the write. The connection closes anyway, so all its writes are dropped.
+     */
+    public void onReturned(ForwardedRequest write) {
+        for (Iterator<PendingRequest> all = writes.iterator(); all.hasNext(); ) {
+            PendingRequest pending = all.next();
+            if (pending.request().sessionId() == write.sessionId()) {
+                all.remove();
+                drop(pending);
+            }
+        }
+    }
+
+    // Between roles.
+
+    /** The number of writes that were sent to a leader and are not committed here. */
+    public int sentWrites() {
+        return writes.size();
+    }
+
+    /** The number of requests that wait for a new leader. */
+    public int unsent() {
+        return unsent.size();
+    }
+
+    /** Keeps all requests, and sends none until {@link #resume}. */
+    public void hold() {
+        serving = null;
+        barrierPassed = false;
+    }
+
+    /** During a hold: asks the leader to answer when it has committed everything that it has received. */
+    public void sendBarrier(Serving learner) {
+        learner.syncAll(new Barrier());
+    }
+
+    public boolean isBarrierPassed() {
+        return barrierPassed;
+    }
+
+    /** Closes the connections of all sent writes, because the same leader may still commit them. */
+    public void giveUpSentWrites() {
+        writes.forEach(write -> attachments.close(write.attachment(), CloseReason.UNKNOWN_OUTCOME));
+    }
+
+    /** Sends all requests to a new role, in their original order. Returns how many writes were sent before. */
+    public int resume(Serving next) {
+        int repeated = (int) writes.stream().filter(PendingRequest::isAttached).count();
+        List<PendingRequest> all = Stream.of(writes, syncs, unsent)
+                .flatMap(Collection::stream)
+                .sorted(Comparator.comparingLong(PendingRequest::number))
+                .toList();
+        clear();
+        serving = next;
+        for (PendingRequest request : all) {
+            if (request.isAttached()) {
+                submit(request);
+            } else {
+                drop(request);
+            }
+        }
+        return repeated;
+    }
+
+    /** The term has ended, so nobody waits for an answer. */
+    public void clear() {
+        serving = Serving.NOBODY;
+        barrierPassed = false;
+        writes.clear();
+        syncs.clear();
+        unsent.clear();
+    }
+}

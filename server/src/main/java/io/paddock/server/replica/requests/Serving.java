@@ -1,0 +1,102 @@
+package io.paddock.server.replica.requests;
+
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.Resumption;
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.peer.ClientSide;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a peer does for clients in the role that it has: a leader decides, and a learner asks its leader. Begins with a role and ends with it.
+ * {@link PendingRequests} knows who waits for an answer.
+ *
+ * <p>Owned by the replica thread.
+ */
+public interface Serving extends ClientSide {
+
+    /** Its peer goes on as it was, in the next epoch: a leader gives away numbers again. */
+    default void onNextEpoch() {}
+
+    /** Neither leads nor follows. */
+    Serving NOBODY = new Serving() {};
+
+    /** The world knows of the role now. */
+    default void begin() {}
+
+    /** @param id that nobody has, as far as this peer knows */
+    default void openSession(long id, int timeoutMs, ClientConnection connection) {}
+
+    default void resumeSession(Resumption resumption) {}
+
+    default void touched(long id, long heardMs) {}
+
+    /** Whether the leader writes {@code SessionMarker}s and checks fencing tokens. */
+    default boolean usesMarkers() {
+        return false;
+    }
+
+    /** Whether the leader understands the writes of ClickHouse Keeper's extensions. */
+    default boolean acceptsKeeperWrites() {
+        return true;
+    }
+
+    default void write(WriteRequest request, ClientConnection connection, long token) {}
+
+    /** Answered when the session may read everything that anybody was told by now. */
+    default void sync(WriteRequest request) {}
+
+    /** For a learner: a sync that waits for the writes of all sessions. */
+    default void syncAll(WriteRequest.Origin origin) {}
+
+    /** Somebody has opened it, anywhere. */
+    default void onSessionOpened(long id) {}
+
+    default void onSessionClosed(long id) {}
+
+    /** The step ends with a tree at that zxid. */
+    default void onApplied(long zxid) {}
+
+    default void onTick() {}
+
+    /** This server ends. Learners are not heard any more: their clients, who never pause, would keep the end of a leader away. */
+    default void onStopping() {}
+
+    /** Whether what is not committed was made here. */
+    default boolean leads() {
+        return false;
+    }
+
+    default long changesQueued() {
+        return 0;
+    }
+
+    default long changesRemoved() {
+        return 0;
+    }
+
+    /** Clients that came back to their sessions and wait for the word of the leader. */
+    default int pendingRevalidations() {
+        return 0;
+    }
+
+    default int heldRequests() {
+        return 0;
+    }
+
+    default int waitingSyncs() {
+        return 0;
+    }
+
+    default TreeMap<Long, List<Long>> sessionsByDeadline() {
+        return new TreeMap<>();
+    }
+
+    /** The role has taken an event that may have committed something: what waited for that may go on. */
+    default void afterCommits() {}
+
+    default Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
+        return new TreeMap<>();
+    }
+}

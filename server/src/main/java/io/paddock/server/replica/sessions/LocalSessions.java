@@ -1,0 +1,170 @@
+package io.paddock.server.replica.sessions;
+
+import io.paddock.common.CreateMode;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Multi;
+import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.SessionOpened;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.replica.context.StepTime;
+import io.paddock.server.replica.context.Ticks;
+import io.paddock.server.replica.stream.Answer;
+import io.paddock.server.replica.stream.AppliedStream;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.tree.Footprint;
+import io.paddock.server.txn.Outcome;
+import io.paddock.server.txn.SpaceRefusal;
+import io.paddock.server.txn.WriteRequest;
+
+/**
+ * Sessions that only this server knows (server semantics, section 6.7): no transaction opens or ends them, so they cost nobody
+ * else anything, and a client that comes to another server has to begin anew. They outlive a change of this server's role.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class LocalSessions {
+
+    /** Each takes a line of the log, and no PING leaves meanwhile. */
+    private static final int ENDED_PER_TICK = 1_000;
+
+    /** Two clocks that go alike are rounded each by itself. */
+    private static final long CLOCK_JITTER_MS = 2;
+
+    private final SessionTable table;
+    private final SessionScope newSessions;
+    private final AppliedStream stream;
+    private final ReplicaListener listener;
+    private final StepTime time;
+    private final Ticks ticks;
+
+    /** Of the clock of sessions before that of members, at the last tick. */
+    private long aheadMs;
+
+    public LocalSessions(ReplicaOptions options, AppliedStream stream, ReplicaListener listener, StepTime time) {
+        this.table = new SessionTable(options.tickMs());
+        this.newSessions = options.newSessions();
+        this.stream = stream;
+        this.listener = listener;
+        this.time = time;
+        this.ticks = new Ticks(options.tickMs(), time.nowMs());
+    }
+
+    public boolean contains(long id) {
+        return !table.isEmpty() && table.contains(id);
+    }
+
+    public int count() {
+        return table.count();
+    }
+
+    /** Local sessions may use the space that the tree leaves free, and a share of their own when it is full. */
+    public boolean admitsAnother(Capacity capacity, long treeBytes) {
+        long bytes = (long) count() * Footprint.SESSION_BYTES;
+        boolean fits = bytes < Math.max(capacity.sessionBytes(), capacity.treeBytes() - treeBytes);
+        if (!fits) {
+            listener.spaceRefused(new SpaceRefusal(SpaceRefusal.Limit.SESSIONS, 0, null, capacity.sessionBytes()));
+        }
+        return fits;
+    }
+
+    public void open(long id, int timeoutMs, ClientConnection connection) {
+        table.add(id, timeoutMs, connection, time.nowMs());
+        stream.opened(new SessionOpened(connection, id, timeoutMs));
+    }
+
+    /** False if it is none of these. */
+    public boolean tryResume(long id, int timeoutMs, ClientConnection connection) {
+        boolean ours = table.resume(id, timeoutMs, connection, time.nowMs());
+        if (ours) {
+            stream.opened(new SessionOpened(connection, id, timeoutMs));
+        }
+        return ours;
+    }
+
+    public boolean tryTouch(long id, long heardMs) {
+        if (!contains(id)) {
+            return false;
+        }
+        table.touch(id, heardMs);
+        return true;
+    }
+
+    /** Ends one, and tells its client behind everything that it was told before. */
+    public void close(WriteRequest request, long lastZxid) {
+        end(request.sessionId());
+        if (request.origin() != null) {
+            stream.answered(
+                    new Answer(request.origin(), lastZxid, new Outcome(OpCode.CLOSE_SESSION, 0, null, null, null)));
+        }
+    }
+
+    private void end(long id) {
+        table.remove(id);
+        stream.closed(id);
+    }
+
+    public void onTick() {
+        long formerAheadMs = aheadMs;
+        aheadMs = time.nowMs() - time.memberMs();
+        // A test may set the clock of sessions forward, and ticks only at the leader meanwhile: that is no pause.
+        long pauseMs = ticks.pauseMs(time.nowMs());
+        if (pauseMs > 0 && aheadMs - formerAheadMs <= CLOCK_JITTER_MS) {
+            table.onPause(pauseMs, time.nowMs());
+        }
+        for (long id : table.expired(time.nowMs(), ENDED_PER_TICK)) {
+            listener.sessionExpired(id, table.timeoutMs(id));
+            end(id);
+        }
+    }
+
+    /** Nobody could be heard for a while: each has its full time again. */
+    public void forgive() {
+        table.forgive(time.nowMs());
+    }
+
+    /** None of them can be gone on with from here on. */
+    public void endAll() {
+        table.ids().forEach(this::end);
+    }
+
+    /** Whether all servers have to know of the session before this request is made. */
+    public boolean mustBecomeGlobal(WriteRequest request) {
+        return newSessions == SessionScope.LOCAL_UNTIL_EPHEMERAL
+                && contains(request.sessionId())
+                && makesEphemeral(request.body());
+    }
+
+    /** It is none of these any more. */
+    public void handOver(long id) {
+        table.remove(id);
+    }
+
+    /** What the client is told: that its session is local, where the leader only knows that it is not in its table. */
+    public Outcome toClient(WriteRequest request, Outcome outcome) {
+        boolean refused = outcome.err() == ErrorCode.SESSION_EXPIRED.code()
+                && contains(request.sessionId())
+                && request.body() instanceof Create
+                && makesEphemeral(request.body());
+        return refused
+                ? new Outcome(outcome.type(), ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code(), null, null, null)
+                : outcome;
+    }
+
+    private static boolean makesEphemeral(ClientRequest body) {
+        if (body instanceof Multi multi) {
+            return multi.ops().stream().anyMatch(LocalSessions::makesEphemeral);
+        }
+        if (!(body instanceof Create create)
+                || create.op() == OpCode.CREATE_CONTAINER
+                || create.op() == OpCode.CREATE_TTL) {
+            return false;
+        }
+        CreateMode mode = CreateMode.of(create.flags());
+        return mode != null && mode.isEphemeral();
+    }
+}

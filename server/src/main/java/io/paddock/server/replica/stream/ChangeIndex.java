@@ -1,0 +1,126 @@
+package io.paddock.server.replica.stream;
+
+import io.paddock.common.Path;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+
+/**
+ * Finds the changes of one {@link ChangePage} that lasting watches may concern. A watch has a key, a hash of its path and its kind, and a change is entered
+ * under the keys of all watches that it would fire. The hash needs no secret: paths that are chosen to collide only have the whole page read. Immutable.
+ */
+final class ChangeIndex {
+
+    /** An entry is a key, with the number of a change in these low bits. */
+    private static final int NUMBER_BITS = 8;
+
+    static final int CHANGES_MAX = 1 << NUMBER_BITS;
+
+    private static final int FILTER_BITS = 13;
+    private static final int PERSISTENT = 1;
+    private static final int RECURSIVE = 2;
+    private static final long ROOT_HASH = 1;
+
+    /** Sorted. */
+    private final int[] entries;
+
+    /** By the high bits of the keys: most searches end here. */
+    private final BitSet filter = new BitSet(1 << FILTER_BITS);
+
+    private ChangeIndex(int[] entries) {
+        this.entries = entries;
+        for (int entry : entries) {
+            filter.set(placeOf(entry));
+        }
+    }
+
+    /** Of those watches, sorted. */
+    static int[] keysOf(Collection<Path> persistent, Collection<Path> recursive) {
+        int[] keys = new int[persistent.size() + recursive.size()];
+        int count = 0;
+        for (Path path : persistent) {
+            keys[count++] = key(hash(path), PERSISTENT);
+        }
+        for (Path path : recursive) {
+            keys[count++] = key(hash(path), RECURSIVE);
+        }
+        Arrays.sort(keys);
+        return keys;
+    }
+
+    /** The numbers of the changes under these {@linkplain #keysOf keys}. Passes no entry twice. */
+    BitSet find(int[] keys) {
+        BitSet numbers = new BitSet();
+        int at = 0;
+        for (int key : keys) {
+            if (filter.get(placeOf(key))) {
+                int found = Arrays.binarySearch(entries, at, entries.length, key);
+                for (at = found < 0 ? ~found : found;
+                        at < entries.length && (entries[at] & -CHANGES_MAX) == key;
+                        at++) {
+                    numbers.set(entries[at] - key);
+                }
+            }
+        }
+        return numbers;
+    }
+
+    private static long hash(Path path) {
+        long hash = ROOT_HASH;
+        for (byte next : path.utf8()) {
+            hash = extended(hash, next);
+        }
+        return path.isRoot() ? ROOT_HASH : hash;
+    }
+
+    /** Byte by byte, so that the hashes of all ancestors come on the way. */
+    private static long extended(long hash, int next) {
+        return (hash + next) * 0x9E3779B97F4A7C15L;
+    }
+
+    private static int key(long hash, int kind) {
+        return (int) (extended(hash ^ (hash >>> Integer.SIZE), kind) >>> Integer.SIZE) & -CHANGES_MAX;
+    }
+
+    private static int placeOf(int key) {
+        return key >>> (Integer.SIZE - FILTER_BITS);
+    }
+
+    /** Takes the changes of a page in their order. Owned by the thread that made it. */
+    static final class Builder {
+        private int[] entries = new int[CHANGES_MAX];
+        private int size;
+        private int number;
+
+        /** @param ofChildren whether the children of its parent have changed too */
+        void add(Path path, boolean ofChildren) {
+            long hash = ROOT_HASH;
+            long parentHash = ROOT_HASH;
+            for (byte next : path.utf8()) {
+                if (next == '/') {
+                    parentHash = hash;
+                    enter(hash, RECURSIVE);
+                }
+                hash = extended(hash, next);
+            }
+            enter(hash, RECURSIVE);
+            enter(path.isRoot() ? ROOT_HASH : hash, PERSISTENT);
+            if (ofChildren) {
+                enter(parentHash, PERSISTENT);
+            }
+            number++;
+        }
+
+        private void enter(long hash, int kind) {
+            if (size == entries.length) {
+                entries = Arrays.copyOf(entries, 2 * size);
+            }
+            entries[size++] = key(hash, kind) | number;
+        }
+
+        ChangeIndex build() {
+            Arrays.sort(entries, 0, size);
+            return new ChangeIndex(Arrays.copyOf(entries, size));
+        }
+    }
+}

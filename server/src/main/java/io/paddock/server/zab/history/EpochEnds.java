@@ -1,0 +1,60 @@
+package io.paddock.server.zab.history;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.zab.peer.Lack;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Where the last epochs of a history have ended, none left out. An epoch skips no number, so this names every transaction of these epochs, and
+ * of the present one. A log cannot tell that: one that release 3.9 has written may lack the end of an epoch, or have more of it than was
+ * ever committed (hazard H11).
+ *
+ * <p>Owned by its {@link RecentTxns}.
+ */
+final class EpochEnds {
+
+    /** Who is further behind is sent a snapshot. */
+    private static final int EPOCHS_MAX = 64;
+
+    private final ArrayDeque<Long> ends = new ArrayDeque<>();
+
+    /** The history goes on from the one zxid to the other. */
+    void onNext(long last, long zxid) {
+        if (Zxid.epoch(zxid) != Zxid.epoch(last)) {
+            ends.add(last);
+            if (ends.size() > EPOCHS_MAX) {
+                ends.remove();
+            }
+        }
+    }
+
+    void clear() {
+        ends.clear();
+    }
+
+    /** The history ends with that zxid from now on. */
+    void truncate(long zxid) {
+        ends.removeIf(end -> end >= zxid);
+    }
+
+    /**
+     * The transactions behind the claim, up to a later zxid of this history. None unless the claim is known to be a prefix of it.
+     */
+    List<Lack.Span> between(long claim, long upTo) {
+        List<Long> lasts = new ArrayList<>(ends);
+        lasts.removeIf(end -> end < claim || end >= upTo);
+        lasts.add(upTo);
+        List<Lack.Span> spans = new ArrayList<>();
+        if (Zxid.epoch(lasts.get(0)) == Zxid.epoch(claim)) {
+            for (long last : lasts) {
+                long first = Math.max(claim, Zxid.of(Zxid.epoch(last), 0)) + 1;
+                if (first <= last) {
+                    spans.add(new Lack.Span(first, last));
+                }
+            }
+        }
+        return spans;
+    }
+}

@@ -1,0 +1,368 @@
+package io.paddock.server.zab.history;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.space.SpaceOptions;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.Leadership;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import java.util.ArrayDeque;
+
+/**
+ * What this peer has, as the roles need to know it: the end of its log, how much of that is on disk, how much is committed,
+ * and the epochs. Everything that goes to disk goes through here, so that a role can tell when the disk is at rest.
+ *
+ * <p>{@code committed <= end}, and what lies between is outstanding: in the log, perhaps on disk, not in the tree. On a
+ * change of role it stays so until a leader has confirmed it or cut it off (hazard H9). At the start of the process the
+ * tree already shows all of the log, because nobody can tell any more what of it was committed; such a tree is not served
+ * before a leader has confirmed it.
+ *
+ * <p>An observer may {@link #skipLog skip its log}. Its disk then keeps a true beginning of the history, and the epoch that goes with
+ * that, until a snapshot replaces both (hazard H15).
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class History {
+
+    /** A byte of transactions counts as so many of a snapshot, as in release 3.9: each is decoded, logged, committed and applied. */
+    private static final int TXN_WEIGHT = 3;
+
+    /** A DIFF of this size is better than even a tiny snapshot, which costs the learner its log and its client connections. */
+    private static final long SHORT_DIFF_BYTES = 4 << 20;
+
+    private final RecentTxns recent;
+    private final ArrayDeque<Proposal> outstanding = new ArrayDeque<>();
+    /** See {@link Proposal#weight}. */
+    private long outstandingBytes;
+
+    private long outstandingBytesMax = SpaceOptions.UNLIMITED.uncommittedBytes();
+
+    /** Committed, and not in the tree yet: that changes at the end of a step only, this or a later one. */
+    private final ArrayDeque<Proposal> unapplied = new ArrayDeque<>();
+
+    private long unappliedBytes;
+
+    private final DiskLag lag = new DiskLag();
+
+    /** The newest epoch that this peer has promised to serve. On disk. Never goes back. */
+    private long acceptedEpoch;
+    /** The newest epoch whose initial history this peer has completely. On disk. Never goes back. */
+    private long currentEpoch;
+    /** Zxid of the newest transaction in the log; -1 if the peer may have lost its data. Goes back only in truncate. */
+    private long end;
+    /** End of what is known to be on disk. */
+    private long durable;
+    /** The tree shows everything up to here when nothing is unapplied. */
+    private long committed;
+    /** What was asked of the disk besides appending, and not answered yet. */
+    private int asked;
+
+    /** Whether there never was data here, as far as the disk tells. */
+    private boolean fresh;
+
+    private boolean skipsLog;
+    private boolean snapshotRequested;
+
+    /** Where the log ends while it is skipped. */
+    private long logEnd;
+
+    private long acceptedAsked;
+    private long currentAsked;
+    /** Of the current epoch. Null if that leader wrote no session markers, and if it is unknown, as after a restart. */
+    private Leadership leadership;
+
+    /**
+     * The history that was found on disk.
+     *
+     * @param end of snapshot and log; -1 if the directory was empty and should not have been
+     */
+    public History(long acceptedEpoch, long currentEpoch, long end, RecentTxns recent) {
+        this.acceptedEpoch = acceptedEpoch;
+        this.currentEpoch = currentEpoch;
+        this.acceptedAsked = acceptedEpoch;
+        this.currentAsked = currentEpoch;
+        this.end = end;
+        this.durable = end;
+        this.committed = end;
+        this.recent = recent;
+    }
+
+    /** Of a voter with an empty directory: it may be new, or have lost what it had. Nothing of it counts before that is known. */
+    public static History fresh(RecentTxns recent) {
+        History history = new History(0, 0, -1, recent);
+        history.fresh = true;
+        return history;
+    }
+
+    /** Whether a transaction may come directly after another: no number of an epoch is left out. */
+    public static boolean follows(long last, long zxid) {
+        return Zxid.epoch(zxid) == Zxid.epoch(last) && last >= 0
+                ? zxid == last + 1
+                : zxid > last && Zxid.counter(zxid) == 1;
+    }
+
+    public long acceptedEpoch() {
+        return acceptedEpoch;
+    }
+
+    public long currentEpoch() {
+        return currentEpoch;
+    }
+
+    public long end() {
+        return end;
+    }
+
+    public long durable() {
+        return durable;
+    }
+
+    public long committed() {
+        return committed;
+    }
+
+    /** Whether data may be missing that this peer once acknowledged. */
+    public boolean blank() {
+        return end == -1;
+    }
+
+    /** Whether this peer has never had data, as far as its disk tells. */
+    public boolean fresh() {
+        return fresh;
+    }
+
+    /** Whether all that was asked of the disk is answered: what is claimed now is what a crash would leave. */
+    public boolean atRest() {
+        return asked == 0 && (skipsLog ? logEnd : end) == durable;
+    }
+
+    /** Whether the newest transactions are in memory only: nothing that this peer says may be counted then. */
+    public boolean skipsLog() {
+        return skipsLog;
+    }
+
+    /** What a master need not send. */
+    public long claim() {
+        return skipsLog ? end : durable;
+    }
+
+    /** Asks for a snapshot at the next attempt to rejoin: the missing transactions do not fit on the disk, and the tree may. */
+    public void requestSnapshot() {
+        snapshotRequested = true;
+    }
+
+    public boolean takeSnapshotRequest() {
+        boolean requested = snapshotRequested;
+        snapshotRequested = false;
+        return requested;
+    }
+
+    /** No transaction is written from here on. */
+    public void skipLog() {
+        if (!skipsLog) {
+            skipsLog = true;
+            logEnd = end;
+        }
+    }
+
+    /** The tree is written as a snapshot, and the log goes on behind it. */
+    public void resumeLog(EnsembleEffects effects) {
+        replace(EnsembleEffects.OWN_TREE, committed, effects);
+    }
+
+    public int outstandingCount() {
+        return outstanding.size();
+    }
+
+    /** See {@link SpaceOptions#uncommittedBytes}. */
+    public void limitOutstanding(long bytes) {
+        outstandingBytesMax = bytes;
+    }
+
+    public long outstandingBytesMax() {
+        return outstandingBytesMax;
+    }
+
+    public boolean hasTooMuchOutstanding() {
+        return outstandingBytes >= outstandingBytesMax;
+    }
+
+    /** Wall clock of the newest transaction that is still known; 0 without one. */
+    public long newestTimeMs() {
+        return recent.newestTimeMs();
+    }
+
+    /** What a snapshot of the tree would take, about: what would take a learner longer is not kept. */
+    public void snapshotBytes(long bytes) {
+        recent.worth(Math.max(bytes / TXN_WEIGHT, SHORT_DIFF_BYTES));
+        recent.uselessBeyond(Math.max(bytes, SHORT_DIFF_BYTES));
+    }
+
+    /** So much of the heap may go to transactions that wait for the disk, or for the end of a synchronization. Until it is said there is no bound. */
+    public void allowWaiting(long heapBytes) {
+        lag.allow(heapBytes);
+    }
+
+    public DiskLag lag() {
+        return lag;
+    }
+
+    public RecentTxns recent() {
+        return recent;
+    }
+
+    /** In zxid order. Not to be changed. */
+    public Iterable<Proposal> outstanding() {
+        return outstanding;
+    }
+
+    /** Null if there is none. */
+    public Proposal oldestOutstanding() {
+        return outstanding.peek();
+    }
+
+    public void append(Proposal proposal, EnsembleEffects effects) {
+        if (!follows(end, proposal.zxid())) {
+            throw new ProtocolViolation(
+                    "transaction " + Zxid.toHex(proposal.zxid()) + " came after " + Zxid.toHex(end));
+        }
+        end = proposal.zxid();
+        outstanding.add(proposal);
+        outstandingBytes += proposal.weight();
+        if (!skipsLog) {
+            effects.append(proposal);
+        }
+    }
+
+    public void commitOldest() {
+        Proposal proposal = outstanding.remove();
+        outstandingBytes -= proposal.weight();
+        committed = proposal.zxid();
+        recent.add(proposal);
+        unapplied.add(proposal);
+        unappliedBytes += proposal.bytes();
+        if (committed > durable && !skipsLog) {
+            lag.add(proposal);
+        }
+    }
+
+    /** Of their payloads, as far as they have any. */
+    public long unappliedBytes() {
+        return unappliedBytes;
+    }
+
+    public boolean hasUnapplied() {
+        return !unapplied.isEmpty();
+    }
+
+    /** The oldest that the tree does not show yet, which it shows from here on; null if there is none. */
+    public Proposal takeUnapplied() {
+        Proposal oldest = unapplied.poll();
+        unappliedBytes -= oldest == null ? 0 : oldest.bytes();
+        return oldest;
+    }
+
+    /** The history ends at that zxid from now on. */
+    public void truncate(long zxid, EnsembleEffects effects) {
+        assert unapplied.isEmpty() : "what this step has committed is being cut off";
+        skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
+
+        while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
+            outstandingBytes -= outstanding.removeLast().weight();
+        }
+        end = zxid;
+        if (zxid < committed) {
+            committed = zxid;
+            recent.truncate(zxid);
+        }
+        asked++;
+        effects.truncate(zxid);
+    }
+
+    /** A new ensemble: the history begins with nothing, and that is written. */
+    public void begin(EnsembleEffects effects) {
+        replace(EnsembleEffects.NOTHING, 0, effects);
+    }
+
+    /** The first zxid of an epoch that is later than that zxid and than every epoch that this peer has accepted. */
+    public long startOfEpochAfter(long zxid) {
+        return Zxid.of(Math.max(acceptedAsked, Zxid.epoch(zxid)) + 1, 0);
+    }
+
+    /** The replica's tree replaces the history. Its zxid comes from {@link #startOfEpochAfter}. */
+    public void restore(long zxid, EnsembleEffects effects) {
+        replace(EnsembleEffects.OWN_TREE, zxid, effects);
+        persistEpochs(Zxid.epoch(zxid), Zxid.epoch(zxid), effects);
+    }
+
+    /** The history is replaced by what was received. */
+    public void replace(long link, long zxid, EnsembleEffects effects) {
+        assert unapplied.isEmpty() : "what this step has committed is being replaced";
+        fresh = false;
+        skipsLog = false;
+        outstanding.clear();
+        outstandingBytes = 0;
+        end = zxid;
+        committed = zxid;
+        recent.reset(zxid);
+        asked++;
+        effects.saveSnapshot(link, zxid);
+    }
+
+    public void persistEpochs(long accepted, long current, EnsembleEffects effects) {
+        assert accepted >= acceptedAsked && current >= currentAsked && current <= accepted : "an epoch goes back";
+        acceptedAsked = accepted;
+        leadership = current > currentAsked ? null : leadership;
+        if (!skipsLog) {
+            currentAsked = current;
+        }
+        asked++;
+        effects.persistEpochs(accepted, currentAsked);
+    }
+
+    /** This peer has the initial history of that epoch. */
+    public void enterEpoch(long epoch, Leadership ofEpoch, EnsembleEffects effects) {
+        persistEpochs(Math.max(epoch, acceptedEpoch), epoch, effects);
+        leadership = ofEpoch;
+    }
+
+    /** The leadership of this peer, if it establishes that epoch. */
+    public Leadership leadershipIn(long epoch) {
+        return Leadership.after(leadership, currentEpoch, epoch);
+    }
+
+    public void onLogSynced(long zxid) {
+        durable = zxid;
+        lag.onLogSynced(zxid);
+    }
+
+    public void onTruncated(long zxid) {
+        asked--;
+        durable = zxid;
+    }
+
+    /**
+     * The log cannot be cut there. What is on disk is still true, but leads nowhere: this peer goes on as one without data,
+     * until a leader has sent it everything.
+     */
+    public void onTruncateRefused() {
+        asked--;
+        end = -1;
+        durable = -1;
+        committed = -1;
+        recent.reset(-1);
+        outstanding.clear();
+        outstandingBytes = 0;
+    }
+
+    public void onSnapshotSaved(long zxid) {
+        asked--;
+        durable = zxid;
+    }
+
+    public void onEpochsPersisted(long accepted, long current) {
+        asked--;
+        acceptedEpoch = accepted;
+        currentEpoch = current;
+    }
+}

@@ -1,0 +1,207 @@
+package io.paddock.server.zab.history;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.wire.Proposal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The newest transactions of this peer's history, without a hole, for learners that lack only them. It ends where the tree
+ * ends, and says where it begins: everything at or below the base is unknown here (hazard H11).
+ *
+ * <p>So many are kept at least, and more as long as they take no more bytes than they may, nor than what a learner would be
+ * sent instead of them. Only what is sent of them is kept, not what made them and not what they were decoded to. However few
+ * they are, all together take no more than a link may hold: a learner that lacked them could not be sent them. Of older
+ * ones only the {@link EpochEnds numbers} are known, by which they can be looked for in the log.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class RecentTxns {
+
+    /** What a transaction takes besides its payload, about. */
+    private static final int ENTRY_BYTES = 128;
+    /** What is sent of a transaction besides its payload: the heads of its PROPOSAL and of its COMMIT. */
+    private static final int SENT_BYTES = 40;
+
+    private final int least;
+    private final long bytesMax;
+    private final long bytesMost;
+    private long bytesWorth = Long.MAX_VALUE;
+
+    private long bytesUseless = Long.MAX_VALUE;
+
+    private final EpochEnds epochEnds = new EpochEnds();
+
+    /** Servers that may have been sent the log, and have not served since, with what they had then. Outlives a leadership, which their failure may end. */
+    private final TreeMap<Long, Long> offeredLog = new TreeMap<>();
+
+    private PayloadRing ring = new PayloadRing();
+
+    /** The history up to here precedes the first transaction. Known to be a state that this history went through. */
+    private long base;
+
+    /**
+     * @param least how many are kept
+     * @param bytesMax what all may take together if they are more than that
+     * @param bytesMost what all may take together, however few they are; the newest one is always kept
+     * @param base the zxid that the first one follows
+     */
+    public RecentTxns(int least, long bytesMax, long bytesMost, long base, List<Proposal> newest) {
+        this.least = least;
+        this.bytesMax = bytesMax;
+        this.bytesMost = bytesMost;
+        this.base = base;
+        newest.forEach(this::add);
+    }
+
+    /** That many and no more, however long they are. */
+    public RecentTxns(int max, long base, List<Proposal> newest) {
+        this(max, 0, Long.MAX_VALUE, base, newest);
+    }
+
+    /** From now on no more is kept than is sent in that many bytes: whoever lacks more is better sent such a snapshot. */
+    void worth(long snapshotBytes) {
+        bytesWorth = snapshotBytes;
+    }
+
+    /** However few they are, no more is kept than is sent in that many bytes; unless they are bounded by their number alone. */
+    void uselessBeyond(long snapshotBytes) {
+        bytesUseless = bytesMax == 0 ? Long.MAX_VALUE : snapshotBytes;
+    }
+
+    void add(Proposal proposal) {
+        if (least == 0 && bytesMax == 0) {
+            base = proposal.zxid(); // Nobody will ever need it.
+            return;
+        }
+        if (Zxid.counter(proposal.zxid()) == 0) {
+            reset(proposal.zxid()); // Only a standalone server of Apache's makes such a one, and no learner takes it.
+            return;
+        }
+        assert ring.size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
+        epochEnds.onNext(end(), proposal.zxid());
+        ring.add(proposal.zxid(), proposal.payload());
+        while (isTooMuch()) {
+            base = ring.zxid(0);
+            ring.removeFirst();
+        }
+    }
+
+    private boolean isTooMuch() {
+        long bytes = ring.heapBytes() + (long) ring.size() * ENTRY_BYTES;
+        return ring.size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
+                || ring.size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
+    }
+
+    private long bytesToSend() {
+        return ring.bytes() + (long) ring.size() * SENT_BYTES;
+    }
+
+    /** Starts anew behind that zxid. */
+    void reset(long newBase) {
+        ring = new PayloadRing();
+        epochEnds.clear();
+        base = newBase;
+    }
+
+    void truncate(long zxid) {
+        while (ring.size() > 0 && ring.zxid(ring.size() - 1) > zxid) {
+            ring.removeLast();
+        }
+        epochEnds.truncate(zxid);
+        if (zxid < base) {
+            reset(zxid);
+        }
+    }
+
+    long base() {
+        return base;
+    }
+
+    long end() {
+        return ring.size() == 0 ? base : ring.zxid(ring.size() - 1);
+    }
+
+    int size() {
+        return ring.size();
+    }
+
+    long newestTimeMs() {
+        return ring.size() == 0
+                ? 0
+                : Proposal.toBeSent(ring.payload(ring.size() - 1))
+                        .txn()
+                        .header()
+                        .timeMs();
+    }
+
+    /**
+     * Whether a history that ends with this zxid is a prefix of ours. (e,0) is no transaction but the state in which epoch
+     * e began: it is a prefix if (e,1) is here, for that was made on top of it.
+     */
+    boolean isPrefix(long zxid) {
+        return zxid == base || isHere(zxid) || Zxid.counter(zxid) == 0 && isHere(zxid + 1);
+    }
+
+    private boolean isHere(long zxid) {
+        int index = firstFrom(zxid);
+        return index < ring.size() && ring.zxid(index) == zxid;
+    }
+
+    /** The last transaction before that zxid, or the base; -1 if that would have to be before the base. */
+    public long lastBefore(long zxid) {
+        if (zxid <= base) {
+            return -1;
+        }
+        int index = firstFrom(zxid);
+        return index == 0 ? base : ring.zxid(index - 1);
+    }
+
+    /** What follows that zxid. */
+    List<Proposal> after(long zxid) {
+        int from = zxid == Long.MAX_VALUE ? ring.size() : firstFrom(zxid + 1);
+        Proposal[] following = new Proposal[ring.size() - from];
+        Arrays.setAll(following, i -> Proposal.toBeSent(ring.payload(from + i)));
+        return Arrays.asList(following);
+    }
+
+    /**
+     * What follows a claim before the base; null unless that is a prefix, and all that is not here has been on disk. Epoch 0 is
+     * that of servers that were alone, whose numbers say nothing to each other.
+     */
+    public Lack lackOf(long claim, long durable) {
+        if (claim < Zxid.of(1, 0) || claim >= base || durable < base) {
+            return null;
+        }
+        long logEnd = Math.min(durable, end());
+        List<Lack.Span> logged = epochEnds.between(claim, logEnd);
+        return logged.isEmpty() ? null : new Lack(logged, after(logEnd));
+    }
+
+    /** False if that server has been offered it and has got no further: what has failed may be a record that it does not take, and would fail for ever. */
+    public boolean tryOfferLog(long sid, long claim) {
+        Long before = offeredLog.put(sid, claim);
+        return before == null || claim > before;
+    }
+
+    public void onServes(long sid) {
+        offeredLog.remove(sid);
+    }
+
+    /** The index of the first transaction with that zxid or a higher one; the size if there is none. */
+    private int firstFrom(long zxid) {
+        int low = 0;
+        int high = ring.size();
+        while (low < high) {
+            int middle = low + high >>> 1;
+            if (ring.zxid(middle) < zxid) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,91 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.server.ensemble.Quorums;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.zab.history.Self;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongPredicate;
+
+/**
+ * Derives what the ensemble can store from the reports of its voters (decision 0033).
+ *
+ * <ul>
+ *   <li>Every voter must hold the whole tree, so the smallest tree limit counts. A report stays valid while its server is disconnected.
+ *   <li>Only a quorum must write, so the best disk level counts that the leader and a connected quorum reach.
+ * </ul>
+ *
+ * <p>A server that reports nothing, such as ZooKeeper, counts as unlimited. Owned by the replica thread.
+ */
+public final class EnsembleCapacity {
+
+    private final Self self;
+    private final Learners learners;
+    private final Map<Long, Capacity> reports = new HashMap<>();
+
+    EnsembleCapacity(Self self, Learners learners) {
+        this.self = self;
+        this.learners = learners;
+    }
+
+    /**
+     * Keeps the reports of other connected servers too, because a reconfiguration can give them a vote without a new connection.
+     *
+     * @param report null if the server sends none, which replaces what it reported before a downgrade
+     */
+    public void onReport(long sid, Capacity report) {
+        reports.keySet().removeIf(other -> !self.quorums().isVoter(other) && learners.anybody(other) == null);
+        reports.put(sid, report == null ? Capacity.UNLIMITED : report);
+    }
+
+    Capacity decide() {
+        Capacity own = self.capacity().get();
+        long treeBytes = own.treeBytes();
+        for (long voter : self.quorums().voters()) {
+            treeBytes = Math.min(treeBytes, of(voter).treeBytes());
+        }
+        DiskLevel ofQuorum = connectedLevel();
+        return new Capacity(treeBytes, ofQuorum != null && ofQuorum.isWorseThan(own.disk()) ? ofQuorum : own.disk());
+    }
+
+    /** Whether the ensemble would refuse writes under that leader, which it would accept under another. */
+    public boolean wouldRestrictAsLeader(long sid) {
+        DiskLevel level = levelOf(sid);
+        DiskLevel ofQuorum = level == DiskLevel.NORMAL ? null : connectedLevel();
+        return ofQuorum != null && level.isWorseThan(ofQuorum);
+    }
+
+    /** The best level of any quorum, if all voters connect. A voter that has not reported to this leader may have space. */
+    DiskLevel attainableLevel() {
+        DiskLevel level = bestLevel(self.quorums(), sid -> true);
+        return level == null ? DiskLevel.DELETES_ONLY : level;
+    }
+
+    /** The best level of a synchronized quorum, with or without the leader; null if there is no such quorum. */
+    private DiskLevel connectedLevel() {
+        return bestLevel(learners.deciders(self.quorums()), this::isSynchronized);
+    }
+
+    private DiskLevel bestLevel(Quorums deciders, LongPredicate counts) {
+        for (DiskLevel level : DiskLevel.values()) {
+            if (deciders.isQuorum(sid -> counts.test(sid) && !levelOf(sid).isWorseThan(level))) {
+                return level;
+            }
+        }
+        return null;
+    }
+
+    private boolean isSynchronized(long sid) {
+        return sid == self.sid()
+                || learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
+    }
+
+    private DiskLevel levelOf(long sid) {
+        return (sid == self.sid() ? self.capacity().get() : of(sid)).disk();
+    }
+
+    private Capacity of(long sid) {
+        return reports.getOrDefault(sid, Capacity.UNLIMITED);
+    }
+}

@@ -1,0 +1,256 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.wire.LearnerInfo;
+
+/**
+ * What the leader knows of one learner. It belongs to one link and ends with it: what an older link of the same peer still
+ * delivers concerns nobody (hazard H35). Owned by the replica thread.
+ */
+public final class Learner {
+
+    public enum Phase {
+        /** Has said nothing yet. */
+        UNIDENTIFIED,
+        /** Has said who it is; is told the epoch when that is decided. */
+        WAITING,
+        /** Was told the epoch. */
+        ASKED,
+        /** Has said what it has; is synchronized when discovery is over. */
+        PROMISED,
+        SYNCHRONIZING,
+        /** Has the initial history on disk; is told to serve when a quorum has. */
+        SYNCHRONIZED,
+        SERVING
+    }
+
+    private final long link;
+    private Phase phase = Phase.UNIDENTIFIED;
+    private long sid = -1;
+    private boolean follower;
+    private boolean ours;
+    /** See {@link LearnerInfo#applied}. */
+    private long applied = LearnerInfo.UNTOLD;
+
+    private boolean understandsTransfer;
+    private boolean understandsCapacity;
+    /** The ensemble's capacity as it was last sent; null before the first. */
+    private Capacity announced;
+
+    private long acceptedEpoch;
+    /** Whether its promise was given to this leader, and counts. */
+    private boolean promiseCounts;
+    /** The end of what it has on disk, as it says. */
+    private long claim;
+    /**
+     * The end of what it has when it is synchronized: it had these transactions before, or gets them with their commit. COMMITs
+     * at or below are not for it, and it acknowledges nothing of that but NEWLEADER.
+     */
+    private long commitsAfter;
+    /** The highest zxid that was sent to it. */
+    private long sent;
+    /** It serves when the leader has committed this. */
+    private long serveAfter;
+    /** What it acknowledged. Counts from SYNCHRONIZED on. */
+    private long acked;
+    /** When it last acknowledged something, or had nothing to acknowledge. */
+    private long ackMovedMs;
+
+    private long lastHeardMs;
+    /** Since then, while the leader ran and this one might have left it early. */
+    private long silentMs;
+
+    private final Pings pings = new Pings();
+    private final SessionReports reports = new SessionReports();
+
+    /** What the last of its syncs waits for. */
+    private long syncBarrier;
+
+    Learner(long link, long nowMs) {
+        this.link = link;
+        this.lastHeardMs = nowMs;
+    }
+
+    void identify(LearnerInfo info, boolean follows, long accepted) {
+        sid = info.sid();
+        ours = info.ours();
+        applied = info.applied();
+        understandsTransfer = info.understandsTransfer();
+        understandsCapacity = info.capacity() != null;
+        follower = follows;
+        acceptedEpoch = accepted;
+        phase = Phase.WAITING;
+    }
+
+    void asked() {
+        phase = Phase.ASKED;
+    }
+
+    void promised(long newClaim, boolean counts) {
+        claim = newClaim;
+        promiseCounts = counts;
+        phase = Phase.PROMISED;
+    }
+
+    void synchronizing(long end, long servesAfter, long lastSent, long nowMs) {
+        phase = Phase.SYNCHRONIZING;
+        commitsAfter = end;
+        serveAfter = servesAfter;
+        sent = lastSent;
+        ackMovedMs = nowMs;
+    }
+
+    /** It has all of the initial history of this epoch on disk, and what it claimed. */
+    void synchronizedWith(long epoch, long nowMs) {
+        phase = Phase.SYNCHRONIZED;
+        acked = Math.max(acked, Math.max(Zxid.of(epoch, 0), commitsAfter));
+        ackMovedMs = nowMs;
+    }
+
+    void serving(long nowMs) {
+        phase = Phase.SERVING;
+        ackMovedMs = nowMs;
+    }
+
+    /** It goes on in that epoch. What it has of it on disk it acknowledges, also that it has begun. */
+    void goesOn(long epoch, long nowMs) {
+        sent = Zxid.of(epoch, 0);
+        ackMovedMs = nowMs;
+    }
+
+    public void proposed(long zxid, long nowMs) {
+        if (acked >= sent) {
+            ackMovedMs = nowMs;
+        }
+        sent = zxid;
+    }
+
+    public void acked(long zxid, long nowMs) {
+        if (zxid > acked && zxid <= sent) {
+            acked = zxid;
+            ackMovedMs = nowMs;
+        }
+    }
+
+    public void heard(long nowMs) {
+        lastHeardMs = nowMs;
+    }
+
+    /** The leader has run for {@code watchedMs} of the time between the two. */
+    void awaited(long watchedMs, long sinceMs, long nowMs) {
+        if (ours && (phase == Phase.SERVING || phase == Phase.ASKED)) {
+            silentMs = lastHeardMs >= sinceMs ? Math.min(watchedMs, nowMs - lastHeardMs) : silentMs + watchedMs;
+        } else {
+            silentMs = 0; // It leaves no sooner than at the sync limit.
+        }
+    }
+
+    long silentMs() {
+        return silentMs;
+    }
+
+    /** Returns true if the learner is to be sent that capacity now. */
+    boolean tryAnnounce(Capacity capacity) {
+        boolean isNews = understandsCapacity && phase == Phase.SERVING && !capacity.equals(announced);
+        announced = isNews ? capacity : announced;
+        return isNews;
+    }
+
+    void pinged() {
+        if (phase == Phase.SERVING) {
+            pings.onSent();
+        }
+    }
+
+    /** The end of what it has on disk, as far as it may be counted; 0 before the initial history is there. */
+    public long mark() {
+        return phase.compareTo(Phase.SYNCHRONIZED) >= 0 ? acked : 0;
+    }
+
+    boolean isStuck(long nowMs, long limitMs) {
+        return follower && phase == Phase.SERVING && acked < sent && nowMs - ackMovedMs > limitMs;
+    }
+
+    public long link() {
+        return link;
+    }
+
+    public Phase phase() {
+        return phase;
+    }
+
+    public long sid() {
+        return sid;
+    }
+
+    public boolean follower() {
+        return follower;
+    }
+
+    /** Whether it is a server of ours, of a release that says so. */
+    public boolean isOurs() {
+        return ours;
+    }
+
+    /** The end of what its tree showed when it came; {@link LearnerInfo#UNTOLD} of others than ours. */
+    long applied() {
+        return applied;
+    }
+
+    /** Whether it can commit by {@link LeaderAcks}, and is far enough to gain by that. */
+    boolean couldCommitEarly() {
+        return follower && applied != LearnerInfo.UNTOLD && phase == Phase.SERVING && pings.areSlow();
+    }
+
+    public boolean understandsTransfer() {
+        return understandsTransfer;
+    }
+
+    public boolean counts() {
+        return promiseCounts;
+    }
+
+    public long acceptedEpoch() {
+        return acceptedEpoch;
+    }
+
+    public long claim() {
+        return claim;
+    }
+
+    long commitsAfter() {
+        return commitsAfter;
+    }
+
+    long serveAfter() {
+        return serveAfter;
+    }
+
+    long ackMovedMs() {
+        return ackMovedMs;
+    }
+
+    long lastHeardMs() {
+        return lastHeardMs;
+    }
+
+    /** The barrier of its next sync, which needs that one: it takes each SYNC for the answer to its oldest. */
+    long raiseBarrier(long needed) {
+        syncBarrier = Math.max(syncBarrier, needed);
+        return syncBarrier;
+    }
+
+    SessionReports reports() {
+        return reports;
+    }
+
+    public Pings pings() {
+        return pings;
+    }
+
+    @Override
+    public String toString() {
+        return (follower ? "follower " : "observer ") + sid;
+    }
+}

@@ -1,0 +1,165 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * How an established leader of ours takes its learners into the next epoch when the numbers of this one are used up: over the links that
+ * there are, with all clients connected, and the same promises as in {@code Establishing}, in the same order.
+ *
+ * <ol>
+ *   <li>Nothing is under way: all that was proposed is committed. The leader has promised the next epoch on its disk.
+ *   <li>LEADERINFO asks the learners for their promise, which ACKEPOCH gives. None of them can be ahead: they have followed until now.
+ *   <li>With a quorum of promises the leader writes the epoch down, and NEWLEADER tells the learners to do so. What they acknowledge is on
+ *       disk behind all that they were sent.
+ *   <li>With a quorum of those the epoch has begun. The others are waited for, but not for long: whoever has not come along by then begins
+ *       anew, as any learner does.
+ * </ol>
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class NextEpoch {
+
+    private static final long LATE_MS_MAX = 25;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private enum Step {
+        /** The leader writes down its promise. */
+        PROMISING,
+        /** Waits for those of a quorum. */
+        ASKING,
+        /** The leader writes the epoch down; a quorum may be faster. */
+        WRITING,
+        /** Waits for a quorum that has it. */
+        WAITING
+    }
+
+    private final Self self;
+    private final Learners learners;
+    private final long epoch;
+    private final long beganMs;
+    private Step step = Step.PROMISING;
+    /** Since when a quorum has it. */
+    private long quorumMs = NEVER;
+    /** By link, as all that follows. */
+    private final Set<Long> promised = new TreeSet<>();
+
+    private final Set<Long> told = new TreeSet<>();
+    private final Set<Long> have = new TreeSet<>();
+
+    public NextEpoch(Self self, Learners learners, long nowMs, EnsembleEffects effects) {
+        this.self = self;
+        this.learners = learners;
+        this.epoch = self.oracle()
+                .epochAfter(self.history().acceptedEpoch(), self.configuration().current());
+        this.beganMs = nowMs;
+        for (Learner learner : List.copyOf(learners.all())) {
+            if (learner.phase() != Learner.Phase.SERVING) {
+                learners.drop(learner, learner + " has not caught up, and the next epoch begins", effects);
+            }
+        }
+        self.history().persistEpochs(epoch, self.history().currentEpoch(), effects);
+    }
+
+    /** Servers of other makes know only epochs that begin with an election. */
+    public static boolean isUnderstoodBy(Learners learners) {
+        return learners.all().stream()
+                .allMatch(learner -> learner.isOurs() || learner.phase() == Learner.Phase.UNIDENTIFIED);
+    }
+
+    public long epoch() {
+        return epoch;
+    }
+
+    public boolean takesTooLong(long nowMs) {
+        return nowMs - beganMs > self.options().syncLimitMs();
+    }
+
+    public void onEpochsPersisted(EnsembleEffects effects) {
+        if (step == Step.PROMISING) {
+            step = Step.ASKING;
+            for (Learner learner : learners.all()) {
+                effects.send(
+                        learner.link(),
+                        QuorumPacket.of(
+                                PacketType.LEADER_INFO, Zxid.of(epoch, 0), new LeaderInfo(true, null).toBytes()));
+            }
+            tryWrite(effects);
+        } else if (step == Step.WRITING) {
+            step = Step.WAITING;
+        }
+    }
+
+    /** Returns false for what has nothing to do with it. */
+    public boolean onPacket(Learner learner, QuorumPacket packet, EnsembleEffects effects) {
+        if (packet.type() == PacketType.ACK_EPOCH) {
+            promised.add(learner.link());
+            if (step == Step.ASKING) {
+                tryWrite(effects);
+            } else {
+                tell(learner.link(), effects);
+            }
+            return true;
+        } else if (packet.type() == PacketType.ACK && packet.zxid() == Zxid.of(epoch, 0)) {
+            have.add(learner.link());
+            return true;
+        }
+        return false;
+    }
+
+    /** The oracle may stand in for a promise that will not come. */
+    public void onTick(EnsembleEffects effects) {
+        if (step == Step.ASKING) {
+            tryWrite(effects);
+        }
+    }
+
+    private void tryWrite(EnsembleEffects effects) {
+        if (isQuorumOf(promised)) {
+            step = Step.WRITING;
+            self.history().persistEpochs(epoch, epoch, effects);
+            promised.stream().filter(link -> learners.of(link) != null).forEach(link -> tell(link, effects));
+        }
+    }
+
+    private void tell(long link, EnsembleEffects effects) {
+        told.add(link);
+        effects.send(link, QuorumPacket.of(PacketType.NEW_LEADER, Zxid.of(epoch, 0)));
+    }
+
+    private boolean isQuorumOf(Set<Long> links) {
+        return learners.deciders(self.quorums())
+                .isQuorum(sid -> sid == self.sid() || learners.follows(sid, learner -> links.contains(learner.link())));
+    }
+
+    public boolean hasBegun(long nowMs) {
+        if (step == Step.WAITING && isQuorumOf(have)) {
+            quorumMs = Math.min(quorumMs, nowMs);
+            return nowMs - quorumMs > LATE_MS_MAX
+                    || learners.all().stream().allMatch(learner -> told.contains(learner.link()));
+        }
+        return false;
+    }
+
+    /** From here on transactions have its numbers. */
+    public void begin(long nowMs, EnsembleEffects effects) {
+        for (Learner learner : List.copyOf(learners.all())) {
+            if (told.contains(learner.link())) {
+                learner.goesOn(epoch, nowMs);
+                if (have.contains(learner.link())) {
+                    learner.acked(Zxid.of(epoch, 0), nowMs);
+                }
+                effects.send(learner.link(), QuorumPacket.of(PacketType.UP_TO_DATE, -1));
+            } else {
+                learners.drop(learner, learner + " did not join epoch " + epoch, effects);
+            }
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.paddock.server.zab.leader;
+
+/**
+ * The PINGs that a learner was sent since it serves, and what they tell of its line. Answers come in order, so the numbers match. Owned by the replica
+ * thread.
+ */
+public final class Pings {
+
+    /** So many are timed before a line counts as long. */
+    public static final int SAMPLES_MIN = 8;
+
+    private long sent;
+    private long answered;
+
+    /** The number of the one whose time is taken, if that is not answered. */
+    private long timed;
+
+    private long timedAtMs;
+    /** When the latest timed PING that has an answer was sent. */
+    private long followedAtMs = SessionReports.NEVER;
+
+    private int samples;
+
+    /** One was answered within the millisecond. Load makes others slow, and no line longer. */
+    private boolean near;
+
+    void onSent() {
+        sent++;
+    }
+
+    /** It has just been sent. */
+    public void timeLast(long nowMs) {
+        if (timed <= answered) {
+            timed = sent;
+            timedAtMs = nowMs;
+        }
+    }
+
+    public void onAnswered(long nowMs) {
+        if (++answered == timed) {
+            followedAtMs = timedAtMs;
+            near |= nowMs == timedAtMs;
+            samples = Math.min(samples + 1, SAMPLES_MIN);
+        }
+    }
+
+    /** The learner still followed this leader at that time. */
+    long followedAtMs() {
+        return followedAtMs;
+    }
+
+    public long sent() {
+        return sent;
+    }
+
+    public long answered() {
+        return answered;
+    }
+
+    /** Whether a round trip costs more than a further packet does. No guarantee depends on it. */
+    boolean areSlow() {
+        return !near && samples == SAMPLES_MIN;
+    }
+}

@@ -1,0 +1,77 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.peer.ZabOptions;
+
+/**
+ * Whether a leader has not heard its quorum for so long that its clients must be sent away (hazard H26).
+ *
+ * <p>Followers leave a leader of ours long before the sync limit ({@code LeaderSilence}), and the one that they elect ends each session a timeout later.
+ * A leader that is cut off would go on answering PINGs until then, and its client would hold a lock that somebody else has too. So it gives up when the
+ * followers' limit and half of the shortest timeout have passed: the other half is for the client to get to another server. With long timeouts the sync
+ * limit comes first. Followers of Apache stay until then, and so count as heard.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class QuorumSilence {
+
+    private static final long UNKNOWN = -1;
+
+    private final Self self;
+    private final Learners learners;
+    private final Agreement agreement;
+    private long lookedMs;
+
+    /** How long this leader has run since its quorum may have left. */
+    private long overdueMs;
+
+    /** Of that: finding it takes a look at each session. */
+    private long limitMs = UNKNOWN;
+
+    public QuorumSilence(Self self, Learners learners, Agreement agreement, long nowMs) {
+        this.self = self;
+        this.learners = learners;
+        this.agreement = agreement;
+        this.lookedMs = nowMs;
+    }
+
+    /** Whether it is time to give up; if so, the followers that are silent are dropped. An oracle may let the leader go on without them. */
+    public boolean tryDropSilent(long nowMs, ClientSide clients, EnsembleEffects effects) {
+        ZabOptions options = self.options();
+        long watchedMs = options.watchedMs(nowMs - lookedMs);
+        for (Learner learner : learners.all()) {
+            learner.awaited(watchedMs, lookedMs, nowMs);
+        }
+        lookedMs = nowMs;
+        if (isQuorumHeard() || !mayOthersElect()) {
+            limitMs = UNKNOWN;
+            return false;
+        } else if (limitMs == UNKNOWN) {
+            limitMs = clients.shortestSessionTimeoutMs() / 2;
+            overdueMs = 0;
+        } else {
+            overdueMs += watchedMs;
+        }
+        if (overdueMs < limitMs) {
+            return false;
+        }
+        learners.dropSilentFollowers(options.silenceMs(), effects);
+        return true;
+    }
+
+    private boolean isQuorumHeard() {
+        return agreement.isQuorum(
+                sid -> sid == self.sid() || isHeard(learners.follower(sid)),
+                sid -> sid == self.sid() || isHeard(learners.anybody(sid)));
+    }
+
+    private boolean isHeard(Learner learner) {
+        return learner != null && learner.silentMs() < self.options().silenceMs();
+    }
+
+    private boolean mayOthersElect() {
+        return self.oracle().exists() || agreement.changes() || self.quorums().isQuorum(sid -> sid != self.sid());
+    }
+}

@@ -1,0 +1,33 @@
+package io.paddock.server.zab.peer;
+
+import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.wire.QuorumPacket;
+
+/**
+ * The clients' side of a peer that leads or follows: it is told what their requests come to. Begins with the role, and ends
+ * with it.
+ */
+public interface ClientSide {
+
+    /** Before anybody is served. */
+    ClientSide NOBODY = new ClientSide() {};
+
+    /** A learner passes on what its clients want, or tells of its sessions: REQUEST, REVALIDATE or PING. */
+    default void onRequested(long link, QuorumPacket packet) {}
+
+    /** The leader answers a learner: SYNC or REVALIDATE. An observer master may also give a REQUEST back. */
+    default void onAnswered(QuorumPacket packet) {}
+
+    /** Of all sessions, as the next leader would count it; {@link Integer#MAX_VALUE} if there is none. Takes a look at each. */
+    default int shortestSessionTimeoutMs() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** The latest proposal by which this leader has expired a session; 0 if there is none. */
+    default long lastExpiryZxid() {
+        return 0;
+    }
+
+    /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */
+    default void onSynced(WriteRequest.Origin origin) {}
+}

@@ -1,0 +1,85 @@
+package io.paddock.server.zab.peer;
+
+/**
+ * Limits of the agreement between peers. All servers of an ensemble must have the same ticks and limits.
+ *
+ * @param tickMs the unit of the configuration's limits; every leader sends a PING at least twice in it
+ * @param initLimitMs for finding, joining and synchronizing
+ * @param syncLimitMs for silence, and for acknowledgements
+ * @param silenceMs how long a learner bears the silence of a leader that is known to send PINGs often; see {@code
+ *     LeaderSilence}. With {@code syncLimitMs} or more all leaders are treated alike
+ * @param recentMax how many committed transactions are kept for learners that lack only them
+ * @param counterMax the highest counter that a leader gives away before it resigns (hazard H20)
+ * @param truncateOrphans cut off what a learner has too much instead of sending it everything. Only safe if all servers
+ *     drop snapshots that go beyond the cut, which release 3.9 does not (hazard H6). Without it only those are cut that {@code LearnerInfo.applied ask for it}
+ * @param syncAsksQuorum a leader answers a sync only when a quorum has shown that it still leads (hazard H26)
+ * @param followersCommit a leader lets far followers commit before it does ({@code LeaderAcks})
+ * @param keepConnections client connections stay open through a leader change
+ */
+public record ZabOptions(
+        long tickMs,
+        long initLimitMs,
+        long syncLimitMs,
+        long silenceMs,
+        int recentMax,
+        long counterMax,
+        boolean truncateOrphans,
+        boolean syncAsksQuorum,
+        boolean followersCommit,
+        boolean keepConnections) {
+
+    /** Far from the end of 32 bits, so that what is under way can still be finished. */
+    public static final long COUNTER_MAX = 0xffff_0000L;
+
+    /** Five PINGs that do not come, and longer than a healthy server pauses. */
+    public static final long SILENCE_MS = 1_000;
+
+    private static final long PING_MS_MAX = 200;
+
+    /** If two ticks are further apart than a PING interval plus this, the leader itself has paused. */
+    private static final long LATE_MS_MAX = 100;
+
+    /** Sums of such limits are limits, too. */
+    private static final long FOR_EVER_MS = Long.MAX_VALUE / 64;
+
+    public ZabOptions(
+            long tickMs,
+            long initLimitMs,
+            long syncLimitMs,
+            long silenceMs,
+            int recentMax,
+            long counterMax,
+            boolean truncateOrphans) {
+        this(tickMs, initLimitMs, syncLimitMs, silenceMs, recentMax, counterMax, truncateOrphans, true, true, true);
+    }
+
+    public ZabOptions(
+            long tickMs, long initLimitMs, long syncLimitMs, int recentMax, long counterMax, boolean truncateOrphans) {
+        this(tickMs, initLimitMs, syncLimitMs, SILENCE_MS, recentMax, counterMax, truncateOrphans);
+    }
+
+    public static ZabOptions of(long tickMs, int initLimit, int syncLimit) {
+        return new ZabOptions(tickMs, tickMs * initLimit, tickMs * syncLimit, 500, COUNTER_MAX, false);
+    }
+
+    /** Of a server that is alone: nobody else could do better, so it waits for its disk and does not resign. */
+    public static ZabOptions alone(long tickMs) {
+        return new ZabOptions(
+                tickMs, FOR_EVER_MS, FOR_EVER_MS, SILENCE_MS, 0, Long.MAX_VALUE, false, true, true, false);
+    }
+
+    /** How often a leader of ours sends PINGs. */
+    public long pingMs() {
+        return Math.max(1, Math.min(PING_MS_MAX, tickMs / 8));
+    }
+
+    /** A server whose last confirmed report is this old may be cut off. In a healthy ensemble it is up to 3 PINGs old, and 4 behind an observer master. */
+    public long confirmationTimeoutMs() {
+        return Math.max(silenceMs, 5 * pingMs());
+    }
+
+    /** Of that time between two of its ticks, what a leader can hold against others. */
+    public long watchedMs(long betweenTicksMs) {
+        return Math.min(betweenTicksMs, pingMs() + LATE_MS_MAX);
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * What a role gets from its server: the options, the members ({@link Configuration}), the disk and the network ({@link
+ * EnsembleEffects}), and the clients ({@link ClientSide}).
+ *
+ * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code zab.wire}, {@code ensemble}, {@code txn}, {@code space}.
+ */
+package io.paddock.server.zab.peer;

@@ -1,0 +1,25 @@
+package io.paddock.server.zab.wire;
+
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.space.Capacity;
+
+/**
+ * The CAPACITY packet. A leader sends the ensemble's capacity to each serving learner whose {@link LearnerInfo} has one. A learner sends its own
+ * only after that. So ZooKeeper and older releases never receive the packet.
+ */
+public final class CapacityPacket {
+
+    private CapacityPacket() {}
+
+    public static QuorumPacket of(Capacity capacity) {
+        WireOutput out = new WireOutput(Capacity.BYTES);
+        capacity.write(out);
+        return QuorumPacket.of(PacketType.CAPACITY, 0, out.toByteArray());
+    }
+
+    /** Throws {@link io.paddock.common.wire.MalformedRecord}. */
+    public static Capacity read(QuorumPacket packet) {
+        return Capacity.read(new WireInput(packet.data() == null ? new byte[0] : packet.data()));
+    }
+}

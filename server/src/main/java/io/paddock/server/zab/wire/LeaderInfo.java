@@ -1,0 +1,60 @@
+package io.paddock.server.zab.wire;
+
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+
+/**
+ * Data of LEADERINFO: int32 protocol version. Our leaders add int32 {@value #OURS}, which others pass over (asked of release
+ * 3.9.5). It says four things:
+ *
+ * <ol>
+ *   <li>The leader takes PINGs from a learner that has not acknowledged NEWLEADER, so it can show that it is still writing.
+ *       Leaders of other makes would take the first packet for the acknowledgement (specification, quorum protocol 9.5).
+ *   <li>It sends PINGs so often that its silence means something ({@code LeaderSilence}).
+ *   <li>Its digests are computed as ours are, and foretold right.
+ *   <li>It takes an ACK for all proposals up to that one, so one for each force is enough.
+ * </ol>
+ *
+ * <p>A leader that writes session markers appends its {@link Leadership}: int64 firstEpoch, int64 markersAfterEpoch. Then follow int32 flags.
+ *
+ * @param leadership null if the leader writes no session markers
+ * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
+ */
+public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites) {
+
+    private static final int OURS = 0x5041_4431;
+    private static final int KEEPER_WRITES = 1;
+
+    /** A leader that sends no flags. */
+    public LeaderInfo(boolean ours, Leadership leadership) {
+        this(ours, leadership, false);
+    }
+
+    /** @param data null from leaders that say nothing */
+    public static LeaderInfo read(byte[] data) {
+        if (data == null || data.length < 2 * Integer.BYTES) {
+            return new LeaderInfo(false, null);
+        }
+        WireInput in = new WireInput(data);
+        in.int32();
+        boolean ours = in.int32() == OURS;
+        Leadership leadership =
+                ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null;
+        int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
+        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0);
+    }
+
+    public byte[] toBytes() {
+        WireOutput out = new WireOutput().int32(LearnerInfo.PROTOCOL_VERSION);
+        if (ours) {
+            out.int32(OURS);
+        }
+        if (leadership != null) {
+            out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
+        }
+        if (keeperWrites) {
+            out.int32(KEEPER_WRITES);
+        }
+        return out.toByteArray();
+    }
+}

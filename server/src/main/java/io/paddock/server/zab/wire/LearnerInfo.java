@@ -1,0 +1,75 @@
+package io.paddock.server.zab.wire;
+
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+import io.paddock.server.space.Capacity;
+
+/**
+ * Who a learner is: sid int64, protocolVersion int32, configVersion int64 (of its current configuration). Ours add int32 {@value
+ * #OURS}, which leaders of other makes pass over: such a learner follows into the next epoch by the link that it has ({@code NextEpoch}).
+ * Behind that may stand applied int64, then int32 flags, and then its capacity.
+ *
+ * @param applied the end of what its tree shows; it is sent TRUNC for what it has too much behind that. Who tells it also commits by {@code
+ *     LeaderAcks}. {@link #UNTOLD} of other makes, and of releases of ours that do neither
+ * @param understandsTransfer the flag {@value #TRANSFER}: the learner acts on the packet of a {@code LeaderTransfer}
+ * @param capacity null if the learner sends none
+ */
+public record LearnerInfo(
+        long sid,
+        int protocolVersion,
+        long configVersion,
+        boolean ours,
+        long applied,
+        boolean understandsTransfer,
+        Capacity capacity) {
+
+    /** The only version in use since release 3.4. */
+    public static final int PROTOCOL_VERSION = 0x10000;
+
+    public static final long UNTOLD = Long.MAX_VALUE;
+
+    private static final int OURS = 0x5041_4431;
+    private static final int TRANSFER = 1;
+    private static final int BYTES = 36 + Capacity.BYTES;
+
+    /** A learner that sends no flags. */
+    public LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours, long applied) {
+        this(sid, protocolVersion, configVersion, ours, applied, false, null);
+    }
+
+    /** A learner of another make. */
+    public LearnerInfo(long sid, int protocolVersion, long configVersion) {
+        this(sid, protocolVersion, configVersion, false, UNTOLD);
+    }
+
+    /** Throws {@link io.paddock.common.wire.MalformedRecord}, also for the short forms of releases before 3.4. */
+    public static LearnerInfo read(byte[] data) {
+        WireInput in = new WireInput(data == null ? new byte[0] : data);
+        long sid = in.int64();
+        int protocolVersion = in.int32();
+        long configVersion = in.int64();
+        boolean ours = in.remaining() >= Integer.BYTES && in.int32() == OURS;
+        long applied = ours && in.remaining() >= Long.BYTES ? in.int64() : UNTOLD;
+        int flags = applied != UNTOLD && in.remaining() >= Integer.BYTES ? in.int32() : 0;
+        Capacity capacity = applied != UNTOLD && in.remaining() >= Capacity.BYTES ? Capacity.read(in) : null;
+        return new LearnerInfo(sid, protocolVersion, configVersion, ours, applied, (flags & TRANSFER) != 0, capacity);
+    }
+
+    public byte[] toBytes() {
+        WireOutput out = new WireOutput(BYTES);
+        out.int64(sid).int32(protocolVersion).int64(configVersion);
+        if (ours) {
+            out.int32(OURS);
+        }
+        if (ours && applied != UNTOLD) {
+            out.int64(applied);
+            if (understandsTransfer || capacity != null) {
+                out.int32(understandsTransfer ? TRANSFER : 0);
+            }
+            if (capacity != null) {
+                capacity.write(out);
+            }
+        }
+        return out.toByteArray();
+    }
+}

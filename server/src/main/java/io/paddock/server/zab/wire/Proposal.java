@@ -1,0 +1,66 @@
+package io.paddock.server.zab.wire;
+
+import io.paddock.common.Zxid;
+import io.paddock.common.wire.WireInput;
+import io.paddock.server.space.HeapRegions;
+import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnHeader;
+
+/**
+ * A transaction on its way to agreement. Immutable.
+ *
+ * @param txn has no body if it has been carried out and is only kept to be sent again
+ * @param payload the transaction, encoded once for the log and for all peers; must not be changed.
+ */
+public record Proposal(LoggedTxn txn, byte[] payload) {
+
+    /** The objects that a leader keeps for one changed znode of a multi or a closeSession, until it is applied. */
+    private static final int CHANGE_BYTES = 512;
+
+    public static Proposal of(LoggedTxn txn) {
+        return new Proposal(txn, txn.encode());
+    }
+
+    /** What a leader sent. Throws {@link io.paddock.common.wire.MalformedRecord} or {@link ProtocolViolation}. */
+    public static Proposal received(QuorumPacket packet) {
+        if (packet.data() == null) {
+            throw new ProtocolViolation(packet + " has no transaction");
+        }
+        LoggedTxn txn = LoggedTxn.decode(packet.data());
+        if (txn.zxid() != packet.zxid()) {
+            throw new ProtocolViolation(packet + " has the transaction " + Zxid.toHex(txn.zxid()));
+        }
+        return new Proposal(txn, packet.data());
+    }
+
+    /** Without what only they need who carry it out: its header and what is sent of it. */
+    public Proposal toBeSent() {
+        return new Proposal(new LoggedTxn(txn.header(), null, null), payload());
+    }
+
+    /** As {@link #toBeSent()}, of a payload that is known to be a transaction. */
+    public static Proposal toBeSent(byte[] payload) {
+        return new Proposal(new LoggedTxn(TxnHeader.read(new WireInput(payload)), null, null), payload);
+    }
+
+    /** The length of the payload. */
+    public int bytes() {
+        return payload.length;
+    }
+
+    /** The payload plus the objects of its parts. A multi of small creates takes ten times its payload while it is outstanding. */
+    public long weight() {
+        Txn body = txn.txn();
+        int changes = body instanceof Txn.Multi multi
+                ? multi.parts().size()
+                : body instanceof Txn.CloseSession close && close.paths() != null
+                        ? close.paths().size()
+                        : 0;
+        return HeapRegions.bytesOfArray(payload.length) + (long) changes * CHANGE_BYTES;
+    }
+
+    public long zxid() {
+        return txn.zxid();
+    }
+}
