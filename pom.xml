@@ -15,6 +15,10 @@
     <module>common</module>
     <module>client</module>
     <module>client/cli</module>
+    <module>server/core</module>
+    <module>server/storage</module>
+    <module>server/node</module>
+    <module>server/tools</module>
     <module>server</module>
     <module>testing</module>
     <module>client/micrometer</module>
@@ -92,8 +96,29 @@
       </dependency>
       <dependency>
         <groupId>io.paddock</groupId>
+        <artifactId>paddock-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
         <artifactId>paddock-server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-tools</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-distribution</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
       </dependency>
       <dependency>
         <groupId>io.paddock</groupId>

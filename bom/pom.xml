@@ -34,6 +34,16 @@
       </dependency>
       <dependency>
         <groupId>io.paddock</groupId>
+        <artifactId>paddock-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
+        <artifactId>paddock-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.paddock</groupId>
         <artifactId>paddock-server</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -7,137 +7,26 @@
     <artifactId>paddock</artifactId>
     <version>0.1.0</version>
   </parent>
-  <artifactId>paddock-server</artifactId>
-  <name>Paddock server</name>
-  <description>The coordination server.</description>
+  <artifactId>paddock-distribution</artifactId>
+  <packaging>pom</packaging>
+  <name>Paddock distribution</name>
+  <description>Packs the four modules below this directory, the shell and the scripts into target/paddock and the archive.</description>
 
   <properties>
-    <module.name>io.paddock.server</module.name>
+    <module.target>target</module.target>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.paddock</groupId>
-      <artifactId>paddock-common</artifactId>
-    </dependency>
-    <!-- The modules of netty-all that the server uses: docs/decisions/0002-dependencies.md. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- For ssl.sslProvider=OPENSSL. Without the exclusions each would bring the libraries of all platforms. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-classes</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <!-- Of a server process. An application that runs a server has its own. -->
-      <optional>true</optional>
-    </dependency>
-    <!-- Answers of the AdminServer. The distribution has it anyway, for the shell. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <!-- Calls of the tools for files. The distribution has it anyway, for the shell. -->
-    <dependency>
-      <groupId>commons-cli</groupId>
-      <artifactId>commons-cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jctools</groupId>
-      <artifactId>jctools-core</artifactId>
-    </dependency>
-    <!--
-      Not used by the server: the distribution carries the shell for zkCli.sh, and the client for zkServer.sh status. What
-      lends them ZooKeeper's names is compiled here.
-    -->
-    <dependency>
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-cli</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <!-- zkDoctor.sh queries running servers. -->
-    <dependency>
-      <groupId>io.paddock</groupId>
-      <artifactId>paddock-client</artifactId>
-      <optional>true</optional>
+      <artifactId>paddock-tools</artifactId>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <!-- What an application uses; the rooms behind it may change. -->
-          <sourceFileIncludes>
-            <include>io/paddock/server/embedded/*.java</include>
-          </sourceFileIncludes>
-          <additionalOptions>
-            <additionalOption>-sourcepath '${project.basedir}/src/main/java'</additionalOption>
-          </additionalOptions>
-        </configuration>
-      </plugin>
       <!-- Nothing of an older build stays in the folder; a server that runs from it keeps the files that it has open. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -156,77 +45,6 @@
                   <directory>${project.build.directory}/paddock</directory>
                 </fileset>
               </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- ZooKeeper's names have a jar of their own: org/apache/zookeeper/package-info.java says why. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- For applications: they may have ZooKeeper's own classes of these names beside it. -->
-            <id>default-jar</id>
-            <configuration>
-              <excludes>
-                <exclude>org/apache/**</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>distribution</classifier>
-              <excludes>
-                <exclude>org/apache/zookeeper/*</exclude>
-                <exclude>org/apache/zookeeper/client/**</exclude>
-                <exclude>org/apache/zookeeper/version/**</exclude>
-                <exclude>org/apache/zookeeper/server/auth/**</exclude>
-                <exclude>org/apache/zookeeper/server/persistence/**</exclude>
-                <exclude>org/apache/zookeeper/server/LogFormatter*</exclude>
-                <exclude>org/apache/zookeeper/server/Snapshot*</exclude>
-                <exclude>org/apache/zookeeper/server/ZooKeeperServerMain*</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>names</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>names</classifier>
-              <includes>
-                <include>org/apache/**</include>
-              </includes>
-              <archive>
-                <!-- With the other jars beside it, it is a class path of its own. -->
-                <manifest>
-                  <addClasspath>true</addClasspath>
-                  <useUniqueVersions>false</useUniqueVersions>
-                </manifest>
-                <manifestEntries>
-                  <Class-Path>${project.build.finalName}.jar</Class-Path>
-                </manifestEntries>
-              </archive>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- For the simulation. -->
-            <id>disk</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>io/paddock/server/storage/SimDisk*</include>
-              </includes>
             </configuration>
           </execution>
         </executions>
@@ -313,33 +131,8 @@
     </plugins>
   </build>
 
-  <!-- The parent explains both. -->
+  <!-- The parent explains this profile. -->
   <profiles>
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!paddock.firstStart</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.fasterxml.jackson.core</groupId>
-          <artifactId>jackson-databind</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.xerial.snappy</groupId>
-          <artifactId>snappy-java</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
     <profile>
       <id>first-start</id>
       <activation>
@@ -347,6 +140,9 @@
           <name>paddock.firstStart</name>
         </property>
       </activation>
+      <properties>
+        <module.target>target/first-start</module.target>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -355,16 +151,6 @@
             <executions>
               <execution>
                 <id>folder</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>disk</id>
                 <phase>none</phase>
               </execution>
             </executions>

@@ -63,6 +63,13 @@
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The benchmarks start the distribution. -->
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-distribution</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -51,6 +51,13 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- These tests start the distribution. -->
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-distribution</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -26,7 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.paddock</groupId>
-      <artifactId>paddock-server</artifactId>
+      <artifactId>paddock-storage</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

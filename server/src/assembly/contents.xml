@@ -64,14 +64,20 @@
   </fileSets>
   <files>
     <file>
-      <source>${project.build.directory}/${project.build.finalName}-distribution.jar</source>
+      <source>${project.basedir}/node/${module.target}/paddock-server-${project.version}-distribution.jar</source>
       <outputDirectory>lib</outputDirectory>
-      <destName>${project.build.finalName}.jar</destName>
+      <destName>paddock-server-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/tools/${module.target}/paddock-tools-${project.version}-distribution.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>paddock-tools-${project.version}.jar</destName>
       <fileMode>0644</fileMode>
     </file>
     <!-- Scripts read the version from this name. -->
     <file>
-      <source>${project.build.directory}/${project.build.finalName}-names.jar</source>
+      <source>${project.basedir}/tools/${module.target}/paddock-tools-${project.version}-names.jar</source>
       <outputDirectory>lib</outputDirectory>
       <destName>zookeeper-${zookeeper.version}.jar</destName>
       <fileMode>0644</fileMode>
@@ -82,6 +88,11 @@
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
+      <!-- Their variants for the distribution are above. -->
+      <excludes>
+        <exclude>io.paddock:paddock-server</exclude>
+        <exclude>io.paddock:paddock-tools</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
     </dependencySet>
   </dependencySets>

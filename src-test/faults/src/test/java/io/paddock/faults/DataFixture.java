@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record DataFixture(String name, Path folder, JsonNode manifest) {
 
     static Stream<DataFixture> all() {
-        Path all = Installation.repository().resolve("server/src/test/resources/fixtures/storage");
+        Path all = Installation.repository().resolve("src-test/fixtures/storage");
         try (Stream<Path> folders = Files.list(all)) {
             return folders.filter(Files::isDirectory).sorted().map(DataFixture::of).toList().stream();
         } catch (IOException e) {

@@ -22,7 +22,14 @@ class AdvisoriesTest {
     void everyCitedTestExists() throws IOException {
         Path root = Installation.repository();
         List<Path> sources = new ArrayList<>();
-        for (String module : List.of("server", "src-test/interop", "src-test/faults", "src-test/cluster")) {
+        for (String module : List.of(
+                "server/core",
+                "server/storage",
+                "server/node",
+                "server/tools",
+                "src-test/interop",
+                "src-test/faults",
+                "src-test/cluster")) {
             try (Stream<Path> files = Files.walk(root.resolve(module + "/src/test/java"))) {
                 files.forEach(sources::add);
             }

@@ -39,10 +39,11 @@ class ApiCompatibilityTest {
     @MethodSource("releases")
     void thisBuildIsBinaryCompatibleWith(Path release) throws IOException {
         List<Path> build = new ArrayList<>();
-        for (String module : List.of("common", "client", "client/micrometer", "server", "testing")) {
+        for (String module : List.of(
+                "common", "client", "client/micrometer", "server/core", "server/storage", "server/node", "testing")) {
             build.addAll(jars(Installation.repository().resolve(module + "/target"), "paddock-[a-z]+-[0-9.]+\\.jar"));
         }
-        assertThat(build).hasSize(5);
+        assertThat(build).hasSize(7);
         assertThat(incompatibilities(release, build)).isEmpty();
     }
 

@@ -30,10 +30,9 @@ class SbomTest {
                 new ObjectMapper().readTree(home.resolve("sbom.cdx.json").toFile());
         assertThat(sbom.get("bomFormat").asText()).isEqualTo("CycloneDX");
         List<String> listed = new ArrayList<>();
-        listed.add(jarOf(sbom.at("/metadata/component")));
         sbom.get("components").forEach(component -> listed.add(jarOf(component)));
         try (Stream<Path> files = Files.list(home.resolve("lib"))) {
-            // The jar with ZooKeeper's name is a part of paddock-server.
+            // The jar with ZooKeeper's name is a part of paddock-tools.
             assertThat(files.map(file -> file.getFileName().toString())
                             .filter(name -> name.endsWith(".jar") && !name.startsWith("zookeeper-")))
                     .containsExactlyInAnyOrderElementsOf(listed);

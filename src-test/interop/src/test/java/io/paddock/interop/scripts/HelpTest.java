@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HelpTest extends WithOneServer {
 
     private static final String CLI = "client/cli/src/main/java/io/paddock/client/cli/";
-    private static final String SERVER = "server/src/main/java/io/paddock/server/";
+    private static final String SERVER = "server/tools/src/main/java/io/paddock/server/";
     private static final String ENV = "bin/zkEnv.sh";
     private static final String UNRECOGNIZED = "Unrecognized option";
     private static final String OPTION = "(?<![\\w-])(--?[a-z?][a-z-]*)";
@@ -61,7 +61,7 @@ class HelpTest extends WithOneServer {
                         "zkCleanup.sh",
                         "PurgeTxnLog dataLogDir",
                         List.of("OPTION VALUE -n 3", "OPTION VALUE", "OPTION"),
-                        List.of(ENV, SERVER + "runtime/PurgeMain.java")),
+                        List.of(ENV, "server/node/src/main/java/io/paddock/server/runtime/PurgeMain.java")),
                 new Tool(
                         "zkCli.sh",
                         "is unknown",
@@ -145,7 +145,7 @@ class HelpTest extends WithOneServer {
             zkServer.sh   ; \\{(.*)}             ; bin/zkServer.sh   ; (?m)^  (start [a-z |-]+)\\)
             zkEnsemble.sh ; (?m)^  ([a-z]+)\\s\\s ; bin/zkEnsemble.sh ; (?m)^  (start [a-z |]+)\\) shift
             zkMember.sh   ; (?m)^  ([a-z]+)\\s\\s ; bin/zkMember.sh   ; (?m)^  ([a-z][a-z |]+)\\)$
-            zkBackup.sh   ; (?m)^  ([a-z]+)\\s\\s ; server/src/main/java/io/paddock/server/backup/BackupCall.java ; enum Command \\{([^}]+)}
+            zkBackup.sh   ; (?m)^  ([a-z]+)\\s\\s ; server/tools/src/main/java/io/paddock/server/backup/BackupCall.java ; enum Command \\{([^}]+)}
             """)
     void theHelpListsExactlyTheCommandsOfTheParser(String script, String inHelp, String parser, String inParser)
             throws IOException {

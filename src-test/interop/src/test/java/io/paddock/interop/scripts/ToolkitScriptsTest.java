@@ -52,7 +52,7 @@ class ToolkitScriptsTest {
     static void install() throws IOException {
         paddock = Installed.below(folder);
         fixtures = paddock.base().resolve("fixtures");
-        Path originals = Installation.repository().resolve("server/src/test/resources/fixtures/storage");
+        Path originals = Installation.repository().resolve("src-test/fixtures/storage");
         try (Stream<Path> files = Files.walk(originals)) {
             for (Path file : files.toList()) {
                 Path copy = fixtures.resolve(originals.relativize(file).toString());

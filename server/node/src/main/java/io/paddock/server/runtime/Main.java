@@ -1,0 +1,275 @@
+package io.paddock.server.runtime;
+
+import io.paddock.common.NameMemory;
+import io.paddock.common.PrivateFiles;
+import io.paddock.server.admin.jmx.OnDemandBuilder;
+import io.paddock.server.auth.UnusableLogin;
+import io.paddock.server.clientport.ClientPort;
+import io.paddock.server.config.ConfigResult;
+import io.paddock.server.config.ExitCode;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.config.parse.Problem;
+import io.paddock.server.runtime.logging.JsonLog;
+import io.paddock.server.runtime.logging.LogFormat;
+import io.paddock.server.runtime.logging.LogQueues;
+import io.paddock.server.runtime.monitoring.ContainerMemory;
+import io.paddock.server.runtime.scripts.StartErrors;
+import io.paddock.server.runtime.scripts.StartReport;
+import io.paddock.server.runtime.settings.NettySettings;
+import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.io.UnusableDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The server process: reads the configuration, runs a {@link PaddockServer} until somebody ends it, and tells the parent
+ * by its exit code what happened (operations, section 8).
+ */
+public final class Main {
+
+    /** Null unless Logback is the logging library. */
+    private static final LogQueues LOG_QUEUES;
+
+    private static final LogFormat LOG_FORMAT = LogFormat.prepare();
+
+    /** Null unless the log is JSON. */
+    private static final JsonLog JSON_LOG;
+
+    static {
+        NameMemory.shorten(); // Before the log, which may look up the name of this machine.
+        JSON_LOG =
+                LOG_FORMAT == LogFormat.JSON && isLogback() ? JsonLog.install(LoggerFactory.getILoggerFactory()) : null;
+        LOG_QUEUES = isLogback()
+                ? LogQueues.install(LoggerFactory.getILoggerFactory(), HeapBudget.SHARES.logQueueBytes())
+                : null;
+        if (isLogback()) {
+            ZooKeeperLoggers.install(LoggerFactory.getILoggerFactory());
+        }
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(Main.class);
+
+    static final String USAGE = "Usage: QuorumPeerMain configfile | --embedded dataDir";
+
+    /**
+     * A file that exists; a server that serves writes its client port into it. {@code zkServer.sh start} waits for that,
+     * whatever the log is configured to do.
+     */
+    public static final String START_REPORT = "paddock.start.report";
+
+    /** Set by a script that has not read the configuration: the server then creates its data directories as the script would. */
+    private static final String PRIVATE_DATA = "paddock.start.privateData";
+
+    /** Null unless a script waits for the start. Used by the main thread. */
+    private static StartErrors startErrors;
+
+    private Main() {}
+
+    public static void main(String[] args) {
+        prepareNetwork();
+        exitWith(run(args));
+    }
+
+    /** As {@link #main}, with the arguments of ZooKeeper's standalone server: see {@link StandaloneArguments}. */
+    public static void standalone(String[] args) {
+        prepareNetwork();
+        exitWith(args.length == 1 ? run(args) : runWithoutFile(args));
+    }
+
+    /** Compares the name, because an operator may have replaced Logback with another library. */
+    private static boolean isLogback() {
+        return LoggerFactory.getILoggerFactory().getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
+    }
+
+    /** @param code null if the server runs */
+    private static void exitWith(ExitCode code) {
+        if (code != null) {
+            exit(code);
+        }
+    }
+
+    private static ExitCode runWithoutFile(String[] args) {
+        try {
+            return run(StandaloneArguments.read(args, System.getProperties()));
+        } catch (IllegalArgumentException e) {
+            LOG.error("Invalid arguments, exiting abnormally: {}", e.getMessage());
+            complain(StandaloneArguments.USAGE);
+            return ExitCode.INVALID_INVOCATION;
+        }
+    }
+
+    /** Null if the server runs. */
+    private static ExitCode run(String[] args) {
+        String errorFile = System.getProperty(StartErrors.PROPERTY);
+        if (errorFile != null && isLogback()) {
+            startErrors = StartErrors.recordIn(Path.of(errorFile));
+        }
+        ConfigResult result;
+        if (args.length == 1) {
+            LOG.info("Reading configuration from: {}", args[0]);
+            result = ServerConfigReader.read(Path.of(args[0]), System.getProperties());
+        } else if (args.length == 2 && args[0].equals("--embedded")) {
+            LOG.info("No configuration file: using the built-in defaults, data in {}", args[1]);
+            result = ServerConfigReader.embedded(Path.of(args[1]), System.getProperties());
+        } else if (args.length > 1 && StandaloneArguments.isNumber(args[0])) {
+            return runWithoutFile(args); // ZooKeeper's QuorumPeerMain passes these to its standalone server.
+        } else {
+            complain(USAGE);
+            return ExitCode.INVALID_INVOCATION;
+        }
+        return run(result);
+    }
+
+    private static ExitCode run(ConfigResult result) {
+        String refusal = LogFormat.refusal(LogFormat.setting(), isLogback());
+        if (refusal != null) {
+            complain(refusal);
+            return ExitCode.INVALID_INVOCATION;
+        }
+        if (result instanceof ConfigResult.Accepted accepted
+                && accepted.config().ensemble() != null
+                && isLogback()) {
+            MemberNumber.show(accepted.config().serverId(), LoggerFactory.getILoggerFactory());
+        }
+        logProblems(result.problems());
+        if (result instanceof ConfigResult.Refused refused) {
+            if (refused.exitCode() == ExitCode.INVALID_INVOCATION) {
+                complain("Invalid config, exiting abnormally");
+            }
+            return refused.exitCode();
+        }
+        return start(((ConfigResult.Accepted) result).config());
+    }
+
+    /** The network library loads while this thread reads the configuration and the database. */
+    private static void prepareNetwork() {
+        NettySettings.apply();
+        Thread thread = new Thread(ClientPort::prepare, "paddock-prepare");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void complain(String line) {
+        if (JSON_LOG == null) {
+            System.err.println(line);
+        } else {
+            JSON_LOG.printError(line);
+        }
+        if (startErrors != null) {
+            startErrors.add(line);
+        }
+    }
+
+    private static void createPrivately(Path directory) {
+        try {
+            PrivateFiles.createDirectories(directory);
+        } catch (IOException e) {
+            LOG.debug("Cannot create {}; opening the database will report why", directory, e);
+        }
+    }
+
+    private static void logProblems(List<Problem> problems) {
+        for (Problem problem : problems) {
+            switch (problem.severity()) {
+                case INVALID, UNSTARTABLE, ERROR -> LOG.error("{}", problem.sentence());
+                case WARN -> LOG.warn("{}", problem.sentence());
+                case INFO -> LOG.info("{}", problem.sentence());
+            }
+        }
+    }
+
+    private static ExitCode start(ServerConfig config) {
+        if (Boolean.getBoolean(PRIVATE_DATA)) {
+            createPrivately(config.storage().dataDir());
+            createPrivately(config.storage().dataLogDir());
+        }
+        OnDemandBuilder.install();
+        ContainerMemory.checkInBackground(HeapBudget.SHARES.heapBytes());
+        PaddockServer server = new PaddockServer(config, Main::onFatal);
+        try {
+            server.start();
+        } catch (UnavailableScheme | UnusableLogin e) {
+            LOG.error("{}", e.getMessage());
+            complain(USAGE);
+            return ExitCode.INVALID_INVOCATION;
+        } catch (UnusableDirectory e) {
+            LOG.error("{}", e.getMessage());
+            complain("Unable to access datadir, exiting abnormally");
+            return ExitCode.UNABLE_TO_ACCESS_DATADIR;
+        } catch (DamagedData | StorageFailure e) {
+            LOG.error("{}", e.getMessage());
+            return ExitCode.UNEXPECTED_ERROR;
+        } catch (IOException e) {
+            LOG.error("Unexpected exception, exiting abnormally: {}", e.getMessage());
+            return ExitCode.UNEXPECTED_ERROR;
+        }
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "paddock-shutdown"));
+        } catch (IllegalStateException endsAlready) {
+            // Nobody was served yet, so there is nothing to end in order. What is on disk is as after any end.
+            LOG.info("Shutdown was requested during startup");
+            return null;
+        }
+        if (startErrors != null) {
+            startErrors.finish();
+        }
+        report(server);
+        return null;
+    }
+
+    private static void report(PaddockServer server) {
+        String file = System.getProperty(START_REPORT);
+        if (file != null) {
+            StartReport.write(Path.of(file), server.clientAddress(), server.consoleUrl());
+        }
+    }
+
+    private static void stop(PaddockServer server) {
+        try {
+            LOG.info("Stopping: completing the requests in flight and closing client connections");
+            server.stop();
+            LOG.info("Stopped");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            flushLog();
+        }
+    }
+
+    private static void flushLog() {
+        if (LOG_QUEUES != null) {
+            LOG_QUEUES.flush();
+        }
+    }
+
+    /** Nothing is acknowledged any more. The process ends at once: a supervisor starts it again from what is on disk. */
+    private static void onFatal(String thread, Throwable cause) {
+        try {
+            if (cause instanceof StorageFailure failure) {
+                LOG.error("Severe unrecoverable error, from thread : {}: {}", thread, failure.getMessage());
+            } else {
+                LOG.error("Severe unrecoverable error, from thread : {}. This is a bug in Paddock.", thread, cause);
+            }
+            LOG.error("Exiting JVM with code {}", ExitCode.UNEXPECTED_ERROR.value());
+            flushLog();
+        } finally {
+            Runtime.getRuntime().halt(ExitCode.UNEXPECTED_ERROR.value()); // With a full heap, logging can fail too.
+        }
+    }
+
+    private static void exit(ExitCode code) {
+        if (code == ExitCode.EXECUTION_FINISHED) {
+            LOG.info("Exiting JVM with code {}", code.value());
+        } else {
+            LOG.error("Exiting JVM with code {}", code.value());
+        }
+        flushLog();
+        System.exit(code.value());
+    }
+}

@@ -1,0 +1,298 @@
+package io.paddock.server.runtime.history;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.admin.http.DataAccess;
+import io.paddock.server.flow.MemoryBudget;
+import io.paddock.server.metrics.Counters;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.TreeCapture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that writes snapshots, one at a time, and removes what they made superfluous. A snapshot that fails loses
+ * nothing: the log holds the same transactions, and the next one is tried when the log has grown again.
+ */
+public final class SnapshotThread {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
+    private static final MemoryBudget MEMORY = HeapBudget.SHARES;
+
+    private static final long PURGE_AGAIN_MS = 1_000;
+    private static final int REMOVED_TOGETHER = 16;
+
+    private final ScheduledThreadPoolExecutor executor;
+    private final SnapshotWriter writer;
+    private final Retention retention;
+    private final int keep;
+    private final Supplier<CompletableFuture<TreeCapture>> capture;
+    private final Counters counters;
+    private final Object files;
+    private final HistoryChanges changes;
+
+    /** Guarded by this, as is the next. */
+    private boolean busy;
+
+    /** For all who have asked while the present one is being written; null if nobody has. */
+    private CompletableFuture<DataAccess.Taken> next;
+
+    private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
+    private BooleanSupplier hasTime = () -> false;
+    private BooleanSupplier passesCache = () -> false;
+
+    private volatile boolean purges;
+
+    /** Somebody waits for the one that is being written, or has asked for the next. Written by any thread. */
+    private volatile boolean urgent;
+
+    /**
+     * @param counters of this thread
+     * @param files held by whoever removes or replaces files of the history
+     * @param changes of the history: what was captured before one is not written after it
+     */
+    public SnapshotThread(
+            SnapshotWriter writer,
+            Retention retention,
+            int keep,
+            Supplier<CompletableFuture<TreeCapture>> capture,
+            Counters counters,
+            Object files,
+            HistoryChanges changes) {
+        this.files = files;
+        this.changes = changes;
+        this.writer = writer;
+        this.retention = retention;
+        this.keep = keep;
+        this.capture = capture;
+        this.captureForOperator = capture;
+        this.counters = counters;
+        this.executor = new ScheduledThreadPoolExecutor(1, task -> {
+            Thread thread = new Thread(task, "paddock-snapshot");
+            thread.setDaemon(true);
+            return thread;
+        });
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        executor.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
+    public void startPurging(Duration interval) {
+        purges = true;
+        executor.scheduleWithFixedDelay(this::purge, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
+    void giveWayWhile(BooleanSupplier condition) {
+        hasTime = condition;
+    }
+
+    /** Snapshots that nobody waits for pass the cache of the system while that is true. To be called before the first one. */
+    void passCacheWhile(BooleanSupplier condition) {
+        passesCache = condition;
+    }
+
+    /**
+     * For those that somebody waits for. To be called before the first one.
+     *
+     * @param ifShown answers null if the tree is not for clients to see: it may hold what is never committed
+     */
+    void captureForOperatorBy(Supplier<CompletableFuture<TreeCapture>> ifShown) {
+        captureForOperator = ifShown;
+    }
+
+    /** False while another one is being written. Any thread; answers at once. */
+    public boolean tryRequest() {
+        synchronized (this) {
+            if (busy) {
+                urgent = true;
+                return false;
+            }
+            busy = true;
+        }
+        begin(false, new CompletableFuture<>());
+        return true;
+    }
+
+    /**
+     * Writes one for somebody who waits for it, behind the one that is being written: that may lack what they have seen. Null is answered if it could not
+     * be written. Any thread; returns at once.
+     */
+    public CompletableFuture<DataAccess.Taken> take() {
+        CompletableFuture<DataAccess.Taken> taken = new CompletableFuture<>();
+        synchronized (this) {
+            urgent = true;
+            if (busy) {
+                next = next == null ? taken : next;
+                return next;
+            }
+            busy = true;
+        }
+        begin(true, taken);
+        return taken;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // Both ends of it are passed on.
+    private void begin(boolean awaited, CompletableFuture<DataAccess.Taken> taken) {
+        long history = changes.current();
+        (awaited ? captureForOperator : capture)
+                .get()
+                .thenApplyAsync(image -> write(image, history, awaited), executor)
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        LOG.error("Unexpected error in the snapshot thread", failure);
+                    }
+                    CompletableFuture<DataAccess.Taken> waiting = takeNext();
+                    taken.complete(done);
+                    if (waiting != null && executor.isShutdown()) {
+                        waiting.complete(null);
+                    } else if (waiting != null) {
+                        begin(true, waiting);
+                    }
+                });
+    }
+
+    private synchronized CompletableFuture<DataAccess.Taken> takeNext() {
+        CompletableFuture<DataAccess.Taken> waiting = next;
+        next = null;
+        busy = waiting != null;
+        urgent = busy;
+        return waiting;
+    }
+
+    /** Null if there is none; the log says why. */
+    private DataAccess.Taken write(TreeCapture image, long history, boolean awaited) {
+        if (image == null) {
+            LOG.info("Skipping the requested snapshot: this server has stopped serving");
+            return null;
+        }
+        long startNanos = System.nanoTime();
+        try (image) {
+            Path file;
+            synchronized (files) {
+                if (!changes.isStill(history)) {
+                    LOG.info(
+                            "Skipping snapshot {}: the log was truncated or replaced in the meantime. The next one"
+                                    + " is taken when the log"
+                                    + " has grown.",
+                            Zxid.toHex(image.zxid()));
+                    return null;
+                }
+                image.readOnce(MEMORY.treeAndSnapshotBytes(), MEMORY.snapshotCopyBytes());
+                SnapshotPace pace = new SnapshotPace(
+                        () -> !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean(),
+                        LockSupport::parkNanos);
+                file = !awaited && passesCache.getAsBoolean()
+                        ? writer.writeUncached(image, pace)
+                        : writer.writePaced(image, pace);
+                if (purges) {
+                    retention.onWritten(file);
+                }
+            }
+            counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+            return new DataAccess.Taken(file, image.zxid());
+        } catch (TreeCapture.Outgrown e) {
+            LOG.warn(
+                    "Snapshot {} was aborted: {}. No data is lost, because the transaction log is"
+                            + " complete. The server retries when the log has grown. Give this server a heap of"
+                            + " three times its data size (ZK_SERVER_HEAP).",
+                    Zxid.toHex(image.zxid()),
+                    e.getMessage());
+            return null;
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot write snapshot 0x{}: {}. No data is lost, because the transaction log is"
+                            + " complete. The server retries when the log has grown. Check whether the disk of"
+                            + " dataDir is full or failing.",
+                    Long.toHexString(image.zxid()),
+                    e.getMessage());
+            return null;
+        }
+    }
+
+    /** The snapshots that stay are read without the lock: a leader's snapshot would wait for it, and the leader not for that. */
+    private void purge() {
+        long history = changes.current();
+        try {
+            List<Path> removable = history == HistoryChanges.CHANGING ? List.of() : retention.removable(keep);
+            if (tryRemove(removable, history)) {
+                return;
+            }
+        } catch (IOException | RuntimeException e) {
+            if (changes.isStill(history)) {
+                LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
+                return;
+            }
+        }
+        purgeLater();
+    }
+
+    /** Purges now, as {@link Retention#removableForSpace} says. The result is whether a file was removed. Any thread. */
+    CompletableFuture<Boolean> purgeForSpace(int snapshots, LongPredicate isClosed) {
+        try {
+            return CompletableFuture.supplyAsync(() -> tryPurgeForSpace(snapshots, isClosed), executor);
+        } catch (RejectedExecutionException stopped) {
+            return CompletableFuture.failedFuture(stopped);
+        }
+    }
+
+    private boolean tryPurgeForSpace(int snapshots, LongPredicate isClosed) {
+        long history = changes.current();
+        try {
+            List<Path> removable =
+                    history == HistoryChanges.CHANGING ? List.of() : retention.removableForSpace(snapshots, isClosed);
+            return !removable.isEmpty() && tryRemove(removable, history);
+        } catch (IOException | RuntimeException e) {
+            if (changes.isStill(history)) {
+                LOG.warn("Cannot purge old snapshots and logs: {}", e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    /** False if the history has changed. A few at a time: years of files take longer than a leader waits for its learner. */
+    private boolean tryRemove(List<Path> removable, long history) throws IOException {
+        int from = 0;
+        do {
+            int to = Math.min(removable.size(), from + REMOVED_TOGETHER);
+            synchronized (files) {
+                if (!changes.isStill(history)) {
+                    return false;
+                }
+                retention.remove(removable.subList(from, to));
+            }
+            from = to;
+        } while (from < removable.size());
+        return true;
+    }
+
+    /** The history was cut or replaced meanwhile. */
+    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
+    private void purgeLater() {
+        try {
+            executor.schedule(this::purge, PURGE_AGAIN_MS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException stopped) {
+            // The next start purges.
+        }
+    }
+
+    /** Lets a snapshot that is being written come to its end. False if that takes too long: it may still write. */
+    public boolean stop() throws InterruptedException {
+        executor.shutdown();
+        return executor.awaitTermination(10, TimeUnit.SECONDS);
+    }
+}

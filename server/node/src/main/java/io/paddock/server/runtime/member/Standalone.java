@@ -1,0 +1,106 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.WriteResults;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A server that is alone: it serves from its start to its end. */
+final class Standalone implements RunMode {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Standalone.class);
+
+    private final ServerParts parts;
+    private final Replica replica;
+    private final Restoration restoration;
+    private final String loaded;
+
+    Standalone(ServerParts parts, Tree tree, AclRules acls, ReplicaListener listener, Beginning beginning) {
+        this.parts = parts;
+        this.loaded = tree.size() + " znodes, " + tree.sessions().size() + " sessions, last zxid "
+                + Zxid.toHex(tree.lastZxid());
+        this.replica = replica(parts, tree, acls, listener, beginning);
+        this.restoration = new Restoration(
+                parts,
+                new StandaloneRestoration(
+                        parts,
+                        given -> replica(
+                                parts,
+                                given,
+                                acls,
+                                listener,
+                                RunMode.beginning(
+                                        parts.machine().clock(),
+                                        given.newestTimeMs(),
+                                        new WriteResults(HeapBudget.SHARES.writeResultBytes(), given.lastZxid())))));
+    }
+
+    private static Replica replica(
+            ServerParts parts, Tree tree, AclRules acls, ReplicaListener listener, Beginning beginning) {
+        return Replica.alone(
+                tree,
+                acls,
+                CoreSettings.prepare(parts.config(), parts.memory()),
+                CoreSettings.replica(parts.config()),
+                parts.replicaThread().driver()::append,
+                listener,
+                beginning);
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    @Override
+    public Restoration restoration() {
+        return restoration;
+    }
+
+    @Override
+    public void enter() {
+        parts.clients().serve(replica, false);
+        parts.database().snapshotSchedule().onAgreed();
+    }
+
+    @Override
+    public void onListening(int clientPort, long startMs) {
+        new ReadyLines(parts.config()).alone();
+        LOG.info("Serving on port {}: {}, {} ms after the start", clientPort, loaded, startMs);
+    }
+
+    @Override
+    public void leave() {}
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public Mode mode() {
+        return Mode.STANDALONE;
+    }
+
+    @Override
+    public String whyNotServing() {
+        return "";
+    }
+
+    @Override
+    public EnsembleView view() {
+        return null;
+    }
+
+    @Override
+    public String proposalSizes() {
+        return "";
+    }
+}

@@ -1,0 +1,57 @@
+package io.paddock.server.runtime.settings;
+
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.StorageConfig;
+import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.storage.log.TxnLogOptions;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.snapshot.Compression;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+
+/** What the configuration means to the storage room. */
+public final class StorageSettings {
+
+    private static final long KB = 1024;
+
+    /** To wait once more for a slower disk takes longer than to copy a batch into the cache. */
+    private static final long QUICK_FORCE_NANOS = 1_000_000;
+
+    private StorageSettings() {}
+
+    public static RecoveryOptions recovery(ServerConfig config, long hashSeed) {
+        StorageConfig storage = config.storage();
+        return new RecoveryOptions(
+                storage.trustEmpty(),
+                storage.createDatabase(),
+                storage.digests(),
+                config.ensemble() == null, // A leader does it by transactions.
+                storage.commitLogTxns(),
+                HeapBudget.SHARES.commitLogBytes(),
+                CoreSettings.prepare(config).recordBytesMax(),
+                hashSeed,
+                snapshots(config),
+                storage.trustMissingAcls(),
+                HeapBudget.SHARES.writeResultBytes());
+    }
+
+    public static TxnLogOptions log(ServerConfig config) {
+        StorageConfig storage = config.storage();
+        return new TxnLogOptions(
+                Math.max(0, storage.preallocateKb() * KB),
+                storage.forceSync(),
+                storage.fsyncWarnMs(),
+                storage.rollLogKb() * KB,
+                storage.uncachedLog(),
+                QUICK_FORCE_NANOS);
+    }
+
+    public static SnapshotOptions snapshots(ServerConfig config) {
+        StorageConfig storage = config.storage();
+        Compression compression = switch (storage.compression()) {
+            case NONE -> Compression.NONE;
+            case GZIP -> Compression.GZ;
+            case SNAPPY -> Compression.SNAPPY;
+        };
+        return new SnapshotOptions(compression, storage.digests(), storage.lastZxidInSnapshot());
+    }
+}

@@ -1,0 +1,334 @@
+package io.paddock.server.doctor.running;
+
+import io.paddock.client.ChildPage;
+import io.paddock.client.Client;
+import io.paddock.client.ClientException;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.Stat;
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.storage.HeapBudget;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Reads the stat of every znode, the child list of every parent and the top-level ACLs. It never reads data. Used once, by one thread.
+ *
+ * <p>ZooKeeper builds each response in its heap, however many are waiting to be sent. So each request is charged its path and its largest possible
+ * response, and the charges in flight stay within {@link #BYTES_IN_FLIGHT_MAX}. A request that costs more is sent alone. A stat has a fixed size. No
+ * server tells the size of a child list or an ACL beforehand, so each counts as {@code jute.maxbuffer}, or as the largest response so far if that is more.
+ *
+ * <p>The scan is depth-first, so its memory grows with the child lists along one path and not with the tree.
+ */
+final class TreeScan {
+
+    private static final int BYTES_IN_FLIGHT_MAX = 8 << 20;
+
+    /** About half of ZooKeeper's default {@code globalOutstandingLimit}, at which it throttles all clients. */
+    private static final int REQUESTS_IN_FLIGHT_MAX = 512;
+
+    /** The headers of a request and its response, and a stat. */
+    private static final int STAT_BYTES = 128;
+
+    /** The estimate for one name in the response to a long child list. */
+    private static final int USUAL_NAME_BYTES = 64;
+
+    /** The heap of this process for one name of a child list: its string, and its share of the response. */
+    private static final int HELD_NAME_BYTES = 128;
+
+    private static final int TOP_LEVEL_ACLS_MAX = 10_000;
+
+    private sealed interface Work permits Names, Listing, AclOf {}
+
+    /** The children from index {@code next} on, whose stat is still to be read. */
+    private record Names(String parent, List<String> names, int next) implements Work {}
+
+    /** A child list to read. For a further page, the cursor is set and the bytes are those of the earlier pages. */
+    private record Listing(String path, int count, ChildPage.Cursor cursor, long bytes) implements Work {}
+
+    private record AclOf(String path) implements Work {}
+
+    /** The response completes with the action that the scanning thread runs for it. */
+    private record Request(long bytes, CompletableFuture<Runnable> response, Consumer<ClientException> onFailure) {}
+
+    private final Client client;
+    private final boolean hasPages;
+    private final int maxBufferBytes;
+    private final ZnodeChecks checks;
+    private final Deque<Work> stack = new ArrayDeque<>();
+    private final Deque<Request> inFlight = new ArrayDeque<>();
+    private final Sample denied = new Sample();
+    private final Sample tooLong = new Sample();
+    private final Sample aboveBudget = new Sample();
+    private String root;
+    private long bytesInFlight;
+    private long largestResponseBytes;
+    private long heldNames;
+    private long topLevelZnodes;
+
+    TreeScan(Client client, boolean hasPages, int maxBufferBytes, ZnodeChecks checks) {
+        this.client = client;
+        this.hasPages = hasPages;
+        this.maxBufferBytes = maxBufferBytes;
+        this.largestResponseBytes = maxBufferBytes;
+        this.checks = checks;
+    }
+
+    /** The client skips a longer response without holding it. */
+    static int responseBytesMax() {
+        return (int) Math.min(1 << 30, HeapBudget.SHARES.heapBytes() / 8);
+    }
+
+    void run(String from, Report report) throws InterruptedException {
+        root = from;
+        try {
+            Optional<Stat> stat = client.blocking().await(client.exists(root));
+            if (stat.isEmpty()) {
+                report.add(
+                        Severity.WARNING,
+                        Check.ZNODES,
+                        root,
+                        "The chroot does not exist.",
+                        "Correct the connect string.");
+                return;
+            }
+            onStat(root, stat.get());
+            walk();
+        } catch (ClientException e) {
+            if (e.is(ErrorCode.NO_AUTH) || e.reason().contains("requires authentication")) {
+                denied.add(root);
+            } else {
+                report.add(
+                        Severity.WARNING,
+                        Check.ZNODES,
+                        root,
+                        "The scan stopped after " + checks.znodes() + " znodes: " + e.getMessage() + ".",
+                        "Check the server's log and the credentials (ZOO_AUTH, SASL or certificate), and run zkDoctor.sh again.");
+            }
+        }
+        if (denied.count > 0) {
+            report.skip(
+                    Check.ZNODES,
+                    denied,
+                    "These credentials may not read these znodes, so their subtrees were not scanned.",
+                    "Authenticate as a super user, for example with ZOO_AUTH='digest super:PASSWORD'.");
+        }
+        if (tooLong.count > 0) {
+            report.skip(
+                    Check.ZNODES,
+                    tooLong,
+                    "These child lists do not fit into the heap of zkDoctor.sh, so the children were not scanned.",
+                    "Raise ZK_CLIENT_HEAP (in MB).");
+        }
+        if (aboveBudget.count > 0) {
+            report.skip(
+                    Check.ZNODES,
+                    aboveBudget,
+                    "The server would build each of these child lists in its heap at once, so the children were not scanned.",
+                    "If the server has the heap to spare, pass -Djute.maxbuffer in CLIENT_JVMFLAGS, with "
+                            + USUAL_NAME_BYTES + " bytes for each child.");
+        }
+        if (topLevelZnodes > TOP_LEVEL_ACLS_MAX) {
+            report.skip(
+                    Check.OPEN_ACL,
+                    root,
+                    "Only the ACLs of " + TOP_LEVEL_ACLS_MAX + " top-level znodes were read.",
+                    "Use getAcl in zkCli.sh for the others.");
+        }
+    }
+
+    private void walk() throws InterruptedException {
+        while (!stack.isEmpty() || !inFlight.isEmpty()) {
+            long bytes = stack.isEmpty() ? 0 : charge(stack.peek());
+            boolean fits = inFlight.size() < REQUESTS_IN_FLIGHT_MAX && bytesInFlight + bytes <= BYTES_IN_FLIGHT_MAX;
+            if (!stack.isEmpty() && (fits || inFlight.isEmpty())) {
+                send(stack.pop(), bytes);
+            } else {
+                receive(inFlight.remove());
+            }
+        }
+    }
+
+    private long charge(Work work) {
+        if (work instanceof Names names) {
+            return requestBytes(names.parent()) + maxUtf8Bytes(names.names().get(names.next()));
+        } else if (work instanceof Listing listing) {
+            return requestBytes(listing.path()) + Math.max(largestResponseBytes, estimatedBytes(listing));
+        }
+        return requestBytes(((AclOf) work).path()) + largestResponseBytes;
+    }
+
+    private long estimatedBytes(Listing listing) {
+        return hasPages ? 0 : (long) listing.count() * USUAL_NAME_BYTES;
+    }
+
+    private static long requestBytes(String path) {
+        return STAT_BYTES + maxUtf8Bytes(path);
+    }
+
+    private static long maxUtf8Bytes(String text) {
+        return 3L * text.length();
+    }
+
+    private void send(Work work, long bytes) {
+        if (work instanceof Names names) {
+            sendStat(names, bytes);
+        } else if (work instanceof Listing listing) {
+            sendListing(listing, bytes);
+        } else if (work instanceof AclOf acl) {
+            track(
+                    bytes,
+                    client.getAcl(acl.path()),
+                    response -> {
+                        onResponseBytes(response.acl().stream()
+                                .mapToLong(entry -> Integer.BYTES
+                                        + listBytes(List.of(
+                                                entry.id().scheme(),
+                                                String.valueOf(entry.id().id()))))
+                                .sum());
+                        checks.onTopLevelAcl(acl.path(), response.acl());
+                    },
+                    failure -> {
+                        if (!failure.is(ErrorCode.NO_AUTH)) { // The stat or the listing reports a denied znode.
+                            onFailure(acl.path(), failure);
+                        }
+                    });
+        }
+    }
+
+    private void sendStat(Names names, long bytes) {
+        String path = child(names.parent(), names.names().get(names.next()));
+        if (names.next() + 1 < names.names().size()) {
+            stack.push(new Names(names.parent(), names.names(), names.next() + 1));
+        } else {
+            heldNames -= names.names().size();
+        }
+        // Both products create /zookeeper with an open ACL.
+        if (names.parent().equals(root) && !path.equals("/zookeeper") && ++topLevelZnodes <= TOP_LEVEL_ACLS_MAX) {
+            stack.push(new AclOf(path));
+        }
+        track(
+                bytes,
+                client.exists(path),
+                stat -> stat.ifPresent(found -> onStat(path, found)),
+                failure -> onFailure(path, failure));
+    }
+
+    private void sendListing(Listing listing, long bytes) {
+        if (estimatedBytes(listing) > Math.max(BYTES_IN_FLIGHT_MAX, maxBufferBytes)) {
+            omit(listing, aboveBudget);
+        } else if (!hasPages
+                && (heldNames + listing.count()) * HELD_NAME_BYTES >= HeapBudget.SHARES.heapBytes() / 4 * 3) {
+            omit(listing, tooLong);
+        } else {
+            track(
+                    bytes,
+                    listing.cursor() == null
+                            ? client.getChildPage(listing.path())
+                            : listing.cursor().read(),
+                    page -> onPage(listing, page),
+                    failure -> {
+                        if (failure.is(ErrorCode.MARSHALLING_ERROR)) {
+                            onResponseBytes(responseBytesMax());
+                            omit(listing, tooLong);
+                        } else {
+                            onFailure(listing.path(), failure);
+                        }
+                    });
+        }
+    }
+
+    private void omit(Listing listing, Sample reason) {
+        reason.add(listing.path());
+        checks.onChildList(listing.path(), listing.count(), 0);
+    }
+
+    private <T> void track(
+            long bytes, CompletableFuture<T> response, Consumer<T> onResponse, Consumer<ClientException> onFailure) {
+        bytesInFlight += bytes;
+        inFlight.add(new Request(bytes, response.thenApply(value -> () -> onResponse.accept(value)), onFailure));
+    }
+
+    private void receive(Request request) throws InterruptedException {
+        Runnable action;
+        try {
+            action = client.blocking().await(request.response());
+        } catch (ClientException e) {
+            action = () -> request.onFailure().accept(e);
+        }
+        bytesInFlight -= request.bytes();
+        action.run();
+    }
+
+    private void onResponseBytes(long bytes) {
+        largestResponseBytes = Math.max(largestResponseBytes, bytes);
+    }
+
+    private void onStat(String path, Stat stat) {
+        checks.onZnode(path, stat);
+        if (stat.numChildren() > 0) {
+            stack.push(new Listing(path, stat.numChildren(), null, 0));
+        }
+    }
+
+    private void onPage(Listing listing, ChildPage page) {
+        long pageBytes = listBytes(page.names());
+        // A list that was charged by its count says nothing about short lists.
+        if (pageBytes > estimatedBytes(listing)) {
+            onResponseBytes(pageBytes);
+        }
+        if (page.next() == null) {
+            checks.onChildList(listing.path(), listing.count(), listing.bytes() + pageBytes);
+        } else {
+            stack.push(new Listing(listing.path(), listing.count(), page.next(), listing.bytes() + pageBytes));
+        }
+        if (!page.names().isEmpty()) {
+            stack.push(new Names(listing.path(), page.names(), 0));
+            heldNames += page.names().size();
+        }
+    }
+
+    private void onFailure(String path, ClientException failure) {
+        if (failure.is(ErrorCode.NO_AUTH)) {
+            denied.add(path);
+        } else if (!failure.is(ErrorCode.NO_NODE)) {
+            throw failure;
+        }
+    }
+
+    private static long listBytes(List<String> names) {
+        return names.stream()
+                .mapToLong(name -> Integer.BYTES + name.getBytes(StandardCharsets.UTF_8).length)
+                .sum();
+    }
+
+    private static String child(String parent, String name) {
+        return parent.equals("/") ? "/" + name : parent + "/" + name;
+    }
+
+    /** Counts paths, and keeps the first few. */
+    private static final class Sample {
+        private static final int SHOWN = 5;
+
+        private final List<String> first = new ArrayList<>();
+        private long count;
+
+        void add(String path) {
+            if (count++ < SHOWN) {
+                first.add(path);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return String.join(", ", first) + (count > SHOWN ? " and " + (count - SHOWN) + " more" : "");
+        }
+    }
+}
