@@ -24,6 +24,11 @@
     <module>client/micrometer</module>
     <module>src-test/support</module>
     <module>src-test/simulation</module>
+    <module>src-test</module>
+    <module>src-test/repository</module>
+    <module>client/tests</module>
+    <module>server/node/tests</module>
+    <module>server/tools/tests</module>
     <module>src-test/interop</module>
     <module>src-test/faults</module>
     <module>src-test/cluster</module>

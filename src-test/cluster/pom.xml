@@ -4,20 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.paddock</groupId>
-    <artifactId>paddock</artifactId>
+    <artifactId>paddock-process-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>paddock-cluster</artifactId>
   <name>Paddock cluster</name>
-  <description>Ensembles of real processes, ours and mixed with those of the reference.</description>
+  <description>Ensembles of real processes, of Paddock's servers alone and mixed with ZooKeeper's.</description>
 
   <properties>
     <module.name>io.paddock.tests.cluster</module.name>
-    <!-- These tests wait for servers more than they compute. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>
@@ -46,7 +43,7 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- These tests start the distribution. -->
+    <!-- These tests need the distribution. -->
     <dependency>
       <groupId>io.paddock</groupId>
       <artifactId>paddock-distribution</artifactId>
@@ -54,28 +51,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- These tests start the packed server, so they come after every module's package phase. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- Tests only: there is nothing to pack. -->
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -4,20 +4,16 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.paddock</groupId>
-    <artifactId>paddock</artifactId>
+    <artifactId>paddock-process-tests</artifactId>
     <version>0.1.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>paddock-interop</artifactId>
   <name>Paddock interop</name>
-  <description>Apache's and Curator's clients and Apache's server against ours, and our client against both servers.</description>
+  <description>Paddock with other projects' software: ZooKeeper's clients, servers and files, Curator, and a Kerberos KDC.</description>
 
   <properties>
     <module.name>io.paddock.tests.interop</module.name>
-    <!-- These tests wait for servers more than they compute. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
@@ -38,11 +34,6 @@
     </dependency>
     <dependency>
       <groupId>io.paddock</groupId>
-      <artifactId>paddock-micrometer</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.paddock</groupId>
       <artifactId>paddock-client</artifactId>
       <scope>test</scope>
     </dependency>
@@ -51,14 +42,7 @@
       <artifactId>zookeeper</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- ZooKeeper's AuthenticationProvider names this API, and newer compilers need it to compile an implementation. -->
-    <dependency>
-      <groupId>javax.servlet</groupId>
-      <artifactId>javax.servlet-api</artifactId>
-      <version>3.1.0</version>
-      <scope>test</scope>
-    </dependency>
-    <!-- Apache's tree and snapshots need these two. -->
+    <!-- ZooKeeper's tree and snapshots need these two. -->
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
@@ -81,26 +65,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.curator</groupId>
-      <artifactId>curator-x-discovery</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.apache.kerby</groupId>
       <artifactId>kerb-simplekdc</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- These two check the repository: the public API against earlier releases, and the links of the manual. -->
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark</artifactId>
-      <version>0.33.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -108,7 +74,7 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- These tests start the distribution. -->
+    <!-- These tests need the distribution. -->
     <dependency>
       <groupId>io.paddock</groupId>
       <artifactId>paddock-distribution</artifactId>
@@ -116,32 +82,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- These tests start the packed server, so they come after every module's package phase. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- They wait for processes and connections most of their time. -->
-          <forkCount>2</forkCount>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <!-- Tests only: there is nothing to pack. -->
-          <skipIfEmpty>true</skipIfEmpty>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

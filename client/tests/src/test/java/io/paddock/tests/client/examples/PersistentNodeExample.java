@@ -1,0 +1,26 @@
+package io.paddock.tests.client.examples;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.recipes.Codec;
+import io.paddock.client.recipes.PersistentNode;
+
+/** Keeps an ephemeral znode in place. */
+public final class PersistentNodeExample {
+
+    private PersistentNodeExample() {}
+
+    public static void main(String[] args) throws Exception {
+        try (Client client = Client.builder(args[0]).renewSession().open()) {
+            run(client);
+        }
+    }
+
+    static void run(Client client) throws Exception {
+        PersistentNode presence =
+                PersistentNode.keep(client, NewNode.ephemeral("/hosts/host-1").data("starting"));
+        presence.created().get();
+        presence.update(Codec.text().encode("serving")).get();
+        presence.closeAsync().get();
+    }
+}

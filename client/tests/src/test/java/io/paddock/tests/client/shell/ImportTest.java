@@ -1,0 +1,133 @@
+package io.paddock.tests.client.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.BlockingClient;
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.ServerSetup;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an import leaves on a server. The shell's unit tests cover the forms of a file. */
+@Timeout(120)
+class ImportTest {
+
+    private static final String HEADER = "{\"export\":1,\"root\":\"/app\"}\n";
+
+    @TempDir
+    Path directory;
+
+    private static String line(String path, String data, int perms) {
+        return "{\"path\":\"" + path + "\",\"data\":" + data
+                + ",\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":" + perms + "}]}\n";
+    }
+
+    private static String lines(String... paths) {
+        StringBuilder text = new StringBuilder();
+        for (String path : paths) {
+            text.append(line(path, "null", 31));
+        }
+        return text.toString();
+    }
+
+    private ServerProcess start(Installation installation) throws IOException {
+        return ServerSetup.of(installation, directory.resolve("server")).start();
+    }
+
+    private ShellOutcome importText(ServerProcess server, String text) throws IOException {
+        Path file = Files.writeString(directory.resolve("app.jsonl"), text);
+        return ShellKind.PADDOCK.run(
+                directory, List.of("import --overwrite " + file), "-q", "-server", server.connectString());
+    }
+
+    @ParameterizedTest(name = "ZooKeeper: {0}")
+    @ValueSource(booleans = {false, true})
+    void sequentialNamesContinueAfterTheImportedOnes(boolean apache) throws Exception {
+        try (ServerProcess server = start(apache ? Installation.apache() : Installation.paddock());
+                Client connection = Client.open(server.connectString())) {
+            BlockingClient client = connection.blocking();
+            String text = HEADER
+                    + lines("/", "/near", "/near/n-0000000002", "/near/n-0000000003")
+                    + lines("/old", "/old/n-0000004999", "/far", "/far/n-0007000000")
+                    + lines("/times", "/times/n-1769356740");
+
+            // Each of these gaps is below the limit, and their sum is above it.
+            String gaps = lines("/gaps", "/gaps/n-0000004999", "/gaps/n-0001004000");
+
+            ShellOutcome outcome = importText(server, text + gaps);
+
+            assertThat(next(client, "/app/near")).isEqualTo("n-0000000004");
+            assertThat(next(client, "/app/old")).isEqualTo("n-0000005000");
+            assertThat(next(client, "/app/far")).isEqualTo("n-0000000001");
+            assertThat(next(client, "/app/gaps")).isEqualTo("n-0000005000");
+            assertThat(next(client, "/app/times")).isEqualTo("n-0000000001");
+            assertThat(client.getChildren("/app/old").names()).hasSize(2);
+            assertThat(outcome.err()).hasLineCount(2).contains("/app/far", "0007000000", "/app/gaps");
+            assertThat(outcome.exitCode()).isZero();
+
+            importText(server, text);
+            assertThat(next(client, "/app/old")).isEqualTo("n-0000005001");
+
+            ShellOutcome denied = importText(server, HEADER + line("/kept", "null", 5) + lines("/kept/0000000001"));
+            assertThat(denied.err()).contains("create -s", "/app/kept", "Insufficient permission");
+            assertThat(denied.exitCode()).isEqualTo(1);
+        }
+    }
+
+    private static String next(BlockingClient client, String parent) throws InterruptedException {
+        return client.create(NewNode.persistent(parent + "/n-").sequential()).name();
+    }
+
+    @Test
+    void aPipeThatIsLargerThanTheHeapIsCheckedBeforeTheFirstWrite() throws Exception {
+        try (ServerProcess server = start(Installation.paddock());
+                Client client = Client.open(server.connectString())) {
+            assertThat(importPipe(server, line("/last", "{\"port\":9090}", 31)))
+                    .contains("line 203: \"data\" is an object", "Nothing was imported");
+            assertThat(client.blocking().exists("/app")).isEmpty();
+
+            assertThat(importPipe(server, "")).isEqualTo("Created 201, replaced 0, 0 are the same\n");
+            assertThat(directory.resolve("tmp")).isEmptyDirectory();
+        }
+    }
+
+    /** Sends 40 MB of UTF-16 to a shell with a heap of 24 MB. */
+    private String importPipe(ServerProcess server, String lastLine) throws Exception {
+        List<String> command = new ArrayList<>(ShellKind.PADDOCK.command());
+        command.replaceAll(argument -> argument.startsWith("-Xmx") ? "-Xmx24m" : argument);
+        command.add(1, "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")));
+        command.addAll(List.of("-q", "-server", server.connectString(), "import", "/dev/stdin"));
+        Path output = directory.resolve("output");
+        Process shell = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            try (OutputStream pipe = shell.getOutputStream()) {
+                pipe.write((HEADER + lines("/")).getBytes(StandardCharsets.UTF_16LE));
+                for (int i = 0; i < 200; i++) {
+                    pipe.write(
+                            line("/" + i, '"' + "x".repeat(100_000) + '"', 31).getBytes(StandardCharsets.UTF_16LE));
+                }
+                pipe.write(lastLine.getBytes(StandardCharsets.UTF_16LE));
+            }
+            shell.waitFor();
+            return Files.readString(output);
+        } finally {
+            shell.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.paddock.tests.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.client.Transaction;
+import io.paddock.testing.TestServer;
+import io.paddock.testing.TestSetup;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.RawClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A server in this process, with its console. Owned by the test that closes it. */
+final class ConsoleServer implements AutoCloseable {
+
+    /** Requests that reveal or replace znodes, or their paths. */
+    static final List<String> ZNODE_ROUTES = List.of(
+            "GET /console/api/live",
+            "GET /console/api/activity",
+            "GET /console/api/session?id=0x1",
+            "GET /commands/snapshot",
+            "POST /commands/restore",
+            "GET /console/api/subtrees",
+            "GET /commands/largest_subtrees",
+            "GET /commands/dump",
+            "GET /commands/wchc",
+            "GET /commands/wchp",
+            "GET /commands/activity");
+
+    private final TestServer server;
+    private final int port = FreePorts.one();
+
+    /** @param lines more of them for {@code zoo.cfg} */
+    ConsoleServer(String... lines) {
+        this(new TestSetup(), lines);
+    }
+
+    ConsoleServer(TestSetup setup, String... lines) {
+        setup.realTime().set("admin.enableServer", "true").set("admin.serverPort", Integer.toString(port));
+        String.join("\n", lines).lines().map(line -> line.split("=", 2)).forEach(pair -> setup.set(pair[0], pair[1]));
+        server = TestServer.start(setup);
+        Eventually.eventually(Duration.ofSeconds(20), () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+    }
+
+    int port() {
+        return port;
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + port + "/console/";
+    }
+
+    /** Sends one request to the AdminServer. The header lines are separated by ¶. */
+    String http(String line, String headers) throws IOException {
+        return http(port, line, headers);
+    }
+
+    static String http(int port, String line, String headers) throws IOException {
+        String request = line + " HTTP/1.1\r\n" + headers.replace("¶", "\r\n") + "\r\nConnection: close\r\n\r\n";
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(20_000);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    String connectString() {
+        return server.connectString();
+    }
+
+    RawClient client() throws IOException {
+        return RawClient.session(server.port());
+    }
+
+    /** Creates empty children, so many in each multi. */
+    void createAll(String parent, List<String> names, int perMulti) throws InterruptedException {
+        try (Client client = Client.open(connectString())) {
+            for (int from = 0; from < names.size(); from += perMulti) {
+                Transaction multi = new Transaction();
+                for (String name : names.subList(from, Math.min(names.size(), from + perMulti))) {
+                    multi.create(NewNode.persistent(parent + "/" + name));
+                }
+                client.blocking().commit(multi);
+            }
+        }
+    }
+
+    /** Runs one command of the real shell, which must succeed. */
+    void shell(String... command) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                Installation.paddock().classPathArgument(),
+                "io.paddock.client.cli.Main",
+                "-server",
+                connectString()));
+        line.addAll(List.of(command));
+        Process shell = new ProcessBuilder(line).redirectErrorStream(true).start();
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

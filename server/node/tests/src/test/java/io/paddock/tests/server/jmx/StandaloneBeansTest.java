@@ -1,0 +1,202 @@
+package io.paddock.tests.server.jmx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.Op;
+import io.paddock.testsupport.RawClient;
+import io.paddock.testsupport.Requests;
+import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.ServerSetup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.MBeanAttributeInfo;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The MBeans of a server that is alone, beside those of Apache's, each with a client that has done the same. */
+class StandaloneBeansTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final String SERVER = "name0=StandaloneServer_port#";
+    private static final String CONNECTION = SERVER + ",name1=Connections,name2=127.0.0.1,name3=0x#";
+
+    /** What differs from one server, or one start, to the next. */
+    private static final List<String> OF_THE_MOMENT = List.of(
+            "ClientPort",
+            "Version",
+            "PacketsReceived",
+            "PacketsSent",
+            "StartTime",
+            "StartedTime",
+            "LastResponseTime",
+            "SessionId",
+            "SourceIP",
+            "MinRequestLatency",
+            "AvgRequestLatency",
+            "MaxRequestLatency",
+            "MinLatency",
+            "AvgLatency",
+            "MaxLatency",
+            "LastLatency",
+            "TxnLogElapsedSyncTime",
+            "DataDirSize",
+            "LogDirSize");
+
+    @TempDir
+    private static Path directory;
+
+    private static ServerProcess apache;
+    private static ServerProcess ours;
+    private static RawClient apachesClient;
+    private static RawClient ourClient;
+
+    @BeforeAll
+    static void startServers() throws IOException {
+        apache = startWithLongSessions(Installation.apache(), "apache");
+        ours = startWithLongSessions(Installation.underTest(), "ours");
+        apachesClient = client(apache);
+        ourClient = client(ours);
+    }
+
+    /** The two clients never ping, and have to outlast all tests. */
+    private static ServerProcess startWithLongSessions(Installation installation, String name) throws IOException {
+        return ServerSetup.of(installation, directory.resolve(name))
+                .config("minSessionTimeout", "600000")
+                .config("maxSessionTimeout", "600000")
+                .start();
+    }
+
+    private static RawClient client(ServerProcess server) throws IOException {
+        RawClient client = RawClient.session(server.port());
+        client.call(Op.CREATE, Requests.create("/a", null, 0));
+        client.call(Op.CREATE, Requests.create("/eph", null, 1));
+        client.call(Op.GET_DATA, Requests.read("/a", true));
+        return client;
+    }
+
+    @AfterAll
+    static void stopServers() throws IOException {
+        apachesClient.close();
+        ourClient.close();
+        apache.close();
+        ours.close();
+    }
+
+    @Test
+    void aToolThatAttachesFindsThemWhereJavaHandlesNoSignals() throws Exception {
+        try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("no-signals"))
+                .jvm("-Xrs")
+                .start()) {
+            assertThat(ShownBean.ask(server, ShownBean::all)).containsKey(SERVER);
+        }
+    }
+
+    @Test
+    void connectionsAreShownInAnMBeanServerThatAnAgentCreatedBeforeMain() throws Exception {
+        try (ServerProcess server = ServerSetup.of(Installation.underTest(), directory.resolve("agent"))
+                .jvm("-Dcom.sun.management.jmxremote", "-Djava.rmi.server.hostname=127.0.0.1")
+                .start()) {
+            try (RawClient client = RawClient.session(server.port())) {
+                awaitLastOperation(server, "SESS");
+                client.call(Op.GET_DATA, Requests.read("/", false));
+                awaitLastOperation(server, "GETD");
+            }
+            Eventually.eventually(
+                    LIMIT,
+                    () -> assertThat(ShownBean.ask(server, ShownBean::all)).doesNotContainKey(CONNECTION));
+        }
+    }
+
+    private static void awaitLastOperation(ServerProcess server, String operation) {
+        Eventually.eventually(
+                LIMIT,
+                () -> assertThat(ShownBean.ask(server, ShownBean::all))
+                        .hasEntrySatisfying(
+                                CONNECTION,
+                                bean -> assertThat(bean.values()).containsEntry("LastOperation", operation)));
+    }
+
+    @Test
+    void eachHasApachesNameAttributesAndOperations() throws IOException, JMException {
+        assertThat(shapes(ShownBean.ask(ours, ShownBean::all)))
+                .containsExactlyEntriesOf(shapes(ShownBean.ask(apache, ShownBean::all)))
+                .hasSize(3);
+    }
+
+    private static Map<String, String> shapes(Map<String, ShownBean> beans) {
+        Map<String, String> shapes = new TreeMap<>();
+        beans.forEach((name, bean) -> shapes.put(name, bean.shape()));
+        return shapes;
+    }
+
+    @Test
+    void whatCanBeSetThereCanBeSetHereOrTheManualNamesIt() throws IOException, JMException {
+        List<String> here = writable(ours);
+        List<String> there = writable(apache);
+
+        assertThat(here).hasSize(18).isSubsetOf(there);
+        assertThat(Path.of(System.getProperty("paddock.root"), "docs/operations/monitoring.md"))
+                .content()
+                .contains(there);
+    }
+
+    private static List<String> writable(ServerProcess process) throws IOException, JMException {
+        ObjectName name = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port" + process.port());
+        return Stream.of(ShownBean.ask(process, server -> server.getMBeanInfo(name))
+                        .getAttributes())
+                .filter(MBeanAttributeInfo::isWritable)
+                .map(MBeanAttributeInfo::getName)
+                .toList();
+    }
+
+    @Test
+    void theirValuesAreApaches() throws IOException, JMException {
+        Map<String, ShownBean> apaches = ShownBean.ask(apache, ShownBean::all);
+        ShownBean.ask(ours, ShownBean::all)
+                .forEach((name, bean) ->
+                        assertThat(lasting(bean)).as(name).containsExactlyEntriesOf(lasting(apaches.get(name))));
+    }
+
+    private static Map<String, Object> lasting(ShownBean bean) {
+        Map<String, Object> values = new TreeMap<>(bean.values());
+        values.keySet().removeAll(OF_THE_MOMENT);
+        return values;
+    }
+
+    @Test
+    void whatIsToldOfAConnectionIsTrue() throws IOException, JMException {
+        Map<String, Object> values =
+                ShownBean.ask(ours, ShownBean::all).get(CONNECTION).values();
+        assertThat(values).containsEntry("EphemeralNodes", List.of("/eph")).containsEntry("LastOperation", "GETD");
+        assertThat(values.get("SessionId"))
+                .isEqualTo("0x" + Long.toHexString(ourClient.session().id()));
+    }
+
+    @Test
+    void anOperatorEndsASession() throws IOException, JMException {
+        try (RawClient victim = RawClient.session(ours.port())) {
+            victim.call(Op.CREATE, Requests.create("/victim", null, 1));
+            String name = "org.apache.ZooKeeperService:name0=StandaloneServer_port" + ours.port()
+                    + ",name1=Connections,name2=127.0.0.1,name3=0x"
+                    + Long.toHexString(victim.session().id());
+            ShownBean.ask(ours, server -> server.invoke(new ObjectName(name), "terminateSession", null, null));
+            victim.awaitEnd();
+            assertThat(ours.ask("dump")).doesNotContain("/victim");
+            Eventually.eventually(Duration.ofSeconds(20), () -> {
+                boolean there = ShownBean.ask(ours, server -> server.isRegistered(new ObjectName(name)));
+                assertThat(there).isFalse();
+            });
+        }
+    }
+}

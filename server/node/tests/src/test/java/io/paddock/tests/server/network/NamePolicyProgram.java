@@ -1,0 +1,38 @@
+package io.paddock.tests.server.network;
+
+import io.paddock.client.Client;
+import io.paddock.server.runtime.PaddockServer;
+import java.util.Arrays;
+
+/**
+ * Runs a program that ends soon, and prints for how long its process remembers names. Without one it is a host that has the
+ * server and the client as libraries. In a process of its own, as Java decides this once.
+ */
+final class NamePolicyProgram {
+
+    static final String TITLE = "names are remembered for: ";
+
+    private NamePolicyProgram() {}
+
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        Runtime.getRuntime().addShutdownHook(new Thread(NamePolicyProgram::print));
+        if (arguments.length == 0) {
+            Class.forName(PaddockServer.class.getName());
+            Client.builder("localhost:1");
+            return;
+        }
+        String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
+        Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object) rest);
+    }
+
+    private static void print() {
+        try {
+            Class<?> policy = Class.forName("sun.net.InetAddressCachePolicy");
+            Object found = policy.getMethod("get").invoke(null);
+            Object unknown = policy.getMethod("getNegative").invoke(null);
+            System.out.println(TITLE + found + " " + unknown);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(e.getMessage(), e);
+        }
+    }
+}

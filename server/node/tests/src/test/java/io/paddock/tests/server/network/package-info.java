@@ -1,0 +1,2 @@
+/** Listening addresses and DNS caching. */
+package io.paddock.tests.server.network;

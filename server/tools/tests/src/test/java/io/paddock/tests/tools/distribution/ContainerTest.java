@@ -1,0 +1,210 @@
+package io.paddock.tests.tools.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.tests.tools.scripts.Outcome;
+import io.paddock.tests.tools.scripts.WithOneServer;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The steps of the image: what is done when it is built, and the life of a container, without an engine for containers. The
+ * configuration is that of ZooKeeper's official image.
+ */
+class ContainerTest extends WithOneServer {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final Map<String, String> environment = new LinkedHashMap<>();
+    private Path conf;
+
+    @BeforeEach
+    void giveVolumes() throws IOException {
+        conf = Files.createDirectories(paddock.base().resolve("conf"));
+        environment.put("PATH", paddock.home().resolve("bin") + ":" + System.getenv("PATH"));
+        environment.put("TMPDIR", paddock.base().toString());
+        environment.put("ZOO_CONF_DIR", conf.toString());
+        environment.put("ZOO_DATA_DIR", paddock.base().resolve("data").toString());
+        environment.put("ZOO_DATA_LOG_DIR", paddock.base().resolve("datalog").toString());
+        environment.put("ZOO_LOG_DIR", paddock.base().resolve("logs").toString());
+    }
+
+    private Path step(String name) {
+        return paddock.home().resolve("deploy/container").resolve(name);
+    }
+
+    private String configuration(String... variables) throws IOException {
+        Map<String, String> all = new LinkedHashMap<>(environment);
+        for (int i = 0; i < variables.length; i += 2) {
+            all.put(variables[i], variables[i + 1]);
+        }
+        assertThat(paddock.run(all, step("entrypoint.sh"), "true")).isEqualTo(new Outcome(0, "", ""));
+        return Files.readString(conf.resolve("zoo.cfg"));
+    }
+
+    @Test
+    void withoutVariablesTheConfigurationIsThatOfTheOfficialImage() throws IOException {
+        assertThat(configuration()).isEqualTo("""
+                dataDir=%1$s/data
+                dataLogDir=%1$s/datalog
+                tickTime=2000
+                initLimit=5
+                syncLimit=2
+                autopurge.snapRetainCount=3
+                autopurge.purgeInterval=0
+                maxClientCnxns=60
+                standaloneEnabled=true
+                admin.enableServer=true
+                server.1=localhost:2888:3888;2181
+                """.formatted(paddock.base()));
+        assertThat(paddock.base().resolve("data/myid")).hasContent("1");
+    }
+
+    @Test
+    void eachVariableOfTheOfficialImageIsALine() throws IOException {
+        String text = configuration(
+                "ZOO_MY_ID", "2",
+                "ZOO_SERVERS", "server.1=zoo1:2888:3888;2181 server.2=zoo2:2888:3888;2181",
+                "ZOO_TICK_TIME", "1000",
+                "ZOO_INIT_LIMIT", "10",
+                "ZOO_SYNC_LIMIT", "5",
+                "ZOO_AUTOPURGE_PURGEINTERVAL", "1",
+                "ZOO_AUTOPURGE_SNAPRETAINCOUNT", "4",
+                "ZOO_MAX_CLIENT_CNXNS", "0",
+                "ZOO_STANDALONE_ENABLED", "false",
+                "ZOO_ADMINSERVER_ENABLED", "false",
+                "ZOO_4LW_COMMANDS_WHITELIST", "*",
+                "ZOO_CFG_EXTRA", "preAllocSize=64 snapCount=7");
+        assertThat(text.lines().skip(2))
+                .containsExactly(
+                        "tickTime=1000",
+                        "initLimit=10",
+                        "syncLimit=5",
+                        "autopurge.snapRetainCount=4",
+                        "autopurge.purgeInterval=1",
+                        "maxClientCnxns=0",
+                        "standaloneEnabled=false",
+                        "admin.enableServer=false",
+                        "server.1=zoo1:2888:3888;2181",
+                        "server.2=zoo2:2888:3888;2181",
+                        "4lw.commands.whitelist=*",
+                        "preAllocSize=64",
+                        "snapCount=7");
+        assertThat(paddock.base().resolve("data/myid")).hasContent("2");
+        assertThat(configuration("ZOO_TICK_TIME", "9"))
+                .as("of the second start")
+                .isEqualTo(text);
+    }
+
+    @Test
+    void commandsBesideTheEntrypointFindItsConfiguration() {
+        assertThat(step("Containerfile")).content().contains(" ZOO_CONF_DIR=/conf ", " ZOOCFGDIR=/conf ");
+    }
+
+    @Test
+    void aMemberOfANumberedSetIsNumberedFromOne() throws IOException {
+        configuration("ZOO_MY_ID", "ordinal", "HOSTNAME", "paddock-2");
+        assertThat(paddock.base().resolve("data/myid")).hasContent("3");
+    }
+
+    @Test
+    void anImageHasItsClassArchivesAndAContainerServesUntilItIsToldToEnd() throws Exception {
+        assertThat(paddock.run(Map.of("ZOO_CLASS_ARCHIVE", ""), step("prepare.sh")))
+                .isEqualTo(new Outcome(0, "", ""));
+        List<String> archives;
+        try (Stream<Path> files = Files.list(paddock.home().resolve("lib"))) {
+            archives = files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jsa"))
+                    .toList();
+        }
+        assertThat(archives).hasSize(2);
+
+        int port = FreePorts.one();
+        environment.put("ZOO_SERVERS", "server.1=127.0.0.1:2888:3888;127.0.0.1:" + port);
+        environment.put("ZOO_ADMINSERVER_ENABLED", "false");
+        Process container = paddock.process(
+                        environment, step("entrypoint.sh"), "env", "zkServer.sh", "start-foreground")
+                .redirectErrorStream(true)
+                .redirectOutput(paddock.base().resolve("out").toFile())
+                .start();
+        try {
+            for (String state : List.of("alive", "serving")) {
+                Eventually.eventually(
+                        LIMIT,
+                        () -> assertThat(paddock.run(environment, step("probe.sh"), state)
+                                        .exitCode())
+                                .isZero());
+            }
+            Map<String, String> elsewhere = Map.of("ZOO_PROBE_PORT", Integer.toString(port));
+            assertThat(paddock.run(elsewhere, step("probe.sh"), "serving").exitCode())
+                    .isZero();
+            container.destroy();
+            assertThat(container.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(container.exitValue()).isEqualTo(143);
+            assertThat(paddock.base().resolve("out")).content().contains("Stopped");
+        } finally {
+            container.destroyForcibly();
+        }
+        assertThat(paddock.run(environment, step("probe.sh"), "alive").exitCode())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aProbeNeedsJavaOnlyAfterTheConfigurationHasChanged() throws IOException {
+        int port = FreePorts.one();
+        environment.put("ZOO_SERVERS", "server.1=127.0.0.1:2888:3888;127.0.0.1:" + port);
+        assertThat(paddock.run(environment, step("entrypoint.sh"), "env", "zkServer.sh", "print-cmd")
+                        .exitCode())
+                .isZero();
+        Path java =
+                Files.createDirectories(paddock.base().resolve("broken/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho Java was started\nexit 1\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        environment.put("JAVA_HOME", paddock.base().resolve("broken").toString());
+
+        assertThat(paddock.run(environment, step("probe.sh"), "alive").err()).contains("/127.0.0.1/" + port);
+        Files.writeString(conf.resolve("zoo.cfg"), "snapCount=7\n", StandardOpenOption.APPEND);
+        assertThat(paddock.run(environment, step("probe.sh"), "alive").err()).contains("Java was started");
+    }
+
+    @Test
+    void theUnitKeepsTheDataPrivate() {
+        assertThat(Installation.repository().resolve("deploy/systemd/paddock.service"))
+                .content()
+                .contains("\nStateDirectoryMode=0700\n", "\nUMask=0077\n");
+    }
+
+    @Test
+    void theUnitStartsNothingAnewThatAPersonHasToRepair() throws IOException {
+        String unit = Files.readString(Installation.repository().resolve("deploy/systemd/paddock.service"));
+        assertThat(unit).contains("\nRestartPreventExitStatus=2 3\n", "\nSuccessExitStatus=143\n");
+    }
+
+    @Test
+    void theArchiveHasItsChecksumBesideIt() throws Exception {
+        try (Stream<Path> files = Files.list(Installation.repository().resolve("server/target"))) {
+            Path archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] sum = MessageDigest.getInstance("SHA-512").digest(Files.readAllBytes(archive));
+            assertThat(Path.of(archive + ".sha512"))
+                    .content()
+                    .isEqualToIgnoringNewLines(HexFormat.of().formatHex(sum) + "  " + archive.getFileName());
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.paddock.tests.tools.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.tests.tools.scripts.Installed;
+import io.paddock.tests.tools.scripts.Installed.Configured;
+import io.paddock.tests.tools.scripts.Outcome;
+import io.paddock.testsupport.FourLetterWord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code sh zkServer.sh start}, where {@code sh} is bash in its POSIX mode (RHEL, macOS), and bash from 3.2 on. */
+class OlderShellsTest {
+
+    @TempDir
+    private Path folder;
+
+    private Installed paddock;
+    private Configured server;
+    private Path sh;
+
+    @BeforeEach
+    void install() throws IOException {
+        paddock = Installed.below(folder);
+        server = paddock.configured("one", "admin.console.enabled=false");
+        // Bash looks how it is called.
+        sh = Files.copy(Path.of("/bin/bash"), paddock.base().resolve("sh"), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    @AfterEach
+    void endServers() throws IOException {
+        paddock.close();
+    }
+
+    @Test
+    void aServerIsStartedAskedAndStoppedBySh() throws IOException {
+        String config = server.file().toString();
+        assertThat(sh(Map.of(), "zkServer.sh", "start", config))
+                .isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n", server.preamble()));
+        assertThat(sh(Map.of(), "zkServer.sh", "status", config).out()).endsWith("\nMode: standalone\n");
+        assertThat(sh(Map.of(), "zkCli.sh", "-server", "127.0.0.1:" + server.port(), "ls", "/")
+                        .out())
+                .contains("[zookeeper]");
+        assertThat(sh(Map.of(), "zkServer.sh", "stop", config).out()).isEqualTo("Stopping zookeeper ... STOPPED\n");
+    }
+
+    @Test
+    void aFailureIsExplainedBySh() throws IOException {
+        Path folderInItsPlace = Files.createDirectories(paddock.base().resolve("in its place"));
+        Map<String, String> environment = Map.of("ZOOPIDFILE", folderInItsPlace.toString());
+        assertThat(sh(environment, "zkServer.sh", "start", server.file().toString()))
+                .isEqualTo(paddock.zkServer(environment, "start", server.file().toString()))
+                .returns("Starting zookeeper ... FAILED TO WRITE PID\n", Outcome::out);
+
+        Files.writeString(server.file(), Files.readString(server.file()) + "tickTime=soon\n");
+        assertThat(sh(Map.of(), "zkServer.sh", "start", server.file().toString())
+                        .err())
+                .contains("zoo.cfg:6: For input string: \"soon\"");
+    }
+
+    /** That is dash on Debian, and bash elsewhere. */
+    @Test
+    void theShOfThisSystemRunsEveryScript() throws IOException {
+        Path java = Files.createDirectories(paddock.base().resolve("java/bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", paddock.base().resolve("java").toString());
+        for (Path script : scripts()) {
+            if (!script.endsWith("zkEnv.sh")) {
+                assertThat(paddock.run(environment, Path.of("/bin/sh"), "-u", script.toString(), "a b", "*"))
+                        .as("%s", script)
+                        .isEqualTo(paddock.run(environment, script, "a b", "*"));
+            }
+        }
+    }
+
+    @Test
+    void optionsThatTheCallerExportsChangeNothing() throws IOException {
+        Map<String, String> strict = Map.of("SHELLOPTS", "errexit:nounset", "USER", "", "HOME", "");
+        String config = server.file().toString();
+        assertThat(paddock.zkServer(strict, "start", config).out()).isEqualTo("Starting zookeeper ... STARTED\n");
+        assertThat(FourLetterWord.ask(server.port(), "srvr")).contains("Mode: standalone");
+        assertThat(paddock.zkServer(strict, "status", config).out()).endsWith("\nMode: standalone\n");
+        assertThat(paddock.zkServer(strict, "stop", config).out()).isEqualTo("Stopping zookeeper ... STOPPED\n");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
+            process substitution, which sh has since 5.1        ! (^|[^<$])[<>]\\(
+            a special builtin that ends sh if it cannot write   ! (^|[{;&|]) *: +[0-9]*>
+            arrays filled from lines, since 4.0                 ! \\b(mapfile|readarray)\\b
+            associative arrays and references, since 4.0        ! \\b(declare|local|typeset) -[a-zA-Z]*[Agn]
+            changes of case and quoting, since 4.0              ! \\$\\{[a-zA-Z_]+(\\[[^]]*])?(,|\\^|@[A-Za-z])
+            redirection of both streams in short, since 4.0     ! &>>|\\|&
+            cases that fall through, since 4.0                  ! ;;?&
+            tests whether a variable is set, since 4.2          ! \\[ -v\\b
+            elements counted from the end, since 4.2            ! \\[-[0-9]+]
+            """)
+    void theScriptsDoWithout(String construct, String pattern) throws IOException {
+        Pattern newer = Pattern.compile(pattern);
+        for (Path script : scripts()) {
+            assertThat(Files.readAllLines(script))
+                    .as("%s has %s", script.getFileName(), construct)
+                    .noneMatch(line ->
+                            !line.strip().startsWith("#") && newer.matcher(line).find());
+        }
+    }
+
+    private List<Path> scripts() throws IOException {
+        try (Stream<Path> files = Files.list(paddock.home().resolve("bin"))) {
+            List<Path> scripts =
+                    files.filter(file -> file.toString().endsWith(".sh")).toList();
+            assertThat(scripts).isNotEmpty();
+            return scripts;
+        }
+    }
+
+    private Outcome sh(Map<String, String> environment, String script, String... arguments) throws IOException {
+        return paddock.run(
+                environment,
+                sh,
+                Stream.concat(Stream.of(paddock.script(script).toString()), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+}

@@ -1,0 +1,75 @@
+package io.paddock.tests.tools.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The scripts with a {@code logback.xml} that an operator wrote for ZooKeeper. */
+class OperatorLogbackTest extends WithOneServer {
+
+    /** Logback prints its status because of the unused appender, and again because of {@code debug}. */
+    private static final String LOGBACK = """
+            <configuration debug="true">
+              <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+                <encoder><pattern>%p %m%n</pattern></encoder>
+              </appender>
+              <appender name="unused" class="ch.qos.logback.core.ConsoleAppender"/>
+              <logger name="org.apache.zookeeper" level="INFO"/>
+              <logger name="org.apache.zookeeper.server.NIOServerCnxn" level="ERROR"/>
+              <root level="WARN"><appender-ref ref="out"/></root>
+            </configuration>
+            """;
+
+    private static final String STATUS_LINE = "|-INFO in ch.qos.logback";
+
+    @Test
+    void aLogbackXmlInTheConfigurationDirectoryCausesNoStatusLines() throws IOException {
+        Path conf = server.file().getParent();
+        String shipped = Files.readString(paddock.home().resolve("conf/logback.xml"));
+        Files.writeString(conf.resolve("logback.xml"), shipped.replace("%m%n", "own %m%n"));
+        Files.writeString(server.file(), Files.readString(server.file()) + "admin.enableServer=false\n");
+        assertThat(paddock.zkServer("--config", conf.toString(), "start").exitCode())
+                .isZero();
+        assertThat(Files.readString(paddock.outFile(paddock.home().resolve("logs"))))
+                .contains("own binding to port")
+                .doesNotContain(STATUS_LINE);
+    }
+
+    @Test
+    void aConfigurationDirectoryWithoutLogbackXmlGetsTheDefault() throws IOException {
+        Outcome command = paddock.zkServer("--config", server.file().getParent().toString(), "print-cmd");
+        assertThat(command.out().replace("\\ ", " "))
+                .contains(":" + paddock.home().resolve("conf") + " ");
+    }
+
+    @Test
+    void theServerFollowsZooKeepersLoggerNamesAndNoToolPrintsStatusLines() throws IOException {
+        Path logback = Files.writeString(server.file().resolveSibling("logback.xml"), LOGBACK);
+        Files.writeString(server.file(), Files.readString(server.file()) + "admin.enableServer=false\n");
+        Map<String, String> variables = Map.of(
+                "ZOOCFGDIR", logback.getParent().toString(), "JVMFLAGS", "-Dlogback.configurationFile=" + logback);
+        assertThat(paddock.zkServer(variables, "start").exitCode()).isZero();
+        assertThat(Files.readString(paddock.outFile(paddock.home().resolve("logs"))))
+                .contains(STATUS_LINE, "INFO binding to port")
+                .containsPattern("WARN .*org.apache.zookeeper.server.NIOServerCnxn.* no effect");
+
+        String snapshot = server.data().resolve("version-2/snapshot.0").toString();
+        for (List<String> command : List.of(
+                List.of("zkServer.sh", "version"),
+                List.of("zkServer.sh", "status"),
+                List.of("zkCli.sh", "-server", "127.0.0.1:" + server.port(), "ls", "/"),
+                List.of("zkCleanup.sh", "-n", "3"),
+                List.of("zkSnapShotToolkit.sh", snapshot),
+                List.of("zkBackup.sh", "take", paddock.base().resolve("backup").toString()))) {
+            String[] arguments = command.subList(1, command.size()).toArray(String[]::new);
+            Outcome outcome = paddock.run(variables, paddock.script(command.get(0)), arguments);
+            assertThat(outcome.exitCode()).as("%s: %s", command, outcome).isZero();
+            assertThat(outcome.out() + outcome.err()).as("%s", command).doesNotContain(STATUS_LINE);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.paddock.tests.tools.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.tests.tools.scripts.Installed.Configured;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Only the owner can read the directories that the scripts create for znode data. */
+class PrivateDataTest extends WithOneServer {
+
+    private static final String PRIVATE = "rwx------";
+
+    @Test
+    void zkServerCreatesPrivateDataDirectories() throws IOException {
+        Path logs = paddock.base().resolve("disk/txnlog");
+        Configured split = paddock.configured("split", "dataLogDir=" + logs, "admin.enableServer=false");
+        assertThat(paddock.zkServer("start", split.file().toString()).exitCode())
+                .isZero();
+        assertThat(mode(split.data())).isEqualTo(PRIVATE);
+        assertThat(mode(logs)).isEqualTo(PRIVATE);
+        assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));
+    }
+
+    @Test
+    void aServerInTheForegroundCreatesPrivateDataDirectories() throws IOException {
+        Path logs = paddock.base().resolve("disk/txnlog");
+        Configured split = paddock.configured("split", "dataLogDir=" + logs, "admin.enableServer=false");
+        // The port is taken, so the server exits after it has opened its database.
+        try (ServerSocket taken = new ServerSocket(split.port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(paddock.zkServer("start-foreground", split.file().toString())
+                            .out())
+                    .contains("127.0.0.1:" + taken.getLocalPort());
+        }
+        assertThat(mode(split.data())).isEqualTo(PRIVATE);
+        assertThat(mode(logs)).isEqualTo(PRIVATE);
+        assertThat(mode(logs.getParent())).isEqualTo(mode(split.file().getParent()));
+    }
+
+    @Test
+    void aLogDirectoryOrPidFileInsideTheDataDirectoryLeavesItPrivate() throws IOException {
+        for (String variable : List.of("ZOO_LOG_DIR", "ZOOPIDFILE")) {
+            // The server refuses this file, and exits.
+            Configured refused = paddock.configured(variable, "tickTime=never");
+            Map<String, String> inside =
+                    Map.of(variable, refused.data().resolve("inside").toString());
+            paddock.run(
+                    inside,
+                    paddock.script("zkServer.sh"),
+                    "start-foreground",
+                    refused.file().toString());
+            assertThat(mode(refused.data())).as(variable).isEqualTo(PRIVATE);
+        }
+    }
+
+    @Test
+    void theDefaultDataDirectoryIsPrivate() throws IOException {
+        assertThat(paddock.zkServer("print-cmd").exitCode()).isZero();
+        assertThat(mode(paddock.home().resolve("data"))).isEqualTo(PRIVATE);
+    }
+
+    @Test
+    void anExistingDataDirectoryKeepsItsModeAndInitializeMakesItsContentPrivate() throws IOException {
+        Files.setPosixFilePermissions(
+                Files.createDirectory(server.data()), PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(paddock.zkServer("print-cmd", server.file().toString()).exitCode())
+                .isZero();
+        assertThat(initialize().exitCode()).isZero();
+        assertThat(mode(server.data())).isEqualTo("rwxr-xr-x");
+        assertThat(mode(server.data().resolve("version-2"))).isEqualTo(PRIVATE);
+    }
+
+    @Test
+    void initializeCreatesAPrivateDataDirectory() throws IOException {
+        assertThat(initialize().exitCode()).isZero();
+        assertThat(mode(server.data())).isEqualTo(PRIVATE);
+    }
+
+    private Outcome initialize() throws IOException {
+        return paddock.run(Map.of(), paddock.script("zkServer-initialize.sh"), "--configfile=" + server.file());
+    }
+
+    static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+}

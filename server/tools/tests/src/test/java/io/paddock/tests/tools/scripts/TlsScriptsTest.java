@@ -1,0 +1,142 @@
+package io.paddock.tests.tools.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.paddock.client.FourLetterWord;
+import io.paddock.testsupport.FreePorts;
+import io.paddock.testsupport.Installation;
+import io.paddock.testsupport.ServerProcess;
+import io.paddock.testsupport.ServerSetup;
+import io.paddock.testsupport.TestAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The scripts of the packed distribution against a server with a port for TLS. */
+class TlsScriptsTest {
+
+    @TempDir
+    private Path folder;
+
+    private final int port = FreePorts.one();
+    private Installed paddock;
+    private ServerProcess server;
+    private Path own;
+    private Path trusted;
+
+    @BeforeEach
+    void install() throws Exception {
+        paddock = Installed.below(folder, "paddock");
+        TestAuthority authority = TestAuthority.in(folder.resolve("stores"));
+        own = authority.keyStore("app.pem", new CertificateBuilder().subject("CN=app"));
+        trusted = authority.trustStore("authority.pem");
+        server = ServerSetup.of(Installation.paddock(), folder.resolve("server"))
+                .config("secureClientPort", Integer.toString(port))
+                .config(
+                        "ssl.keyStore.location",
+                        authority
+                                .keyStore("server.pem", TestAuthority.localhost("CN=server"))
+                                .toString())
+                .config("ssl.trustStore.location", trusted.toString())
+                .start();
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        server.close();
+        paddock.close();
+    }
+
+    @Test
+    void theShellTakesThePropertiesOfZooKeepersClient() throws IOException {
+        String stores = "zookeeper.ssl.keyStore.location=" + own + "\nzookeeper.ssl.trustStore.location=" + trusted;
+        Path file = Files.writeString(folder.resolve("client.properties"), "zookeeper.client.secure=true\n" + stores);
+        assertThat(shell(file, "whoami").out()).contains("x509: CN=app");
+
+        Files.writeString(file, "zookeeper.client.secure=true\n" + stores + ".missing");
+        assertThat(shell(file, "whoami").exitCode()).isEqualTo(1);
+        assertThat(shell(file, "whoami").err())
+                .hasLineCount(1)
+                .contains("authority.pem.missing")
+                .contains("zookeeper.ssl.trustStore.");
+
+        Files.writeString(file, "");
+        Outcome plain = shell(file, "ls", "/");
+        assertThat(plain.exitCode()).isEqualTo(1);
+        assertThat(plain.err()).contains("this port requires TLS").doesNotContain("leader");
+    }
+
+    @Test
+    void statusAsksAPortForTlsWithTheStoresOfItsVariable() throws IOException {
+        Installed.Configured secure = paddock.configured("secure");
+        Files.writeString(secure.file(), "dataDir=" + secure.data() + "\nsecureClientPort=" + port + "\n");
+        String flags = "-Dzookeeper.ssl.keyStore.location=" + own + " -Dzookeeper.ssl.trustStore.location=" + trusted;
+        Outcome status = paddock.zkServer(
+                Map.of("CLIENT_JVMFLAGS", flags), "status", secure.file().toString());
+        assertThat(status.out()).endsWith("Mode: standalone\n");
+    }
+
+    @Test
+    void statusOfAMemberWithoutQuorumDoesNotBlameWorkingStores() throws IOException {
+        Installed.Configured member = paddock.configured("member");
+        Files.writeString(Files.createDirectories(member.data()).resolve("myid"), "1");
+        List<String> lines = new ArrayList<>(List.of(
+                "dataDir=" + member.data(),
+                "initLimit=10\nsyncLimit=5\nadmin.enableServer=false",
+                "secureClientPortAddress=127.0.0.1\nsecureClientPort=" + member.port(),
+                "ssl.keyStore.location=" + own.resolveSibling("server.pem"),
+                "ssl.trustStore.location=" + trusted));
+        for (int id = 1; id <= 3; id++) {
+            lines.add("server." + id + "=127.0.0.1:" + FreePorts.one() + ":" + FreePorts.one());
+        }
+        Files.write(member.file(), lines);
+        String flags = "-Dzookeeper.ssl.keyStore.location=" + own + " -Dzookeeper.ssl.trustStore.location=" + trusted;
+        Map<String, String> variables = Map.of("CLIENT_JVMFLAGS", flags);
+        assertThat(paddock.zkServer(variables, "start", member.file().toString())
+                        .exitCode())
+                .isZero();
+        Outcome status = paddock.zkServer(variables, "status", member.file().toString());
+        assertThat(status.err()).contains("not currently serving");
+        assertThat(status.out()).doesNotContain("trust store");
+    }
+
+    @Test
+    void toolsWithoutStoresNameTlsAndNotTheQuorum() throws IOException {
+        Installed.Configured member = paddock.configured("member");
+        Files.writeString(
+                member.file(),
+                "dataDir=" + member.data() + "\nsecureClientPort=" + port + "\nserver.1=127.0.0.1:1:2\n");
+        Outcome backup = paddock.run(
+                Map.of(),
+                paddock.script("zkBackup.sh"),
+                "--config",
+                member.file().getParent().toString(),
+                "take",
+                folder.resolve("backup").toString());
+        assertThat(backup.exitCode()).isEqualTo(1);
+        assertThat(backup.err())
+                .contains("not in the trust store", "zookeeper.ssl.trustStore.location", "CLIENT_JVMFLAGS")
+                .doesNotContain("quorum");
+        assertThat(paddock.zkServer("status", member.file().toString()).out()).contains("CLIENT_JVMFLAGS");
+
+        assertThatThrownBy(() -> FourLetterWord.ask("localhost", port, "srvr"))
+                .hasMessageContaining("this port requires TLS");
+    }
+
+    private Outcome shell(Path configuration, String... command) throws IOException {
+        Stream<String> options = Stream.of(
+                "-server", "localhost:" + port, "-timeout", "2000", "-client-configuration", configuration.toString());
+        String[] all = Stream.concat(options, Stream.of(command)).toArray(String[]::new);
+        return paddock.run(Map.of(), paddock.script("zkCli.sh"), all);
+    }
+}

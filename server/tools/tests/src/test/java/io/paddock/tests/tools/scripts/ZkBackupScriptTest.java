@@ -1,0 +1,117 @@
+package io.paddock.tests.tools.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.client.Client;
+import io.paddock.client.NewNode;
+import io.paddock.testsupport.Eventually;
+import io.paddock.testsupport.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** {@code zkBackup.sh} beside a server that runs, and when a tree was deleted. */
+class ZkBackupScriptTest extends WithOneServer {
+
+    @Test
+    void aDeletedTreeComesBackBesideTheLivingOneAndWhole() throws Exception {
+        Path backups = paddock.base().resolve("my backups");
+        paddock.zkServer("start", server.file().toString());
+        String before;
+        try (Client client = client()) {
+            client.blocking().create(NewNode.persistent("/app").data("one"));
+            assertThat(backup("take", backups).out()).startsWith("Began ");
+            client.blocking().create(NewNode.persistent("/app/node").data("two"));
+            assertThat(backup("take", backups).out())
+                    .startsWith("Went on with ")
+                    .contains(": 1 transactions, ");
+            before = client.blocking().getData("/app/node").stat().czxid() + "";
+            client.blocking().delete("/app/node", -1);
+            client.blocking().delete("/app", -1);
+        }
+        assertThat(backup("take", backups).exitCode()).isZero();
+        assertThat(backup("verify", backups).out()).contains(" is whole: 4 znodes at 0x");
+
+        Path part = paddock.base().resolve("app.jsonl");
+        assertThat(backup("export", backups, "/app", part, "--zxid", before).out())
+                .startsWith("Wrote 2 znodes ");
+        Outcome imported = paddock.run(
+                Map.of(),
+                paddock.script("zkCli.sh"),
+                "-server",
+                "127.0.0.1:" + server.port(),
+                "import",
+                part.toString(),
+                "/copy");
+        assertThat(imported.exitCode()).as(imported.err()).isZero();
+        try (Client client = client()) {
+            assertThat(client.blocking().getData("/copy/node").text()).isEqualTo("two");
+        }
+
+        Outcome refused = backup("restore", backups, "--zxid", before);
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("is in use by another server (process " + server.pid() + ")");
+        paddock.zkServer("stop", server.file().toString());
+        assertThat(backup("restore", backups, "--zxid", before).out()).startsWith("Restored 6 znodes of 0x");
+        paddock.zkServer("start", server.file().toString());
+        try (Client client = client()) {
+            assertThat(client.blocking().getData("/app/node").text()).isEqualTo("two");
+            client.blocking().create(NewNode.persistent("/app/more"));
+        }
+        assertThat(backup("take", backups).out()).startsWith("Began ");
+    }
+
+    @Test
+    void aMemberThatDoesNotAnswerIsNotCopied() throws IOException {
+        Files.writeString(server.file(), Files.readString(server.file()) + "server.1=127.0.0.1:1:2\n");
+        Outcome refused = backup("take", paddock.base().resolve("backups"));
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).startsWith("Error: the server does not answer on port " + server.port());
+        assertThat(paddock.base().resolve("backups")).doesNotExist();
+    }
+
+    @Test
+    void aReadOnlyMemberIsNotCopied() throws IOException {
+        List<Integer> ports = FreePorts.some(4);
+        Files.writeString(Files.createDirectories(server.data()).resolve("myid"), "1\n");
+        Files.writeString(
+                server.file(),
+                "tickTime=200\ninitLimit=10\nsyncLimit=5\nserver.1=127.0.0.1:%d:%d\nserver.2=127.0.0.1:%d:%d\n"
+                        .formatted(ports.toArray()),
+                StandardOpenOption.APPEND);
+        String file = server.file().toString();
+        paddock.zkServer(Map.of("JVMFLAGS", "-Dreadonlymode.enabled=true"), "start", file);
+        Eventually.eventually(Duration.ofSeconds(60), () -> {
+            assertThat(paddock.zkServer("status", file).out()).contains("Mode: read-only");
+        });
+        Outcome refused = backup("take", paddock.base().resolve("backups"));
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).startsWith("Error: the server on port " + server.port() + " is read-only");
+        assertThat(paddock.base().resolve("backups")).doesNotExist();
+    }
+
+    @Test
+    void aCallWithoutWordsTellsWhatThereIs() throws IOException {
+        Outcome usage = paddock.run(Map.of(), paddock.script("zkBackup.sh"));
+        assertThat(usage.exitCode()).isEqualTo(2);
+        assertThat(usage.err()).contains("usage: zkBackup.sh ");
+    }
+
+    private Client client() {
+        return Client.open("127.0.0.1:" + server.port());
+    }
+
+    private Outcome backup(Object... words) throws IOException {
+        Stream<String> config = Stream.of("--config", server.file().getParent().toString());
+        return paddock.run(
+                Map.of(),
+                paddock.script("zkBackup.sh"),
+                Stream.concat(config, Stream.of(words).map(Object::toString)).toArray(String[]::new));
+    }
+}

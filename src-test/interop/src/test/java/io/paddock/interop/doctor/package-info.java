@@ -1,2 +1,0 @@
-/** {@code zkDoctor.sh} against installations and ensembles that are made to have each problem, or none. */
-package io.paddock.interop.doctor;

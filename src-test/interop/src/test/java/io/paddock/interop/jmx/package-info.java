@@ -1,2 +1,0 @@
-/** What JMX shows of a server, beside what it shows of Apache's. */
-package io.paddock.interop.jmx;

@@ -1,2 +1,0 @@
-/** Locks, semaphores and elections on an in-process server: under faults, with many participants, and mixed with other libraries. */
-package io.paddock.interop.locks;
