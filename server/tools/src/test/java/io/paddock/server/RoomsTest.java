@@ -68,14 +68,14 @@ class RoomsTest {
     private static final Map<String, Set<String>> EDGES = arrows("""
             config     -> ensemble
             metrics    -> config
-            storage    -> flow, tree, txn, zab
+            storage    -> flow, space, tree, txn, zab
             buffers    -> flow, storage
             auth       -> access, config, metrics
             tls        -> metrics
             clientport -> flow, replica, session, access, auth, tls, buffers, config, metrics
             peerport   -> space, zab, election, ensemble, storage, auth, tls, buffers, config, metrics
             export     ->
-            admin      -> export, ensemble, replica, tls, config, metrics
+            admin      -> space, export, ensemble, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
             backup     -> storage, tree, txn, export
             """);
@@ -112,6 +112,7 @@ class RoomsTest {
             storage.snapshot -> storage, storage.io, tree, flow
             storage.recovery -> storage, storage.io, storage.log, storage.snapshot, tree, txn
             storage.transfer -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, tree, zab, zab.wire, zab.peer, zab.history
+            storage.space    -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, storage.transfer, tree, space, zab.history, zab.wire
             """);
 
     private static final Map<String, Set<String>> SHELL_ROOMS = arrows("""

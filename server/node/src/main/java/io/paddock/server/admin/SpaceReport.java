@@ -2,6 +2,7 @@ package io.paddock.server.admin;
 
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.space.SizeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

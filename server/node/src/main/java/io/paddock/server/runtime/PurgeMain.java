@@ -1,6 +1,6 @@
 package io.paddock.server.runtime;
 
-import io.paddock.server.admin.SizeText;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;

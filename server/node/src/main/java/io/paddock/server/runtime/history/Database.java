@@ -2,6 +2,7 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.config.PurgeConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.StorageConfig;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
@@ -19,7 +20,9 @@ import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.space.TreeSize;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
@@ -126,7 +129,7 @@ public final class Database {
                 metrics.newCounters(),
                 files,
                 changes);
-        schedule = SnapshotSchedule.of(config, snapshotThread::tryRequest);
+        schedule = newSchedule();
         snapshotThread.captureForOperatorBy(replicaThread::captureIfShown);
         snapshotThread.giveWayWhile(schedule::hasTime);
         snapshotThread.passCacheWhile(schedule::logIsUncached);
@@ -143,6 +146,18 @@ public final class Database {
                 onFailure,
                 counters);
         watchDisk(replicaThread);
+    }
+
+    private SnapshotSchedule newSchedule() {
+        StorageConfig storage = config.storage();
+        // Otherwise a server that restarts often, and logs little in between, would replay its whole log each time.
+        long replayedMin = config.ensemble() == null ? 1 : storage.snapshotTxns() / 2;
+        return new SnapshotSchedule(
+                storage.snapshotTxns(),
+                storage.snapshotLogKb() * 1024L,
+                replayedMin,
+                new Random(),
+                snapshotThread::tryRequest);
     }
 
     private void watchDisk(ReplicaThread replicaThread) {

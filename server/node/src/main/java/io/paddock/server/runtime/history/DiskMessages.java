@@ -1,9 +1,9 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.DiskUsage;
 import io.paddock.server.space.DiskUsage.Volume;
+import io.paddock.server.space.SizeText;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -7,6 +7,8 @@ import io.paddock.server.space.DiskUsage;
 import io.paddock.server.space.DiskUsage.Volume;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.space.DiskLimits;
+import io.paddock.server.storage.space.TreeSize;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 

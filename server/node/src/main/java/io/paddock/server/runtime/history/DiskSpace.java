@@ -1,14 +1,16 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.StorageConfig;
 import io.paddock.server.config.limits.SpaceConfig;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotGuard;
+import io.paddock.server.storage.space.DiskLimits;
+import io.paddock.server.storage.space.TreeSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.runtime.history.DiskSpace.FileSystem;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.LogExtent;

@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.history;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;

@@ -8,6 +8,7 @@ import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.GroupCommit;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.zab.wire.Proposal;
 import java.io.IOException;
 import java.util.List;

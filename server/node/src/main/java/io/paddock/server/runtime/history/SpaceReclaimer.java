@@ -6,6 +6,7 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.DiskUsage;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

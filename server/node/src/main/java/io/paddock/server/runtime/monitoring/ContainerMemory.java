@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.monitoring;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.paddock.server.admin.SizeText;
+import io.paddock.server.space.SizeText;
 import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

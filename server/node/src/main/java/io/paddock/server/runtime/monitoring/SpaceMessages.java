@@ -2,8 +2,8 @@ package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.space.Capacity;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.Subtree;
 import io.paddock.server.txn.SpaceRefusal;

@@ -11,6 +11,7 @@ import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
 import io.paddock.server.storage.log.TxnLogReader;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;

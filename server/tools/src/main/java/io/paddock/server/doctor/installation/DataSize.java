@@ -1,6 +1,6 @@
 package io.paddock.server.doctor.installation;
 
-import io.paddock.server.runtime.history.TreeSize;
+import io.paddock.server.storage.space.TreeSize;
 
 /**
  * The size of an installation's data.

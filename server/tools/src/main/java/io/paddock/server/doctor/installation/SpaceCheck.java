@@ -1,6 +1,5 @@
 package io.paddock.server.doctor.installation;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.keys.Keys;
@@ -9,12 +8,13 @@ import io.paddock.server.doctor.probe.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
-import io.paddock.server.runtime.history.DiskLimits;
-import io.paddock.server.runtime.history.TreeSize;
 import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.space.DiskLimits;
+import io.paddock.server.storage.space.TreeSize;
 import java.nio.file.Path;
 
 /** Compares the size of the data with the limits that Paddock would derive from this heap and these disks. */

@@ -1,6 +1,5 @@
 package io.paddock.server.doctor.running;
 
-import io.paddock.server.admin.SizeText;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.doctor.probe.CertificateExpiry;
 import io.paddock.server.doctor.probe.HeapNeed;
@@ -8,6 +7,7 @@ import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.Severity;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.tree.Footprint;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,5 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.space;
 
-import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.space.DiskLevel;
 
 /**
@@ -12,6 +11,9 @@ import io.paddock.server.space.DiskLevel;
  * @param warnBytes below this, the server warns and purges early
  */
 public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, long warnBytes) {
+
+    /** The value of diskReserveBytes that disables the reserve. */
+    public static final long NO_RESERVE = -1;
 
     /** Twice the most that a leader has proposed and not committed. */
     private static final long MARGIN_BYTES_MAX = 32 << 20;
@@ -28,7 +30,7 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
     public static DiskLimits of(long configured, long totalBytes, long snapshotBytes, long deleteBytes) {
         long margin = Math.min(MARGIN_BYTES_MAX, totalBytes / 12);
         margin = Math.max(MARGIN_BYTES_MIN, configured > 0 ? Math.min(margin, configured / 4) : margin);
-        if (configured == SpaceConfig.OFF) {
+        if (configured == NO_RESERVE) {
             return new DiskLimits(margin, 0, 0, totalBytes / 5);
         }
         long floor = deleteBytes == 0 ? 0 : configured > 0 ? configured / 2 : deleteBytes + margin;
@@ -42,7 +44,7 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
      * @param freeBytes compared with the reserve
      * @param logBytes the part of it that the log can use; compared with the floor
      */
-    DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
+    public DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
         long spare = marginBytes / 2;
         if (floorBytes > 0 && logBytes < floorBytes + (current == DiskLevel.DELETES_ONLY ? spare : 0)) {
             return DiskLevel.DELETES_ONLY;
@@ -51,12 +53,12 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
         return isShort ? DiskLevel.NO_GROWTH : DiskLevel.NORMAL;
     }
 
-    boolean isLow(boolean wasLow, long freeBytes) {
+    public boolean isLow(boolean wasLow, long freeBytes) {
         return freeBytes < warnBytes + (wasLow ? marginBytes / 2 : 0);
     }
 
     /** Whether writes are refused, or soon will be. */
-    boolean isCritical(long freeBytes) {
+    public boolean isCritical(long freeBytes) {
         return freeBytes < reserveBytes + marginBytes;
     }
 }

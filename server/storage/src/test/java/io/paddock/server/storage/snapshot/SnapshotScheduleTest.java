@@ -1,4 +1,4 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.space;
 
 import io.paddock.server.tree.Tree;
 

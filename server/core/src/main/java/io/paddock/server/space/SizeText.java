@@ -1,4 +1,4 @@
-package io.paddock.server.admin;
+package io.paddock.server.space;
 
 import java.util.Locale;
 

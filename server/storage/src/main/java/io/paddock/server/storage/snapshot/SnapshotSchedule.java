@@ -1,7 +1,5 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.snapshot;
 
-import io.paddock.server.config.ServerConfig;
-import io.paddock.server.config.StorageConfig;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -50,20 +48,6 @@ public final class SnapshotSchedule {
         draw();
     }
 
-    /**
-     * As it is configured.
-     *
-     * @param take asks for a snapshot; false if none can be taken now
-     */
-    public static SnapshotSchedule of(ServerConfig config, BooleanSupplier take) {
-        StorageConfig storage = config.storage();
-        // Or the log of a member that is started often, and never grows much meanwhile, would be replayed from its
-        // beginning.
-        long replayedMin = config.ensemble() == null ? 1 : storage.snapshotTxns() / 2;
-        return new SnapshotSchedule(
-                storage.snapshotTxns(), storage.snapshotLogKb() * 1024L, replayedMin, new Random(), take);
-    }
-
     private void draw() {
         recordsMax = someOf(snapCount);
         bytesMax = someOf(snapSizeBytes);
@@ -107,19 +91,19 @@ public final class SnapshotSchedule {
         agreed = false;
     }
 
-    synchronized boolean isAgreed() {
+    public synchronized boolean isAgreed() {
         return agreed;
     }
 
     /** Whether the log is to be rolled for a snapshot; given is what was written since it was rolled last. */
-    synchronized boolean isDue(long records, long bytes) {
+    public synchronized boolean isDue(long records, long bytes) {
         unsaved = true;
         early = !exceeds(2 * records, 2 * bytes);
         return exceeds(records, bytes);
     }
 
     /** Whether a snapshot should give way: there are writes, the next one is far, and no leader or end waits for the files. */
-    synchronized boolean hasTime() {
+    public synchronized boolean hasTime() {
         return agreed && early;
     }
 
@@ -128,12 +112,12 @@ public final class SnapshotSchedule {
     }
 
     /** Whether the log was so busy when it was rolled that it is to pass the cache of the system. */
-    synchronized boolean logIsUncached() {
+    public synchronized boolean logIsUncached() {
         return logIsUncached;
     }
 
     /** @param uncached whether the next file of the log is to pass the cache of the system */
-    synchronized void onRolled(boolean uncached) {
+    public synchronized void onRolled(boolean uncached) {
         draw();
         // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.
         early = true;
