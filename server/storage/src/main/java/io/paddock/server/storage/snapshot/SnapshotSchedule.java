@@ -116,7 +116,7 @@ public final class SnapshotSchedule {
         return logIsUncached;
     }
 
-    /** @param uncached whether the next file of the log is to pass the cache of the system */
+    /** The log was rolled. The argument says whether its next file uses direct I/O. */
     public synchronized void onRolled(boolean uncached) {
         draw();
         // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.
