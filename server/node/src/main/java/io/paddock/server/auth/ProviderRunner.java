@@ -11,7 +11,7 @@ import io.paddock.server.access.Identities;
 import io.paddock.server.access.IdentityList;
 import io.paddock.server.auth.provider.AuthProvider;
 import io.paddock.server.auth.provider.AuthRequest;
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
@@ -49,11 +49,11 @@ final class ProviderRunner {
     /** Counts one kind of failure, and logs it at most once in 10 s. */
     private final class Failures {
         private final LongAdder count = new LongAdder();
-        private final Repetition repetition = new Repetition(10, " (and %s more of this kind since the last line)");
+        private final LogLimiter repetition = new LogLimiter();
 
         void add(InetAddress client, String reason, Throwable cause) {
             count.increment();
-            String ending = repetition.ending(System.nanoTime());
+            String ending = repetition.tryLog(System.nanoTime());
             if (ending != null) {
                 LOG.warn(
                         "Client " + client.getHostAddress() + " failed to authenticate with scheme " + scheme + ": "

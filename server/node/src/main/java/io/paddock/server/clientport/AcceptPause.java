@@ -3,7 +3,9 @@ package io.paddock.server.clientport;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.paddock.server.metrics.LogLimiter;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,12 +18,16 @@ final class AcceptPause extends ChannelInboundHandlerAdapter {
 
     static final long PAUSE_MS = 10;
 
-    private final OccasionalWarning warning = new OccasionalWarning(LoggerFactory.getLogger(ClientPort.class));
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPort.class);
+
+    private final LogLimiter warning = new LogLimiter();
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        warning.warn("Cannot accept a client connection: " + cause.getMessage()
-                + ". If too many files are open, raise the limit of this process (ulimit -n), or set maxCnxns");
+        warning.warn(
+                LOG,
+                "Cannot accept a client connection: " + cause.getMessage()
+                        + ". If too many files are open, raise the limit of this process (ulimit -n), or set maxCnxns");
         ChannelConfig config = context.channel().config();
         if (config.isAutoRead()) {
             config.setAutoRead(false);

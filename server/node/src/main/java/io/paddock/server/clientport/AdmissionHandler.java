@@ -5,6 +5,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.paddock.server.metrics.LogLimiter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,10 @@ import org.slf4j.LoggerFactory;
 final class AdmissionHandler extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdmissionHandler.class);
-    private static final OccasionalWarning LIMIT_WARNINGS = new OccasionalWarning(LOG);
-    private static final HandshakeWarnings TLS_WARNINGS = new HandshakeWarnings(LOG);
+    private static final LogLimiter LIMIT_WARNINGS = new LogLimiter();
+
+    /** By reason, so that a client that keeps reconnecting does not hide other failures. */
+    private static final LogLimiter TLS_WARNINGS = new LogLimiter(32);
 
     /** A connection above a limit is tried in this many iterations of the loop, because others that were accepted with it may be closed already. */
     private static final int ATTEMPTS = 4;
@@ -91,7 +94,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(ChannelHandlerContext context, String refusal) {
-        LIMIT_WARNINGS.warn(refusal);
+        LIMIT_WARNINGS.warn(LOG, refusal);
         loop.onConnectionRefused();
         context.close();
     }
@@ -115,7 +118,7 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
 
     private void onHandshakeFailed(String reason) {
         loop.meter().handshakeFailed();
-        TLS_WARNINGS.warn(link.toString(), reason);
+        TLS_WARNINGS.warn(LOG, reason, () -> "TLS handshake with " + link + " failed: " + reason, System.nanoTime());
         link.ignoreInput();
     }
 

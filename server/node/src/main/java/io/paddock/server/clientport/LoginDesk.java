@@ -6,6 +6,7 @@ import io.paddock.server.access.Decision;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.connection.LoginStep;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;
@@ -32,8 +33,8 @@ final class LoginDesk {
 
     private final ClientLogins logins;
     private final CustomProviders providers;
-    private final OccasionalWarning failures = new OccasionalWarning(LOG);
-    private final OccasionalWarning mechanisms = new OccasionalWarning(LOG);
+    private final LogLimiter failures = new LogLimiter();
+    private final LogLimiter mechanisms = new LogLimiter();
     /** Null if no step takes long. */
     private final ThreadPoolExecutor threads;
 
@@ -80,12 +81,15 @@ final class LoginDesk {
     private LoginStep step(ClientLogin login, byte[] token, List<AuthId> who, String client) {
         ClientLogin.Step step = login.answer(token, who);
         if (step.problem() != null) {
-            failures.warn("Client " + client + " failed to SASL authenticate: " + step.problem()
-                    + (logins.keepsFailed()
-                            ? ". Maintaining client connection despite SASL authentication failure."
-                            : ". Closing client connection due to SASL authentication failure."));
+            failures.warn(
+                    LOG,
+                    "Client " + client + " failed to SASL authenticate: " + step.problem()
+                            + (logins.keepsFailed()
+                                    ? ". Maintaining client connection despite SASL authentication failure."
+                                    : ". Closing client connection due to SASL authentication failure."));
         } else if (logins.isOfAnotherMechanism(token)) {
             mechanisms.warn(
+                    LOG,
                     "Client " + client
                             + " tried SASL with GSSAPI or PLAIN, but this server accepts only DIGEST-MD5. Configure the client for DIGEST-MD5, with a user name and password");
         }

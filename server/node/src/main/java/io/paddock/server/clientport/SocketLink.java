@@ -11,6 +11,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.AuthId;
 import io.paddock.server.auth.ClientLogin;
 import io.paddock.server.flow.Credit;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.LoginStep;
@@ -45,11 +46,11 @@ final class SocketLink implements Located {
     private static final int TLS_HEAP_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketLink.class);
-    private static final OccasionalWarning PROTOCOL_WARNINGS = new OccasionalWarning(LOG);
-    private static final OccasionalWarning SLOW_CLIENT_WARNINGS = new OccasionalWarning(LOG);
+    private static final LogLimiter PROTOCOL_WARNINGS = new LogLimiter();
+    private static final LogLimiter SLOW_CLIENT_WARNINGS = new LogLimiter();
 
-    private static final OccasionalWarning MEMORY_WARNINGS = new OccasionalWarning(LOG);
-    private static final OccasionalWarning DEAD_WARNINGS = new OccasionalWarning(LOG);
+    private static final LogLimiter MEMORY_WARNINGS = new LogLimiter();
+    private static final LogLimiter DEAD_WARNINGS = new LogLimiter();
 
     private final LoopServices loop;
     private final ChannelHandlerContext context;
@@ -179,19 +180,20 @@ final class SocketLink implements Located {
     }
 
     void reject(String problem) {
-        PROTOCOL_WARNINGS.warn(closingFor(problem));
+        PROTOCOL_WARNINGS.warn(LOG, closingFor(problem));
         ignoreInput();
         context.close();
     }
 
     void onRequestTooLong(int length, int lengthMax) {
         MEMORY_WARNINGS.warn(
+                LOG,
                 "Refused a request of " + length + " bytes from " + this + ": this server can hold at most " + lengthMax
                         + " bytes beside its tree. Send less in one request, or give the server a larger heap.");
     }
 
     void closeForMemory(String reason) {
-        MEMORY_WARNINGS.warn(closingFor(reason));
+        MEMORY_WARNINGS.warn(LOG, closingFor(reason));
         ignoreInput();
         reader.releaseBuffer();
         context.close();
@@ -222,6 +224,7 @@ final class SocketLink implements Located {
 
     void closeAsDead() {
         DEAD_WARNINGS.warn(
+                LOG,
                 closingFor(
                         "it has been silent for too long, and a new connection from its address needs its place (maxClientCnxns, maxCnxns)"));
         ignoreInput();
@@ -411,7 +414,7 @@ final class SocketLink implements Located {
 
     @Override
     public void abort(String reason) {
-        SLOW_CLIENT_WARNINGS.warn(closingFor(reason));
+        SLOW_CLIENT_WARNINGS.warn(LOG, closingFor(reason));
         aborted = true;
         ignoreInput();
         context.executor().execute(() -> context.close());

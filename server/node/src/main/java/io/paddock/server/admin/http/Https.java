@@ -7,7 +7,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.ssl.SslHandler;
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.tls.FirstByte;
 import io.paddock.server.tls.LiveTls;
 import io.paddock.server.tls.TlsGuard;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public record Https(LiveTls tls, boolean plainToo) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Https.class);
-    private static final Repetition FAILURES = new Repetition(10, " (and %s more since the last line)");
+    private static final LogLimiter FAILURES = new LogLimiter(10, " (and %s more since the last line)");
 
     /** Tells browsers to come by TLS from now on. */
     private static final class Strict extends ChannelOutboundHandlerAdapter {
@@ -50,7 +50,7 @@ public record Https(LiveTls tls, boolean plainToo) {
     }
 
     private static void warn(InetSocketAddress client, String reason) {
-        String ending = FAILURES.ending(System.nanoTime());
+        String ending = FAILURES.tryLog(System.nanoTime());
         if (ending != null) {
             LOG.warn("TLS handshake with {} failed on the AdminServer: {}{}", client, reason, ending);
         }

@@ -5,6 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.auth.PeerLogins;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.peerport.authentication.IncomingLogin;
 import io.paddock.server.peerport.authentication.LoginHelpers;
 import io.paddock.server.peerport.authentication.OutgoingLogin;
@@ -70,7 +71,7 @@ public final class QuorumPort {
     private final PacketCodec codec;
     private final Complaints complaints = new Complaints("quorum");
     private final Strangers strangers;
-    private final Repetitions repetitions = new Repetitions();
+    private final LogLimiter repetitions = new LogLimiter(60, " (repeated %s times since the last message)", 1_000);
 
     private final ConcurrentHashMap<Long, Link> links = new ConcurrentHashMap<>();
     private final MpscUnboundedAtomicArrayQueue<Link> dirty = new MpscUnboundedAtomicArrayQueue<>(64);
@@ -151,7 +152,7 @@ public final class QuorumPort {
     public void unlink(long number, String why) {
         Link link = links.remove(number);
         if (link != null && link.markEnded()) {
-            String ending = repetitions.ending(link.peer() + why, System.nanoTime());
+            String ending = repetitions.tryLog(link.peer() + why, System.nanoTime());
             if (ending != null) {
                 LOG.info("Closing the quorum connection with {}: {}{}", link, why, ending);
             } else {
@@ -362,7 +363,7 @@ public final class QuorumPort {
 
     /** Who is sent away at once comes again and again; all others are told of. */
     private void tellMade(Link link) {
-        if (repetitions.isRecent(shortLinksOf(link), System.nanoTime())) {
+        if (repetitions.isSuppressed(shortLinksOf(link), System.nanoTime())) {
             LOG.debug("Opened a quorum connection with {}, again", link);
         } else {
             LOG.info("Opened a quorum connection with {}", link);
@@ -371,7 +372,7 @@ public final class QuorumPort {
 
     private void noteEnd(Link link) {
         if (isShort(link)) {
-            repetitions.ending(shortLinksOf(link), System.nanoTime());
+            repetitions.tryLog(shortLinksOf(link), System.nanoTime());
         }
     }
 
@@ -434,7 +435,7 @@ public final class QuorumPort {
     void end(Link link, String why) {
         links.remove(link.number());
         if (link.markEnded()) {
-            String ending = isShort(link) ? repetitions.ending(link.peer() + why, System.nanoTime()) : "";
+            String ending = isShort(link) ? repetitions.tryLog(link.peer() + why, System.nanoTime()) : "";
             if (ending != null) {
                 LOG.info("Lost the quorum connection with {}: {}{}", link, why, ending);
             } else {

@@ -1,6 +1,6 @@
 package io.paddock.server.peerport.transport;
 
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -10,24 +10,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of connections that end for what they have sent or not sent: a line for each remote address and cause in an interval,
- * with the number of those that had none. Owned by the event loop.
+ * Logs the connections that a port closes because of their input. Each remote address has its own {@link LogLimiter}, so that a
+ * port scanner cannot hide a misconfigured server. Owned by the event loop.
  */
 public final class Complaints {
 
     private static final Logger LOG = LoggerFactory.getLogger(Complaints.class);
-    /** Beyond, the address that complained about first is forgotten. */
     private static final int ADDRESSES_MAX = 256;
-    /** Of one address in an interval; all others count as one more: whoever sends anything else each time fills no log. */
-    private static final int CAUSES_MAX = 8;
-
-    private static final String ANY_OTHER = "";
+    private static final int CAUSES_PER_ADDRESS_MAX = 8;
+    private static final String SUFFIX = " (and %s earlier connections from this address for the same reason)";
 
     private final String port;
     private final LongSupplier nanoTime;
-    private final Map<InetAddress, Map<String, Repetition>> byAddress = new LinkedHashMap<>();
 
-    /** @param port which port, for the line */
+    /** Oldest first. */
+    private final Map<InetAddress, LogLimiter> byAddress = new LinkedHashMap<>();
+
+    /** Takes the port's name for the log lines. */
     public Complaints(String port) {
         this(port, System::nanoTime);
     }
@@ -41,28 +40,13 @@ public final class Complaints {
         warn(remote, why, "Closing the connection of " + remote + " to the " + port + " port: " + why);
     }
 
-    /** @param cause what two lines have in common that say the same: not the port of the other end */
+    /** Logs the line. The cause identifies repetitions, so it must not contain the remote port. */
     public void warn(InetSocketAddress remote, String cause, String line) {
-        long now = nanoTime.getAsLong();
-        String ending = repetition(remote.getAddress(), cause, now).ending(now);
-        if (ending == null) {
-            LOG.debug(line);
-        } else {
-            LOG.warn(line + ending);
-        }
-    }
-
-    private Repetition repetition(InetAddress address, String cause, long now) {
-        Map<String, Repetition> causes = byAddress.computeIfAbsent(address, one -> new LinkedHashMap<>());
+        byAddress
+                .computeIfAbsent(remote.getAddress(), address -> new LogLimiter(10, SUFFIX, CAUSES_PER_ADDRESS_MAX))
+                .warn(LOG, cause, () -> line, nanoTime.getAsLong());
         if (byAddress.size() > ADDRESSES_MAX) {
             byAddress.remove(byAddress.keySet().iterator().next());
         }
-        if (!causes.containsKey(cause) && causes.size() >= CAUSES_MAX) {
-            causes.values().removeIf(repetition -> !repetition.isRecent(now));
-        }
-        String known = causes.containsKey(cause) || causes.size() < CAUSES_MAX ? cause : ANY_OTHER;
-        return causes.computeIfAbsent(
-                known,
-                one -> new Repetition(10, " (and %s earlier connections from this address for the same reason)"));
     }
 }

@@ -3,10 +3,10 @@ package io.paddock.server.runtime.clients;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.server.clientport.ClientPort;
-import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.flow.ClientMemory;
 import io.paddock.server.flow.Hold;
 import io.paddock.server.metrics.Counters;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.session.connection.Connection;
@@ -21,14 +21,14 @@ final class LimitReports implements LimitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(LimitReports.class);
 
-    private final OccasionalWarning refusals = new OccasionalWarning(LOG);
-    private final OccasionalWarning longReplies = new OccasionalWarning(LOG);
-    private final OccasionalWarning longData = new OccasionalWarning(LOG);
-    private final OccasionalWarning cutOff = new OccasionalWarning(LOG);
-    private final OccasionalWarning watchRefusals = new OccasionalWarning(LOG);
-    private final OccasionalWarning memoryRefusals = new OccasionalWarning(LOG);
-    private final OccasionalWarning evictions = new OccasionalWarning(LOG);
-    private final OccasionalWarning highUse = new OccasionalWarning(LOG);
+    private final LogLimiter refusals = new LogLimiter();
+    private final LogLimiter longReplies = new LogLimiter();
+    private final LogLimiter longData = new LogLimiter();
+    private final LogLimiter cutOff = new LogLimiter();
+    private final LogLimiter watchRefusals = new LogLimiter();
+    private final LogLimiter memoryRefusals = new LogLimiter();
+    private final LogLimiter evictions = new LogLimiter();
+    private final LogLimiter highUse = new LogLimiter();
     private final ClientMemory memory;
     private final Counters counters;
     private final int frameBytesMax;
@@ -47,7 +47,7 @@ final class LimitReports implements LimitListener {
     @Override
     public void connectRefused(Connection connection) {
         counters.increment(Metric.CONNECTION_REJECTED);
-        refusals.warn("Connection throttle rejected connection of " + ClientPort.remoteOf(connection));
+        refusals.warn(LOG, "Connection throttle rejected connection of " + ClientPort.remoteOf(connection));
     }
 
     @Override
@@ -75,6 +75,7 @@ final class LimitReports implements LimitListener {
     @Override
     public void clientStateHigh() {
         highUse.warn(
+                LOG,
                 "Connections and watches use " + memory.usedBytes() + " bytes, more than 80 % of their limit of "
                         + memory.limitBytes()
                         + " bytes (maxClientStateBytes). Above 85 % the server refuses the clients that use the most. Look for a client that leaks watches or connections, or raise the heap.");
@@ -84,6 +85,7 @@ final class LimitReports implements LimitListener {
     public void watchRefusedForMemory(Connection connection, long bytes) {
         counters.increment(Metric.CLIENT_STATE_WATCHES_REFUSED);
         watchRefusals.warn(
+                LOG,
                 () -> "Refused a watch of " + describe(connection) + ", whose watches and identities take up to "
                         + Math.min(bytes, memory.usedBytes()) + " bytes. " + memoryAdvice());
     }
@@ -91,8 +93,10 @@ final class LimitReports implements LimitListener {
     @Override
     public void watchRefusedForCount(Connection connection, long watchesMax) {
         counters.increment(Metric.CLIENT_STATE_WATCHES_REFUSED);
-        watchRefusals.warn(() -> "Refused a watch of " + describe(connection) + ": a session may watch " + watchesMax
-                + " paths (maxWatchesPerSession). Fix the client, or raise the limit.");
+        watchRefusals.warn(
+                LOG,
+                () -> "Refused a watch of " + describe(connection) + ": a session may watch " + watchesMax
+                        + " paths (maxWatchesPerSession). Fix the client, or raise the limit.");
     }
 
     @Override
@@ -100,14 +104,16 @@ final class LimitReports implements LimitListener {
         counters.increment(Metric.CONNECTION_REJECTED);
         counters.increment(Metric.CLIENT_STATE_CONNECTIONS_REFUSED);
         memoryRefusals.warn(
-                () -> "Refused a connection from " + ClientPort.remoteOf(connection) + ". " + memoryAdvice());
+                LOG, () -> "Refused a connection from " + ClientPort.remoteOf(connection) + ". " + memoryAdvice());
     }
 
     @Override
     public void closedForMemory(Connection connection, long bytes) {
         counters.increment(Metric.CLIENT_STATE_CONNECTIONS_CLOSED);
-        evictions.warn(() -> "Closed the connection of " + describe(connection)
-                + ", whose watches and identities need up to " + bytes + " bytes. " + memoryAdvice());
+        evictions.warn(
+                LOG,
+                () -> "Closed the connection of " + describe(connection) + ", whose watches and identities need up to "
+                        + bytes + " bytes. " + memoryAdvice());
     }
 
     @Override
@@ -181,6 +187,7 @@ final class LimitReports implements LimitListener {
     @Override
     public void replyOverFrameLimit(OpCode type, Path path, int bytes) {
         longReplies.warn(
+                LOG,
                 "The reply to " + type + (path == null ? "" : " of " + path) + " has " + bytes
                         + " bytes. It was sent, but a client with this server's jute.maxbuffer (" + frameBytesMax
                         + ") closes the connection instead of reading it. Raise jute.maxbuffer on the clients, or store less in this znode.");
@@ -188,19 +195,23 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void replyRefused(int bytes) {
-        longReplies.warn("Refused a multiRead or getChildren whose response would take about " + bytes
-                + " bytes. Read less in one request, or give the server a larger heap.");
+        longReplies.warn(
+                LOG,
+                "Refused a multiRead or getChildren whose response would take about " + bytes
+                        + " bytes. Read less in one request, or give the server a larger heap.");
     }
 
     @Override
     public void overtakenReadRefused() {
         longReplies.warn(
+                LOG,
                 "Closed a connection, or failed reads of ClickHouse: a znode grew while many reads of it were queued, and the responses would grow beyond their share of the heap. Reduce the clients' outstanding requests, or give the server a larger heap.");
     }
 
     @Override
     public void watchersCutOff(Collection<Connection> watchers) {
         cutOff.warn(
+                LOG,
                 "Watch events are produced faster than clients read them. Closed the " + watchers.size()
                         + " connections with the most events, including "
                         + ClientPort.remoteOf(watchers.iterator().next())
@@ -209,8 +220,11 @@ final class LimitReports implements LimitListener {
 
     @Override
     public void dataNearFrameLimit(Path path, int bytes) {
-        longData.warn("The data written to " + path + " has " + bytes + " bytes, so close to jute.maxbuffer ("
-                + frameBytesMax + ") that clients with the same limit may be unable to read it back. Give the clients a"
-                + " larger jute.maxbuffer, or write less.");
+        longData.warn(
+                LOG,
+                "The data written to " + path + " has " + bytes + " bytes, so close to jute.maxbuffer ("
+                        + frameBytesMax
+                        + ") that clients with the same limit may be unable to read it back. Give the clients a"
+                        + " larger jute.maxbuffer, or write less.");
     }
 }

@@ -9,7 +9,7 @@ import io.paddock.server.admin.ActivityView.Sample;
 import io.paddock.server.admin.ActivityView.Slow;
 import io.paddock.server.admin.ActivityView.Totals;
 import io.paddock.server.clientport.ClientPort;
-import io.paddock.server.clientport.OccasionalWarning;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.RequestPath;
 import java.util.ArrayDeque;
@@ -44,7 +44,7 @@ final class LoopActivity {
     /** @param amount for how much it stands */
     private record Drawn(long amount, long atNanos, Asked asked) {}
 
-    private final OccasionalWarning warning = new OccasionalWarning(LOG);
+    private final LogLimiter warning = new LogLimiter();
     private final long slowNanos;
     private final Draw requests;
     private final Draw bytes;
@@ -121,7 +121,7 @@ final class LoopActivity {
             slow.remove();
         }
         slow.add(one);
-        warning.warn("Slow request: " + one);
+        warning.warn(LOG, "Slow request: " + one);
     }
 
     /** What is known now, for any thread. */

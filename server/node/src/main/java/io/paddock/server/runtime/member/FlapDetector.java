@@ -1,6 +1,6 @@
 package io.paddock.server.runtime.member;
 
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -20,7 +20,7 @@ final class FlapDetector {
     private long epoch;
     private long sinceNanos;
     private int inARow;
-    private final Repetition many = new Repetition(60, "");
+    private final LogLimiter many = new LogLimiter(60, "");
 
     void begin(long withLeader, long inEpoch, long nowNanos) {
         if (withLeader != leader || inEpoch != epoch) {
@@ -46,7 +46,7 @@ final class FlapDetector {
 
     private void forget() {
         inARow = 0;
-        many.forget();
+        many.reset();
     }
 
     /** Whether each of them would be one line too many. */
@@ -56,6 +56,6 @@ final class FlapDetector {
 
     /** Whether it is time to say that they are many; says so once a minute. */
     boolean toBeTold(long nowNanos) {
-        return isFlapping() && many.ending(nowNanos) != null;
+        return isFlapping() && many.tryLog(nowNanos) != null;
     }
 }

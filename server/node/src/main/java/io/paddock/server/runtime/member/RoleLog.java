@@ -1,7 +1,7 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.election.FastElection;
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Looking;
@@ -36,7 +36,7 @@ final class RoleLog {
     /** How the last attempt to lead or to follow failed; null if none did since this member served. */
     private Looking failure;
 
-    private final Repetition failures = new Repetition(60, " (repeated %s times since the last message)");
+    private final LogLimiter failures = new LogLimiter(60, " (repeated %s times since the last message)");
     /** Whether it failed in that way again and nobody was told. */
     private boolean untold;
     /** Written by the replica thread, read by any. */
@@ -98,9 +98,9 @@ final class RoleLog {
     private void tell(EnsembleRole from, EnsembleRole to, long nowNanos) {
         boolean fails = to instanceof Looking looking && looking.failed();
         if (fails && !to.equals(failure)) {
-            failures.forget();
+            failures.reset();
         }
-        String ending = fails ? failures.ending(nowNanos) : "";
+        String ending = fails ? failures.tryLog(nowNanos) : "";
         String why = to instanceof Looking looking ? ": " + looking.why() : "";
         if (ending == null) {
             untold = true;

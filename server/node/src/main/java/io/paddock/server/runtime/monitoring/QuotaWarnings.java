@@ -1,10 +1,7 @@
 package io.paddock.server.runtime.monitoring;
 
-import io.paddock.common.Path;
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.txn.QuotaListener.Excess;
-import java.util.HashMap;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,19 +13,13 @@ final class QuotaWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(QuotaWarnings.class);
 
-    /** Quotas that are remembered; when there are more, all are forgotten and may be told about again. */
     private static final int QUOTAS_MAX = 1_000;
 
-    private final Map<Path, Repetition> byQuota = new HashMap<>();
+    private final LogLimiter byQuota =
+            new LogLimiter(60, "; %s more requests exceeded it since the last warning", QUOTAS_MAX);
 
     void softLimitExceeded(Excess excess, long nowNanos) {
-        if (byQuota.size() == QUOTAS_MAX && !byQuota.containsKey(excess.quota())) {
-            byQuota.clear();
-        }
-        String ending = byQuota.computeIfAbsent(
-                        excess.quota(),
-                        one -> new Repetition(60, "; %s more requests exceeded it since the last warning"))
-                .ending(nowNanos);
+        String ending = byQuota.tryLog(excess.quota(), nowNanos);
         if (ending == null) {
             return;
         }

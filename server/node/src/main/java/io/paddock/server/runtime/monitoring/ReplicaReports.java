@@ -2,8 +2,8 @@ package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
-import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.metrics.Counters;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Namespaces;
 import io.paddock.server.replica.context.ReplicaListener;
@@ -24,7 +24,7 @@ public final class ReplicaReports implements ReplicaListener {
     private final AuditTrail audit;
     private final SpaceLog space;
     private final QuotaWarnings quotas = new QuotaWarnings();
-    private final OccasionalWarning longRecords = new OccasionalWarning(LOG);
+    private final LogLimiter longRecords = new LogLimiter();
     private final Namespaces namespaces = new Namespaces();
 
     /** @param counters of the replica thread */
@@ -65,10 +65,12 @@ public final class ReplicaReports implements ReplicaListener {
     @Override
     public void recordTooLong(long sessionId, OpCode record, int bytesMax) {
         String what = record == OpCode.CLOSE_SESSION ? "the paths of its ephemerals" : "its transaction";
-        longRecords.warn("A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + what
-                + " would take more than " + bytesMax
-                + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Send a smaller request, or raise"
-                + " these limits on all servers");
+        longRecords.warn(
+                LOG,
+                "A request of session 0x" + Long.toHexString(sessionId) + " is refused: " + what
+                        + " would take more than " + bytesMax
+                        + " bytes of a log record (jute.maxbuffer + jute.maxbuffer.extrasize). Send a smaller request, or raise"
+                        + " these limits on all servers");
     }
 
     @Override

@@ -2,14 +2,12 @@ package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.server.admin.SpaceReport;
-import io.paddock.server.metrics.Repetition;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.Subtree;
 import io.paddock.server.txn.SpaceRefusal;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,7 +31,8 @@ public final class SpaceLog {
     private final Supplier<SpaceUsage> usage;
     private final Supplier<CompletableFuture<List<Subtree>>> subtrees;
     private final SpaceMessages messages;
-    private final Map<SpaceRefusal.Limit, Repetition> refusals = new EnumMap<>(SpaceRefusal.Limit.class);
+    private final LogLimiter refusals =
+            new LogLimiter(60, " Refused %s more since the last such message.", SpaceRefusal.Limit.values().length);
 
     /** The last tick at which this server did not serve, or knew its leader's limit. A whole leader change can fall between two ticks. */
     private long unannouncedSinceNanos;
@@ -99,9 +98,7 @@ public final class SpaceLog {
 
     /** Logs one refusal of each kind per minute. */
     void onRefused(SpaceRefusal refusal, long nowNanos) {
-        String ending = refusals.computeIfAbsent(
-                        refusal.kind(), kind -> new Repetition(60, " Refused %s more since the last such message."))
-                .ending(nowNanos);
+        String ending = refusals.tryLog(refusal.kind(), nowNanos);
         if (ending == null) {
             return;
         }

@@ -8,10 +8,10 @@ import io.paddock.server.access.Decision;
 import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
-import io.paddock.server.clientport.OccasionalWarning;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
 import io.paddock.server.config.TlsConfig;
+import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.tree.AclRules;
 import java.util.List;
@@ -56,12 +56,7 @@ public record Access(
         LongAdder failures = new LongAdder();
         return new Access(
                 new AccessRules(options, providers.schemes()),
-                new Packets(
-                        packets,
-                        failures,
-                        options.enforcedSchemes(),
-                        new OccasionalWarning(LOG),
-                        new OccasionalWarning(LOG)),
+                new Packets(packets, failures, options.enforcedSchemes(), new LogLimiter(), new LogLimiter()),
                 logins,
                 providers,
                 () -> failures.sum() + logins.failures() + providers.failures(),
@@ -73,8 +68,8 @@ public record Access(
             AuthPackets packets,
             LongAdder failures,
             List<String> enforced,
-            OccasionalWarning refused,
-            OccasionalWarning unauthenticated)
+            LogLimiter refused,
+            LogLimiter unauthenticated)
             implements Authenticator {
 
         @Override
@@ -86,9 +81,11 @@ public record Access(
                 String shown = scheme != null && scheme.matches("digest|ip|sasl|x509|world|auth|ensemble")
                         ? "scheme " + scheme
                         : "an unknown scheme";
-                refused.warn("Client " + address(identities) + " failed to authenticate with " + shown
-                        + ": the scheme is not available for addauth, the credentials are invalid, or the connection's identities would exceed "
-                        + AuthPackets.IDENTITIES_BYTES_MAX + " bytes");
+                refused.warn(
+                        LOG,
+                        "Client " + address(identities) + " failed to authenticate with " + shown
+                                + ": the scheme is not available for addauth, the credentials are invalid, or the connection's identities would exceed "
+                                + AuthPackets.IDENTITIES_BYTES_MAX + " bytes");
             }
             return new Verdict(
                     decision.outcome() == Decision.Outcome.ACCEPTED,
@@ -100,11 +97,16 @@ public record Access(
         public boolean maySendRequests(List<AuthId> identities) {
             boolean may = packets.satisfiesEnforcement(identities);
             if (!may) {
-                unauthenticated.warn("Client authentication scheme(s) "
-                        + identities.stream().map(AuthId::scheme).distinct().toList()
-                        + " does not match with any of the expected authentication scheme " + enforced
-                        + ", closing session. Client "
-                        + address(identities) + " must authenticate before its first request");
+                unauthenticated.warn(
+                        LOG,
+                        "Client authentication scheme(s) "
+                                + identities.stream()
+                                        .map(AuthId::scheme)
+                                        .distinct()
+                                        .toList()
+                                + " does not match with any of the expected authentication scheme " + enforced
+                                + ", closing session. Client "
+                                + address(identities) + " must authenticate before its first request");
             }
             return may;
         }
