@@ -5,6 +5,7 @@ import io.paddock.server.zab.learner.HeardSessions;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.QuorumPacket;
 
@@ -91,7 +92,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
      * @param commit says who leads them
      */
     default EnsembleRole activated(QuorumPacket commit, EnsembleEffects effects) {
-        return orThis(leader().onActivated(Activation.leader(commit), this instanceof Following, effects));
+        return orThis(leader().onActivated(ActivationPacket.leader(commit), this instanceof Following, effects));
     }
 
     private EnsembleRole orThis(Looking left) {

@@ -6,6 +6,7 @@ import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -132,7 +133,7 @@ public final class LeaderTransfer {
 
     /** Returns the next role of a learner that has received TRANSFER. */
     static Looking onReceived(QuorumPacket packet, Self self, Master master, long link, EnsembleEffects effects) {
-        long successor = Activation.leader(packet);
+        long successor = ActivationPacket.leader(packet);
         if (!self.configuration().current().isVoter(successor)) {
             throw new ProtocolViolation("TRANSFER names server " + successor + ", which is not a voter");
         }

@@ -8,6 +8,7 @@ import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
@@ -137,7 +138,7 @@ public final class ObserverMaster {
             return;
         }
         QuorumPacket inform = commit.type() == PacketType.COMMIT_AND_ACTIVATE
-                ? Activation.forObservers(proposal, Activation.leader(commit))
+                ? ActivationPacket.forObservers(proposal, ActivationPacket.leader(commit))
                 : QuorumPacket.of(PacketType.INFORM, proposal.zxid(), proposal.payload());
         observers.tell(proposal.zxid(), commit, inform, effects);
     }

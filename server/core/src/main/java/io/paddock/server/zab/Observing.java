@@ -5,6 +5,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
@@ -42,7 +43,7 @@ public final class Observing implements InSync {
         switch (packet.type()) {
             case INFORM -> onInform(packet, effects);
             case INFORM_AND_ACTIVATE -> {
-                onInform(Activation.inform(packet), effects);
+                onInform(ActivationPacket.inform(packet), effects);
                 return activated(packet, effects);
             }
             case PING -> leader.onPing(packet, nowMs, effects);

@@ -6,6 +6,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.history.TxnFootprint;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
@@ -78,7 +79,7 @@ public final class Restoring implements EnsembleRole {
             }
             case INFORM_AND_ACTIVATE -> {
                 if (packet.zxid() > snapshotEnd) {
-                    receive(Proposal.received(Activation.inform(packet)));
+                    receive(Proposal.received(ActivationPacket.inform(packet)));
                 }
             }
             case NEW_LEADER -> {

@@ -8,6 +8,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.history.TxnFootprint;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.PacketType;
@@ -145,7 +146,7 @@ public final class Synchronizing implements EnsembleRole {
                 return onActivated(packet, effects);
             }
             case INFORM_AND_ACTIVATE -> {
-                onInform(Activation.inform(packet), effects);
+                onInform(ActivationPacket.inform(packet), effects);
                 return onActivated(packet, effects);
             }
             case PING -> onPing(packet.zxid(), effects);
@@ -283,7 +284,7 @@ public final class Synchronizing implements EnsembleRole {
 
     /** A leader commits that only when it is established: the members are in force, also if we are not in sync yet. */
     private EnsembleRole onActivated(QuorumPacket commit, EnsembleEffects effects) {
-        return activate(self.configuration().lastSeen(), Activation.leader(commit), effects);
+        return activate(self.configuration().lastSeen(), ActivationPacket.leader(commit), effects);
     }
 
     private EnsembleRole activate(Ensemble members, long appointed, EnsembleEffects effects) {

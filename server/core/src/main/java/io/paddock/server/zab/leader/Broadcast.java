@@ -1,0 +1,164 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.ActivationPacket;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
+
+/**
+ * ZAB's broadcast on the leader (specification, quorum protocol 10.1). It numbers and proposes transactions, counts acknowledgements, and commits
+ * in order what a quorum has on disk.
+ *
+ * <p>Owned by the replica thread.
+ */
+public final class Broadcast {
+
+    private final Self self;
+    private final History history;
+    private final Learners learners;
+    private final Agreement agreement;
+    private final LeaderAcks ownAcks;
+
+    /** The zxid of the last proposal. It never decreases. */
+    private long lastZxid;
+
+    public Broadcast(Self self, Learners learners, Agreement agreement, long lastZxid) {
+        this.self = self;
+        this.history = self.history();
+        this.learners = learners;
+        this.agreement = agreement;
+        this.ownAcks = new LeaderAcks(history, learners, agreement);
+        this.lastZxid = lastZxid;
+    }
+
+    public long lastZxid() {
+        return lastZxid;
+    }
+
+    /** Returns the zxid that the next proposal must have. */
+    public long nextZxid() {
+        return Zxid.counter(lastZxid) == Zxid.COUNTER_MAX ? Zxid.of(Zxid.epoch(lastZxid) + 1, 1) : lastZxid + 1;
+    }
+
+    void beginEpoch(long epoch) {
+        lastZxid = Zxid.of(epoch, 0);
+    }
+
+    public LeaderAcks ownAcks() {
+        return ownAcks;
+    }
+
+    /** Whether every proposal is committed. */
+    public boolean isIdle() {
+        return history.oldestOutstanding() == null;
+    }
+
+    /** Sends the proposal to the followers and to the log. */
+    public void propose(Proposal proposal, long nowMs, EnsembleEffects effects) {
+        if (proposal.zxid() != nextZxid()) {
+            throw new IllegalStateException(
+                    "proposed " + Zxid.toHex(proposal.zxid()) + " after " + Zxid.toHex(lastZxid));
+        }
+        lastZxid = proposal.zxid();
+        if (!learners.all().isEmpty()) {
+            forward(proposal, nowMs, effects);
+        }
+        history.append(proposal, effects);
+        self.configuration().onAppended(proposal, effects);
+    }
+
+    private void forward(Proposal proposal, long nowMs, EnsembleEffects effects) {
+        QuorumPacket packet = QuorumPacket.of(PacketType.PROPOSAL, proposal.zxid(), proposal.payload());
+        for (Learner learner : learners.all()) {
+            if (forwardsTo(learner)) {
+                learner.proposed(proposal.zxid(), nowMs);
+                effects.send(learner.link(), packet);
+            }
+        }
+    }
+
+    private static boolean forwardsTo(Learner learner) {
+        return learner.follower() && learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0;
+    }
+
+    /** Returns whether the acknowledgement may allow a commit. One that arrives after others have formed the quorum does not. */
+    public boolean onAck(Learner learner, long zxid, long nowMs) {
+        learner.acked(zxid, nowMs);
+        Proposal oldest = history.oldestOutstanding();
+        return oldest != null && learner.mark() >= oldest.zxid();
+    }
+
+    /**
+     * Commits what a quorum has on disk.
+     *
+     * @return the server that leads from now on. If a membership change names another server, nothing after that change is committed.
+     */
+    public long commit(EnsembleEffects effects) {
+        long agreed = agreement.end(this::mark, this::markOfAny);
+        while (!isIdle() && history.oldestOutstanding().zxid() <= agreed) {
+            Proposal proposal = history.oldestOutstanding();
+            history.commitOldest();
+            if (agreement.isChange(proposal)) {
+                long leader = activate(proposal, effects);
+                if (leader != self.sid()) {
+                    return leader;
+                }
+                agreed = agreement.end(this::mark, this::markOfAny);
+            } else if (!learners.all().isEmpty()) {
+                announceCommit(proposal, effects);
+            }
+        }
+        return self.sid();
+    }
+
+    private void announceCommit(Proposal proposal, EnsembleEffects effects) {
+        QuorumPacket commit = QuorumPacket.of(PacketType.COMMIT, proposal.zxid());
+        QuorumPacket inform = QuorumPacket.of(PacketType.INFORM, proposal.zxid(), proposal.payload());
+        learners.tell(proposal.zxid(), commit, inform, effects);
+    }
+
+    /** Puts the proposed members into force, and returns their leader. */
+    private long activate(Proposal change, EnsembleEffects effects) {
+        long leader = agreement.leaderOfProposed(this::mark);
+        QuorumPacket commit = ActivationPacket.forFollowers(change, leader);
+        QuorumPacket inform = ActivationPacket.forObservers(change, leader);
+        learners.tell(change.zxid(), commit, inform, effects);
+        agreement.activate(lastZxid, effects);
+        return leader;
+    }
+
+    /** Returns the server that should lead. That is another one if this server has completed a change that removed its vote. */
+    public long leaderOfCurrentMembers() {
+        return self.quorums().isVoter(self.sid()) ? self.sid() : agreement.leaderOfCurrent(this::mark);
+    }
+
+    /** Whether the voters that are in sync can commit everything that is proposed. */
+    boolean hasQuorum() {
+        return agreement.isQuorum(this::isInSync, sid -> markOfAny(sid) > 0);
+    }
+
+    /** Whether that server is this leader, or a follower that has caught up. */
+    public boolean isInSync(long sid) {
+        return sid == self.sid()
+                || learners.follows(sid, learner -> learner.phase().compareTo(Learner.Phase.SYNCHRONIZED) >= 0);
+    }
+
+    /** Returns the zxid up to which a voter has everything on disk; 0 if it does not follow. */
+    private long mark(long sid) {
+        if (sid == self.sid()) {
+            return Math.max(history.durable(), 0);
+        }
+        Learner learner = learners.follower(sid);
+        return learner == null ? 0 : learner.mark();
+    }
+
+    /** As {@link #mark}, but also for an observer, which may have been a voter before a membership change. */
+    private long markOfAny(long sid) {
+        Learner learner = learners.anybody(sid);
+        return sid == self.sid() || learner == null ? mark(sid) : learner.mark();
+    }
+}

@@ -1,0 +1,138 @@
+package io.paddock.server.zab.leader;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.peer.ClientSide;
+import io.paddock.server.zab.peer.EnsembleEffects;
+import io.paddock.server.zab.wire.HistoryEnd;
+import io.paddock.server.zab.wire.ProtocolViolation;
+import java.util.TreeMap;
+
+/**
+ * Decides when an established leader must step down. It must when:
+ *
+ * <ol>
+ *   <li>its own disk is stuck or far too slow, even if the others could commit without it ({@link LeaderDisk});
+ *   <li>another leader could soon expire the sessions of its clients ({@link QuorumSilence});
+ *   <li>no quorum has responded and acknowledged for a tick (hazard H30);
+ *   <li>it has no quorum, and the voters that it needs are looking for another leader, as they do after a long pause of this one;
+ *   <li>a voter has promised a later epoch.
+ * </ol>
+ *
+ * <p>{@link EpochRollover} has the remaining reason. Owned by the replica thread.
+ */
+public final class StepDownChecks {
+
+    private static final long NEVER = -1;
+
+    private final Self self;
+    private final Learners learners;
+    private final Broadcast broadcast;
+    private final QuorumSilence silence;
+    private final LeaderDisk disk;
+
+    /** The voters that are looking for a leader, with the time of their latest vote. */
+    private final TreeMap<Long, Long> lookingVoters = new TreeMap<>();
+
+    /** Each voter's latest vote. A voter votes for at least its own history. */
+    private final TreeMap<Long, HistoryEnd> votes = new TreeMap<>();
+
+    private long noQuorumSinceMs = NEVER;
+
+    public StepDownChecks(Self self, Learners learners, Agreement agreement, Broadcast broadcast, long nowMs) {
+        this.self = self;
+        this.learners = learners;
+        this.broadcast = broadcast;
+        this.silence = new QuorumSilence(self, learners, agreement, nowMs);
+        this.disk = new LeaderDisk(self, nowMs);
+    }
+
+    /** Call before the proposal is appended. */
+    public void onProposed(long nowMs) {
+        disk.onProposed(nowMs);
+    }
+
+    public void onVote(long sid, HistoryEnd vote, long nowMs) {
+        if (self.quorums().isVoter(sid)) {
+            lookingVoters.put(sid, nowMs);
+            votes.put(sid, vote);
+        }
+    }
+
+    /** Disconnects the learners that no longer respond. Returns null unless the leader must step down. */
+    public Resignation onTick(long nowMs, ClientSide clients, EnsembleEffects effects) {
+        String diskTrouble = disk.onTick(nowMs);
+        if (diskTrouble != null) {
+            return Resignation.failure(diskTrouble);
+        }
+        learners.dropIdle(nowMs, true, effects);
+        boolean cutOff = silence.tryDropSilent(nowMs, clients, effects);
+        if (broadcast.hasQuorum()) {
+            // A recent vote stays: the end of the voter's connection may not have been read yet.
+            lookingVoters
+                    .values()
+                    .removeIf(votedMs -> nowMs - votedMs >= self.options().pingMs());
+            noQuorumSinceMs = NEVER;
+            return null;
+        }
+        if (cutOff) {
+            return Resignation.failure(
+                    "no heartbeats from a quorum, and another leader could soon expire the sessions");
+        }
+        if (noQuorumSinceMs == NEVER) {
+            noQuorumSinceMs = nowMs;
+        }
+        if (nowMs - noQuorumSinceMs >= self.options().tickMs()) {
+            return Resignation.failure("no quorum makes progress");
+        }
+        if (!self.quorums().isQuorum(sid -> !looksElsewhere(sid))) {
+            return Resignation.planned("voters " + lookingVoters.keySet() + " are looking for another leader");
+        }
+        return null;
+    }
+
+    private boolean looksElsewhere(long sid) {
+        return lookingVoters.containsKey(sid) && learners.follower(sid) == null;
+    }
+
+    /**
+     * Checks a learner that has just identified itself. A voter may have promised a later epoch to a candidate that got no quorum, and then can
+     * never follow in this epoch. The leader makes the same promise and steps down, so that the next leader starts a later epoch.
+     *
+     * @return null unless the leader must step down
+     */
+    public Resignation onIdentified(Learner learner, long epoch, EnsembleEffects effects) {
+        if (learner.follower()
+                && learner.acceptedEpoch() > epoch
+                && self.quorums().isVoter(learner.sid())) {
+            requireNotAhead(learner, epoch);
+            History history = self.history();
+            history.persistEpochs(learner.acceptedEpoch(), history.currentEpoch(), effects);
+            return Resignation.planned("server " + learner.sid() + " has promised epoch " + learner.acceptedEpoch()
+                    + " and cannot follow in " + epoch + "; starting a later epoch");
+        }
+        return null;
+    }
+
+    /**
+     * No voter of this ensemble has more than its leader. One that does belongs to another ensemble, and its data would replace ours in the next
+     * election. A voter whose vote is still unknown is rejected too, and connects again.
+     */
+    private void requireNotAhead(Learner voter, long epoch) {
+        HistoryEnd vote = votes.get(voter.sid());
+        if (vote == null) {
+            throw new ProtocolViolation("server " + voter.sid() + " has promised epoch " + voter.acceptedEpoch()
+                    + ", and its vote has not arrived yet");
+        }
+        HistoryEnd own = new HistoryEnd(
+                epoch, Math.max(broadcast.lastZxid(), self.history().end()));
+        // The voter's epoch files may be older than data that was copied beside them.
+        boolean isAhead = vote.isAheadOf(own) || Zxid.epoch(vote.zxid()) > epoch;
+        if (isAhead) {
+            throw new ProtocolViolation("server " + voter.sid() + " votes for " + vote
+                    + ", which is ahead of this leader in epoch " + epoch
+                    + ". Rejecting it; check whether its data or its candidate's belongs to another ensemble");
+        }
+    }
+}
