@@ -4,11 +4,17 @@ import io.paddock.common.OpCode;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import java.nio.ByteBuffer;
 
 /** Header of a transaction: sessionId int64, cxid int32, zxid int64, timeMs int64 (wall clock), type int32. */
 public record TxnHeader(long sessionId, int cxid, long zxid, long timeMs, OpCode type) {
 
     public static final int BYTES = 32;
+
+    /** Reads only the zxid of an encoded transaction. */
+    public static long zxidOf(byte[] txn) {
+        return ByteBuffer.wrap(txn).getLong(Long.BYTES + Integer.BYTES);
+    }
 
     public static TxnHeader read(WireInput in) {
         long sessionId = in.int64();

@@ -1,8 +1,11 @@
 package io.paddock.server.zab.history;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.space.HeapRegions;
+import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.peer.Lack;
 import io.paddock.server.zab.wire.Proposal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -37,7 +40,12 @@ public final class RecentTxns {
     /** Servers that may have been sent the log, and have not served since, with what they had then. Outlives a leadership, which their failure may end. */
     private final TreeMap<Long, Long> offeredLog = new TreeMap<>();
 
-    private PayloadRing ring = new PayloadRing();
+    /** The encoded transactions, oldest first. The entries before {@link #first} are dropped. */
+    private List<byte[]> payloads = new ArrayList<>();
+
+    private int first;
+    private long payloadBytes;
+    private long heapBytes;
 
     /** The history up to here precedes the first transaction. Known to be a state that this history went through. */
     private long base;
@@ -80,35 +88,56 @@ public final class RecentTxns {
             reset(proposal.zxid()); // Only a standalone server of Apache's makes such a one, and no learner takes it.
             return;
         }
-        assert ring.size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
+        assert size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
         epochEnds.onNext(end(), proposal.zxid());
-        ring.add(proposal.zxid(), proposal.payload());
+        payloads.add(proposal.payload());
+        count(proposal.payload(), 1);
         while (isTooMuch()) {
-            base = ring.zxid(0);
-            ring.removeFirst();
+            base = zxid(0);
+            count(payloads.set(first++, null), -1);
+        }
+        if (first > size()) {
+            payloads.subList(0, first).clear();
+            first = 0;
         }
     }
 
+    private void count(byte[] payload, int sign) {
+        payloadBytes += sign * (long) payload.length;
+        heapBytes += sign * HeapRegions.bytesOfArray(payload.length);
+    }
+
+    private byte[] payload(int index) {
+        return payloads.get(first + index);
+    }
+
+    private long zxid(int index) {
+        return TxnHeader.zxidOf(payload(index));
+    }
+
     private boolean isTooMuch() {
-        long bytes = ring.heapBytes() + (long) ring.size() * ENTRY_BYTES;
-        return ring.size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
-                || ring.size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
+        long bytes = heapBytes + (long) size() * ENTRY_BYTES;
+        return size() > least && (bytes > bytesMax || bytesToSend() > bytesWorth)
+                || size() > 1 && (bytes > bytesMost || bytesToSend() > bytesUseless);
     }
 
     private long bytesToSend() {
-        return ring.bytes() + (long) ring.size() * SENT_BYTES;
+        return payloadBytes + (long) size() * SENT_BYTES;
     }
 
     /** Starts anew behind that zxid. */
     void reset(long newBase) {
-        ring = new PayloadRing();
+        payloads = new ArrayList<>();
+        first = 0;
+        payloadBytes = 0;
+        heapBytes = 0;
         epochEnds.clear();
         base = newBase;
     }
 
     void truncate(long zxid) {
-        while (ring.size() > 0 && ring.zxid(ring.size() - 1) > zxid) {
-            ring.removeLast();
+        while (size() > 0 && zxid(size() - 1) > zxid) {
+            count(payloads.remove(payloads.size() - 1), -1);
         }
         epochEnds.truncate(zxid);
         if (zxid < base) {
@@ -121,20 +150,17 @@ public final class RecentTxns {
     }
 
     long end() {
-        return ring.size() == 0 ? base : ring.zxid(ring.size() - 1);
+        return size() == 0 ? base : zxid(size() - 1);
     }
 
     int size() {
-        return ring.size();
+        return payloads.size() - first;
     }
 
     long newestTimeMs() {
-        return ring.size() == 0
+        return size() == 0
                 ? 0
-                : Proposal.toBeSent(ring.payload(ring.size() - 1))
-                        .txn()
-                        .header()
-                        .timeMs();
+                : Proposal.toBeSent(payload(size() - 1)).txn().header().timeMs();
     }
 
     /**
@@ -147,7 +173,7 @@ public final class RecentTxns {
 
     private boolean isHere(long zxid) {
         int index = firstFrom(zxid);
-        return index < ring.size() && ring.zxid(index) == zxid;
+        return index < size() && zxid(index) == zxid;
     }
 
     /** The last transaction before that zxid, or the base; -1 if that would have to be before the base. */
@@ -156,14 +182,14 @@ public final class RecentTxns {
             return -1;
         }
         int index = firstFrom(zxid);
-        return index == 0 ? base : ring.zxid(index - 1);
+        return index == 0 ? base : zxid(index - 1);
     }
 
     /** What follows that zxid. */
     List<Proposal> after(long zxid) {
-        int from = zxid == Long.MAX_VALUE ? ring.size() : firstFrom(zxid + 1);
-        Proposal[] following = new Proposal[ring.size() - from];
-        Arrays.setAll(following, i -> Proposal.toBeSent(ring.payload(from + i)));
+        int from = zxid == Long.MAX_VALUE ? size() : firstFrom(zxid + 1);
+        Proposal[] following = new Proposal[size() - from];
+        Arrays.setAll(following, i -> Proposal.toBeSent(payload(from + i)));
         return Arrays.asList(following);
     }
 
@@ -193,10 +219,10 @@ public final class RecentTxns {
     /** The index of the first transaction with that zxid or a higher one; the size if there is none. */
     private int firstFrom(long zxid) {
         int low = 0;
-        int high = ring.size();
+        int high = size();
         while (low < high) {
             int middle = low + high >>> 1;
-            if (ring.zxid(middle) < zxid) {
+            if (zxid(middle) < zxid) {
                 low = middle + 1;
             } else {
                 high = middle;
