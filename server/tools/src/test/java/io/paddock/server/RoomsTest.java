@@ -63,6 +63,7 @@ class RoomsTest {
             access   -> tree
             replica  -> ensemble, election, zab, txn, tree, space, watch, read
             session  -> flow, txn, tree, watch, read, replica
+            serving  -> zab, tree, replica, session
             """);
 
     private static final Map<String, Set<String>> EDGES = arrows("""

@@ -15,13 +15,14 @@ import io.paddock.server.flow.OutboundLimit;
 import io.paddock.server.flow.SharedPool;
 import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.read.KeeperOptions;
-import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.HoldResult;
 import io.paddock.server.replica.stream.Applied;
-import io.paddock.server.runtime.clients.SimTerm;
+import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.serving.ServingPeriod;
+import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.session.Admission;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardOptions;
@@ -35,23 +36,16 @@ import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.session.pipeline.ShardServices;
-import io.paddock.server.zab.Discovering;
-import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.Looking;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The client side of one server process. It builds the production session shards for each term, and begins and ends terms in
- * the same steps as {@code Membership} and {@code ClientService}.
- */
-final class SimClientPort {
+/** The client side of one server process. It builds the production session shards for each period that {@link ServingPeriods} starts. */
+final class SimClientPort implements ServingPeriods.Host {
 
     static final int SESSION_TIMEOUT_MS_MIN = 400;
 
     private static final int SESSION_TIMEOUT_MS_MAX = 60_000;
     private static final int LISTING_BYTES = 64 << 10;
-    private static final long NO_TERM = 0;
 
     private final SimPeer peer;
     private final SimWorld world;
@@ -60,14 +54,8 @@ final class SimClientPort {
     private final List<SimEventLoop> loops = new ArrayList<>();
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
+    private final ServingPeriods periods;
 
-    private long terms;
-    /** The term whose submissions the replica accepts. */
-    private long accepted = NO_TERM;
-    /** Null between two terms. */
-    private SimTerm term;
-
-    private boolean handsOver;
     private SharedPool spareRequests;
     private SharedPool spareReplyBytes;
     private TrafficMemory traffic;
@@ -83,6 +71,11 @@ final class SimClientPort {
         for (int i = 0; i < budgets.loops(); i++) {
             loops.add(new SimEventLoop(i, this, peer, world, luck.fork()));
         }
+        periods = new ServingPeriods(peer.servingOptions(), new TreeGate(), loops.size(), this, peer.localMs());
+    }
+
+    ServingPeriods periods() {
+        return periods;
     }
 
     SimEventLoop loop(int index) {
@@ -98,16 +91,8 @@ final class SimClientPort {
         return loops.stream().mapToLong(SimEventLoop::blockedOutputBytes).sum();
     }
 
-    /** Begins a term if the replica serves and none has begun. */
-    void afterStep(Replica replica) {
-        if (term != null || !replica.serves()) {
-            return;
-        }
-        long number = ++terms;
-        accepted = number;
-        Applied tail = replica.tail();
-        SimTerm shared = new SimTerm(() -> accepts(number), tail, loops.size());
-        term = shared;
+    @Override
+    public void serve(ServingPeriod period) {
         spareRequests = new SharedPool(budgets.spareRequests());
         spareReplyBytes = new SharedPool(budgets.spareReplyBytes());
         traffic = new TrafficMemory(
@@ -117,12 +102,7 @@ final class SimClientPort {
                 MemoryBudget.LOOP_BUFFER_BYTES_MAX);
         checker = new BudgetChecker(budgets);
         for (SimEventLoop loop : loops) {
-            Term access = new Term(
-                    replica.tree(),
-                    shared.gate(),
-                    batch -> submit(loop, batch, number),
-                    tail,
-                    shared.cursorOfNextLoop());
+            Term access = period.forNextLoop(batch -> submit(loop, batch, period.number()));
             ShardServices services = new ShardServices(
                     new AccessRules(AuthOptions.DEFAULT),
                     new NoAuthentication(),
@@ -130,17 +110,18 @@ final class SimClientPort {
                     new Meter(),
                     new Limits(loop),
                     luck.next());
-            ShardOptions options = options();
+            ShardOptions options = options(period);
             loop.serve(checker, () -> new SessionShard(access, services, options));
         }
     }
 
-    private ShardOptions options() {
+    private ShardOptions options(ServingPeriod period) {
+        ServingMode writable = peer.isStandalone() ? ServingMode.STANDALONE : ServingMode.ENSEMBLE;
         boolean dropsStale = world.workload().isDisturbed() && luck.chance(0.5);
         return new ShardOptions(
                 SESSION_TIMEOUT_MS_MIN,
                 SESSION_TIMEOUT_MS_MAX,
-                peer.isStandalone() ? ServingMode.STANDALONE : ServingMode.ENSEMBLE,
+                period.isReadOnly() ? ServingMode.READ_ONLY : writable,
                 /* localSessions= */ false,
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
@@ -164,27 +145,29 @@ final class SimClientPort {
         peer.afterwards(0, () -> peer.post(new ReplicaInput.Requests(batch, ofTerm, 0)));
     }
 
-    boolean accepts(long ofTerm) {
-        return accepted == ofTerm;
-    }
-
-    void onTransition(EnsembleRole from, EnsembleRole to, Replica replica) {
-        if (handsOver && !(to instanceof Looking || to instanceof Discovering)) {
-            handsOver = false;
-            accepted = NO_TERM;
-        }
-        if (!from.serves() || to.serves() || replica.holdsClients()) {
-            return;
-        }
-        handsOver = to instanceof Looking looking && looking.appointed() != Looking.NOBODY;
-        if (!handsOver) {
-            accepted = NO_TERM;
-        } else if (term != null) {
-            term.endWith(replica.tail());
+    @Override
+    public void stopServing(boolean finish) {
+        if (finish) {
             world.workload().reached(RarePath.TERM_HANDED_OVER);
         }
-        term = null;
-        loops.forEach(loop -> loop.stopServing(handsOver));
+        loops.forEach(loop -> loop.stopServing(finish));
+    }
+
+    @Override
+    public void wake(Applied batch) {
+        loops.forEach(loop -> loop.onApplied(batch));
+    }
+
+    /** Simulated sockets have no backlog to wait in. */
+    @Override
+    public void pauseAccepting() {}
+
+    @Override
+    public void resumeAccepting() {}
+
+    @Override
+    public void onClosingAll(CloseReason reason) {
+        peer.trace(() -> "closes all connections: " + reason);
     }
 
     void onHoldEnded(HoldResult result) {
@@ -196,10 +179,8 @@ final class SimClientPort {
         }
         if (result.closeReason() != null) {
             world.workload().reached(RarePath.HOLD_ABANDONED);
-            accepted = NO_TERM;
-            term = null;
-            loops.forEach(loop -> loop.stopServing(false));
         }
+        periods.onHoldEnded(result);
     }
 
     /** The replica has extended the stream by at most one link. */
@@ -207,10 +188,7 @@ final class SimClientPort {
         if (checker != null) {
             tail.answers().forEach(answer -> checker.onAnswered(answer.origin()));
         }
-        loops.forEach(loop -> loop.onApplied(term == null ? null : tail));
-        if (term != null) {
-            term.unlinkPassed();
-        }
+        periods.onApplied();
     }
 
     /** The process has ended. */
@@ -224,7 +202,7 @@ final class SimClientPort {
 
     /** Without connections, every budget must be complete again (C9). */
     void requireBudgetsReturned() {
-        if (term == null) {
+        if (!periods.isWritable()) {
             return;
         }
         loops.forEach(SimEventLoop::requireEmpty);

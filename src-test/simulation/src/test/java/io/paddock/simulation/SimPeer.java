@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Quorums;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaInput;
+import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
@@ -54,6 +55,7 @@ final class SimPeer implements Party {
 
     private boolean countedOnLostDisk;
     private boolean standalone;
+    private ServingOptions servingOptions;
     private double closesConnectionsChance;
     private boolean wiped;
     private boolean meetsStrangers;
@@ -70,6 +72,7 @@ final class SimPeer implements Party {
         this.ghosts = new GhostLog(world.witness());
         this.ensemble = world.ensemble().peer(sid) != null ? world.ensemble() : Members.joining(world.ensemble(), sid);
         this.proposed = ensemble;
+        this.servingOptions = new ServingOptions(true, false, world.zabOptions().tickMs());
         this.longReaders = new LongReaders(this, world.agenda());
         this.storage = new SimStorage(this, world, luck.fork());
         this.clock = new SimClock(world.agenda(), luck.between(0, 1_000_000));
@@ -98,6 +101,15 @@ final class SimPeer implements Party {
     /** From its next start on, this only server of its ensemble runs as a standalone server. */
     void runStandalone() {
         standalone = true;
+    }
+
+    /** Applies from the next start on. */
+    void serveWith(ServingOptions options) {
+        servingOptions = options;
+    }
+
+    ServingOptions servingOptions() {
+        return servingOptions;
     }
 
     /** Each later process runs without session markers and holds with this probability, as ZooKeeper does. */

@@ -283,7 +283,7 @@ final class SimProcess implements PeerWorld {
                 tellProbes(link);
             }
         } else if (peer.isUp()) {
-            clientPort.afterStep(replica);
+            clientPort.periods().afterStep(replica, clock.localMs());
         }
     }
 
@@ -302,7 +302,7 @@ final class SimProcess implements PeerWorld {
 
         @Override
         public boolean accepts(long term) {
-            return clientPort.accepts(term);
+            return clientPort.periods().accepts(term);
         }
 
         @Override
@@ -611,7 +611,7 @@ final class SimProcess implements PeerWorld {
             heardVotes.decides(peer, to, looking.appointed());
         }
         if (clientPort != null) {
-            clientPort.onTransition(from, to, replica);
+            clientPort.periods().onTransition(replica, from, to, clock.localMs());
         }
         touchedMs.clear();
         leadsSinceMs = clock.localMs();

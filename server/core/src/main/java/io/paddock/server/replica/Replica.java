@@ -460,7 +460,7 @@ public final class Replica {
      * @return false if there is nothing that could be shown
      */
     public boolean onReadOnly(boolean begins) {
-        if (begins && (history.blank() || serves() || hold.isActive())) {
+        if (begins && (history.blank() || history.isBeingRewritten() || serves() || hold.isActive())) {
             return false;
         }
         readOnly = begins;

@@ -149,7 +149,7 @@ public final class PaddockServer {
         database.start();
         replicaThread.start(runMode.replica(), database.logThread()::append, () -> {
             reports.afterStep();
-            clients.onApplied();
+            clients.periods().onApplied();
         });
     }
 

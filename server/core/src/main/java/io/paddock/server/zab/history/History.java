@@ -56,6 +56,8 @@ public final class History {
     private long committed;
     /** What was asked of the disk besides appending, and not answered yet. */
     private int asked;
+    /** The truncations and replacements among them. */
+    private int rewrites;
 
     /** Whether there never was data here, as far as the disk tells. */
     private boolean fresh;
@@ -134,6 +136,11 @@ public final class History {
     /** Whether all that was asked of the disk is answered: what is claimed now is what a crash would leave. */
     public boolean atRest() {
         return asked == 0 && (skipsLog ? logEnd : end) == durable;
+    }
+
+    /** Whether the disk is truncating or replacing the history. The tree may be replaced when it has finished. */
+    public boolean isBeingRewritten() {
+        return rewrites > 0;
     }
 
     /** Whether the newest transactions are in memory only: nothing that this peer says may be counted then. */
@@ -276,6 +283,7 @@ public final class History {
             recent.truncate(zxid);
         }
         asked++;
+        rewrites++;
         effects.truncate(zxid);
     }
 
@@ -306,6 +314,7 @@ public final class History {
         committed = zxid;
         recent.reset(zxid);
         asked++;
+        rewrites++;
         effects.saveSnapshot(link, zxid);
     }
 
@@ -338,6 +347,7 @@ public final class History {
 
     public void onTruncated(long zxid) {
         asked--;
+        rewrites--;
         durable = zxid;
     }
 
@@ -347,6 +357,7 @@ public final class History {
      */
     public void onTruncateRefused() {
         asked--;
+        rewrites--;
         end = -1;
         durable = -1;
         committed = -1;
@@ -357,6 +368,7 @@ public final class History {
 
     public void onSnapshotSaved(long zxid) {
         asked--;
+        rewrites--;
         durable = zxid;
     }
 

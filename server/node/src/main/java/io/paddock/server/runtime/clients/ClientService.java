@@ -12,8 +12,8 @@ import io.paddock.server.config.Tuning;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
-import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.machine.Machine;
 import io.paddock.server.runtime.settings.Access;
@@ -22,40 +22,36 @@ import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.serving.ServingOptions;
+import io.paddock.server.serving.ServingPeriod;
+import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.ShardOptions;
-import io.paddock.server.session.Term;
 import io.paddock.server.session.pipeline.ShardServices;
-import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves clients, in terms: one for a server that is alone, for a member one from joining a quorum until it closes all connections.
- * Between two terms clients are turned away, and operators are answered.
+ * Assembles the client port, and gives its event loops new shards for each period that {@link ServingPeriods} starts.
  *
- * <p>{@link #prepare} first. The port is opened and closed by who assembles the server, terms are of the replica
- * thread.
+ * <p>Call {@link #prepare} first. The thread that assembles the server opens and closes the port.
  */
 public final class ClientService {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
 
-    /** No term: clients are not served. */
-    private static final long NOBODY = 0;
-
     private final ServerConfig config;
     private final ClientListeners listeners;
     private final ReplicaThread replicaThread;
-    private final TreeGate gate;
     private final Metrics metrics;
     private final Consumer<Channel> wires;
     private final FailureHandler onFailure;
@@ -65,25 +61,14 @@ public final class ClientService {
     private final ThreadClock clock;
     private final long hashSeed = new Random().nextLong();
     private final ClientLogins logins;
+    private final ServingPeriods periods;
     private ClientPort port;
-    private long term;
+    private Consumer<CloseReason> closingAll = reason -> {};
 
-    /** Null between two terms. */
-    private StreamCursors cursors;
-
-    /** Null between two terms. */
-    private TermGate termGate;
-
-    /** Whose stream the last term has followed. */
-    private Replica served;
-
-    /** For the shards of the last term. */
+    /** For the shards of the last period. */
     private volatile Supplier<ShardOptions> shardOptions;
 
     private volatile boolean open;
-
-    /** Written by the replica thread. */
-    private volatile boolean writableTerm;
 
     /** @param gate of the replica thread */
     public ClientService(
@@ -99,7 +84,6 @@ public final class ClientService {
         this.config = config;
         this.listeners = new ClientListeners(config.listen(), tls);
         this.replicaThread = replicaThread;
-        this.gate = gate;
         this.metrics = metrics;
         this.wires = machine.clientWires();
         this.onFailure = onFailure;
@@ -118,6 +102,13 @@ public final class ClientService {
         this.logins = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
         metrics.gauge(Metric.AUTH_PROVIDER_ERRORS, access.providers()::errors);
+        ServingOptions serving = new ServingOptions(
+                config.ensemble() == null || config.ensemble().leaderServes(),
+                config.features().readOnlyMode(),
+                config.sessions().tickMs());
+        this.periods = new ServingPeriods(
+                serving, gate, options.ioThreads(), new Loops(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        replicaThread.acceptRequestsOf(periods::accepts);
     }
 
     private void warnIfRequestsMayNotFit(MemoryBudget memory) {
@@ -151,83 +142,59 @@ public final class ClientService {
                 cause -> onFailure.failed("paddock-client-io", cause));
     }
 
-    /**
-     * Begins a term: connections from now on see what the replica applies. Replica thread, or before its start.
-     *
-     * @param readOnly there is no quorum: only for clients that are content with reading
-     */
-    public void serve(Replica replica, boolean readOnly) {
-        term++;
-        replicaThread.accept(term);
-        Submission.Port submissions = replicaThread.portOf(term);
-        Tree tree = replica.tree();
-        Applied tail = replica.tail();
-        long now = term;
-        TermGate passage = new TermGate(gate, () -> replicaThread.accepts(now));
-        StreamCursors ofTerm = new StreamCursors(tail, options.ioThreads());
-        Supplier<ShardOptions> ofShards = limits.forTerm(readOnly);
-        shardOptions = ofShards;
-        cursors = ofTerm;
-        termGate = passage;
-        served = replica;
-        port.serve(meter -> {
-            LimitReports reports = new LimitReports(
-                    ((LoopMeter) meter).counters(), config.limits().recordBytesMax(), limits.clientMemory());
-            return new SessionShard(
-                    new Term(tree, passage, submissions, tail, ofTerm.ofNextLoop()),
-                    new ShardServices(access.rules(), access.authenticator(), clock, meter, reports, hashSeed),
-                    ofShards.get());
-        });
-        writableTerm = !readOnly;
+    public ServingPeriods periods() {
+        return periods;
     }
 
-    /** Ends the term: nothing that clients wait for will be answered. Replica thread. */
-    public void stopServing() {
-        writableTerm = false;
-        replicaThread.accept(NOBODY);
-        cursors = null;
-        termGate = null;
-        port.stopServing();
-    }
-
-    /**
-     * Ends the term in order: what was applied is answered, and then the connections end. {@link #endTerm} has to come before the tree
-     * changes in another way than by what was committed. Replica thread.
-     */
-    public void finishServing() {
-        writableTerm = false;
-        if (termGate != null) {
-            termGate.endWith(served.tail());
+    private final class Loops implements ServingPeriods.Host {
+        @Override
+        public void serve(ServingPeriod period) {
+            Submission.Port submissions = replicaThread.portOf(period.number());
+            Supplier<ShardOptions> ofShards = limits.forTerm(period.isReadOnly());
+            shardOptions = ofShards;
+            port.serve(meter -> {
+                LimitReports reports = new LimitReports(
+                        ((LoopMeter) meter).counters(), config.limits().recordBytesMax(), limits.clientMemory());
+                return new SessionShard(
+                        period.forNextLoop(submissions),
+                        new ShardServices(access.rules(), access.authenticator(), clock, meter, reports, hashSeed),
+                        ofShards.get());
+            });
         }
-        cursors = null;
-        termGate = null;
-        port.finishServing();
-    }
 
-    /** Whether a term has begun and not ended. Replica thread. */
-    public boolean hasTerm() {
-        return termGate != null;
-    }
-
-    /** Whether a term that is not read-only is in progress. This stays true while connections are held. Any thread. */
-    public boolean hasWritableTerm() {
-        return writableTerm;
-    }
-
-    /** Nobody sees the tree any more, even who has not heard yet that the term is over. Replica thread. */
-    public void endTerm() {
-        replicaThread.accept(NOBODY);
-    }
-
-    /** The replica has extended the stream, by one link at most. Replica thread. */
-    public void onApplied() {
-        if (cursors == null) {
-            port.onApplied();
-        } else {
-            Applied link = served.tail();
-            port.onApplied(filter -> filter.matches(link));
-            cursors.unlinkPassed();
+        @Override
+        public void stopServing(boolean finish) {
+            if (finish) {
+                port.finishServing();
+            } else {
+                port.stopServing();
+            }
         }
+
+        @Override
+        public void wake(Applied batch) {
+            port.onApplied(filter -> batch == null || filter.matches(batch));
+        }
+
+        @Override
+        public void pauseAccepting() {
+            port.pauseAccepting();
+        }
+
+        @Override
+        public void resumeAccepting() {
+            port.resumeAccepting();
+        }
+
+        @Override
+        public void onClosingAll(CloseReason reason) {
+            closingAll.accept(reason);
+        }
+    }
+
+    /** Sets the listener for {@link ServingPeriods.Host#onClosingAll}. Call before the start. */
+    public void onClosingAll(Consumer<CloseReason> listener) {
+        closingAll = listener;
     }
 
     /** Lets connections come, if a port is configured. */
@@ -241,7 +208,7 @@ public final class ClientService {
         return listeners;
     }
 
-    /** Between {@link #listen} and {@link #unbind}, whether there is a term or not. Any thread. */
+    /** Between {@link #listen} and {@link #unbind}, even between two serving periods. Any thread. */
     public boolean isOpen() {
         return open;
     }
@@ -271,7 +238,7 @@ public final class ClientService {
         return limits.tuning();
     }
 
-    /** Puts it in force, for later terms too. One thread at a time. */
+    /** Puts it in force, for later periods too. One thread at a time. */
     public void tune(Tuning next) {
         limits.use(next);
         port.tune(
@@ -280,7 +247,7 @@ public final class ClientService {
                 shard -> shard.tune(shardOptions.get()));
     }
 
-    /** Who asked for what during the last minute. Any thread; nothing while there is no term. */
+    /** Who asked for what during the last minute. Any thread; empty between two serving periods. */
     public CompletableFuture<ActivityView> activity() {
         return port.ask(shard ->
                         ((LoopMeter) shard.services().meter()).activity().view(System.nanoTime()))

@@ -1,10 +1,9 @@
 /**
- * The clients room: serves clients, from the open port to the last answer.
+ * Assembles the client side of a server.
  *
- * <p>{@link ClientService} has {@link ClientListeners} open the ports,
- * and begins and ends the terms in which clients are served. {@link Shards}
- * makes what the event loops serve with, anew for each term, {@link ClientLimits} says what clients may take, {@link
- * TermGate} ends their reads with the term, and {@link LoopMeter} counts. <b>Uses:</b> {@code threads}, {@code
- * settings}.
+ * <p>{@link ClientService} creates the event loops and, for each serving period, their shards. {@link ClientListeners} opens the ports,
+ * {@link ClientLimits} turns the configuration into the shards' limits, and {@link LoopMeter} counts.
+ *
+ * <p><b>Uses:</b> {@code machine}, {@code settings}, {@code threads}.
  */
 package io.paddock.server.runtime.clients;

@@ -16,7 +16,6 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
-import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.HoldResult;
 import io.paddock.server.replica.context.Beginning;
 import io.paddock.server.replica.context.ReplicaListener;
@@ -54,6 +53,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -88,7 +88,6 @@ final class Membership implements RunMode, PeerWorld {
     private final RoleLog roleLog;
     private final HoldReports holdReports;
     private final ReadyLines readyLines;
-    private final ReadOnlyDelay readOnlyDelay;
     private final MemberMemory memory;
     private final OwnClientPorts clientPorts;
     private final ServerTls tls;
@@ -99,10 +98,6 @@ final class Membership implements RunMode, PeerWorld {
     private final WaitingRoom waitingRoom;
     private final MemoryBudget budget;
 
-    /** Whether clients of the last term may still see what they were told: the leader has changed as it was planned. */
-    private boolean finishes;
-
-    private boolean beginsToServe;
     /** Not null if held connections were resumed in this step. */
     private HoldResult resumed;
     /** Whether it has joined a quorum in this step, and nobody was told yet. */
@@ -121,7 +116,6 @@ final class Membership implements RunMode, PeerWorld {
             throws IOException {
         ServerConfig configuration = parts.config();
         this.readyLines = new ReadyLines(configuration);
-        this.readOnlyDelay = new ReadOnlyDelay(configuration, System.nanoTime());
         this.config = configuration.ensemble();
         this.memory = new MemberMemory(config);
         this.restoreTarget = new SoleMemberRestoration(parts, memory::current);
@@ -140,6 +134,7 @@ final class Membership implements RunMode, PeerWorld {
         this.clientPorts = new OwnClientPorts(clients.listeners(), config.files());
         this.counters = replicaThread.counters();
         this.holdReports = new HoldReports(clients, counters);
+        clients.onClosingAll(holdReports::onClosingAll);
         this.wrongData = new WrongData(history, counters, parts.onFailure());
         this.questions =
                 new RoleQuestions(sid, memory::current, config.observers().hasMasters(), replicaThread);
@@ -284,19 +279,11 @@ final class Membership implements RunMode, PeerWorld {
         if (!replica.serves()) {
             roleLog.look(replica.role(), System.nanoTime());
         }
-        if (mode == Mode.NOT_SERVING
-                && keepsTree(replica.role())
-                && !changes.isUnderWay()
-                && readOnlyDelay.isOver(System.nanoTime())
-                && replica.onReadOnly(true)) {
+        clients.periods().afterStep(replica, nowMs());
+        if (clients.periods().isReadOnly() && mode != Mode.READ_ONLY) {
             LOG.warn("No quorum: entering read-only mode. Read-only clients may see stale data");
             mode = Mode.READ_ONLY;
-            clients.serve(replica, true);
             onRoleChanged.run();
-        }
-        if (beginsToServe) {
-            beginsToServe = false;
-            clients.serve(replica, false);
         }
         if (resumed != null) {
             holdReports.logResumed(resumed);
@@ -335,8 +322,8 @@ final class Membership implements RunMode, PeerWorld {
         return false;
     }
 
-    private static boolean keepsTree(EnsembleRole role) {
-        return role instanceof Looking || role instanceof Discovering || role instanceof Establishing;
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     // What the replica asks for. Replica thread.
@@ -503,11 +490,6 @@ final class Membership implements RunMode, PeerWorld {
         Mode shown = from.serves() ? modeOf(to) : Mode.NOT_SERVING;
         if (mode != Mode.READ_ONLY) {
             mode = shown;
-        } else if (!keepsTree(to)) {
-            mode = shown; // From here on the tree changes.
-            replica.onReadOnly(false);
-            clients.stopServing();
-            onRoleChanged.run();
         }
         treeBytes = replica.tree().heapBytes();
         if (to instanceof Discovering) {
@@ -522,43 +504,18 @@ final class Membership implements RunMode, PeerWorld {
         } else if (from instanceof Following && to instanceof Looking) {
             port.prepareToListen();
         }
-        if (finishes && !(to instanceof Looking || to instanceof Discovering)) {
-            finishes = false;
-            clients.endTerm(); // From here on the tree may change.
+        clients.periods().onTransition(replica, from, to, nowMs());
+        if (mode == Mode.READ_ONLY && !clients.periods().isReadOnly()) {
+            mode = shown;
+            onRoleChanged.run();
         }
         if (from.serves() && !to.serves()) {
-            readOnlyDelay.begin(System.nanoTime());
-            beginsToServe = false;
             joined = false;
             snapshots.onAgreementLost();
-            leaveClients(to instanceof Looking looking && looking.appointed() != Looking.NOBODY);
             onRoleChanged.run();
         } else if (!from.serves() && to.serves()) {
-            boolean servesClients = config.leaderServes() || !(to instanceof Leading);
-            if (!servesClients) {
-                replica.closeHeldClients(CloseReason.LEADER_SERVES_NO_CLIENTS);
-            }
-            beginsToServe = servesClients && !clients.hasTerm();
             joined = true;
             replicaThread.driver().runExclusive(this::showConfiguration);
-        }
-    }
-
-    /** @param planned the next leader is known, and is expected in a moment */
-    private void leaveClients(boolean planned) {
-        if (planned) {
-            clients.port().pauseAccepting();
-        }
-        if (replica.holdsClients()) {
-            return;
-        } else if (!replica.isStopping()) {
-            holdReports.onClosingAll(CloseReason.UNSUPPORTED);
-        }
-        finishes = planned;
-        if (finishes) {
-            clients.finishServing();
-        } else {
-            clients.stopServing();
         }
     }
 
@@ -567,11 +524,8 @@ final class Membership implements RunMode, PeerWorld {
         holdReports.onEnded(result);
         if (result.closeReason() == null) {
             resumed = result;
-            clients.port().resumeAccepting();
-        } else {
-            holdReports.onClosingAll(result.closeReason());
-            clients.stopServing();
         }
+        clients.periods().onHoldEnded(result);
     }
 
     @Override

@@ -68,7 +68,7 @@ final class Standalone implements RunMode {
 
     @Override
     public void enter() {
-        parts.clients().serve(replica, false);
+        parts.clients().periods().start(replica);
         parts.database().snapshotSchedule().onAgreed();
     }
 

@@ -35,7 +35,7 @@ final class StandaloneRestoration implements Restoration.Target {
     @Override
     public void install(Tree given, CompletableFuture<Long> done) {
         parts.database().snapshotSchedule().onAgreementLost();
-        parts.clients().stopServing();
+        parts.clients().periods().abort();
         replace(given, done);
     }
 
@@ -77,7 +77,7 @@ final class StandaloneRestoration implements Restoration.Target {
     }
 
     private void serve(Replica replica) {
-        parts.clients().serve(replica, false);
+        parts.clients().periods().start(replica);
         parts.database().snapshotSchedule().onAgreed();
     }
 }

@@ -99,7 +99,7 @@ public final class ServerHealth implements HealthSource {
             return new Status(false, "drained: the server refuses sessions until the undrain command");
         }
         Mode mode = now.runMode().mode();
-        if (now.clients().hasWritableTerm()) {
+        if (now.clients().periods().isWritable()) {
             // A leader change reaches all servers at once. A load balancer would find no ready server, and might cut
             // the connections that they hold. The term ends if no leader appears in time.
             return new Status(true, "ready: " + (mode == Mode.NOT_SERVING ? "leader change" : mode.text()));

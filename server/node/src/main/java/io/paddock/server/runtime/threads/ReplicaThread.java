@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
 /**
  * The thread that owns the replica. It waits for inputs or the next tick, reads the clocks, and runs a step of the {@link
@@ -47,11 +48,9 @@ public final class ReplicaThread {
     private ServerClock clock = ServerClock.REAL;
     private Consumer<List<Proposal>> log;
     private Runnable wakeLoops;
+    private LongPredicate acceptsPeriod = period -> false;
     private Runnable afterStep = () -> {};
     private Runnable afterTick = () -> {};
-
-    /** Written by the owner, read by any thread. */
-    private volatile long term;
 
     private volatile SpaceUsage space = new SpaceUsage(0, Capacity.UNLIMITED, null);
 
@@ -158,22 +157,14 @@ public final class ReplicaThread {
         return "owned by " + NAME + ", called from " + Thread.currentThread().getName();
     }
 
-    /**
-     * Returns the port for the clients of one term. The server does not serve between two terms. Requests of an earlier term that were
-     * still queued are lost, so all later requests of those clients must be dropped too.
-     */
-    public Submission.Port portOf(long ofTerm) {
-        return batch -> mailbox.post(new ReplicaInput.Requests(batch, ofTerm, System.nanoTime()));
+    /** Returns the port for the clients of one serving period. */
+    public Submission.Port portOf(long period) {
+        return batch -> mailbox.post(new ReplicaInput.Requests(batch, period, System.nanoTime()));
     }
 
-    /** From now on, only requests of this term are accepted. Owner only. */
-    public void accept(long newTerm) {
-        assert isOwner() : notOwner();
-        term = newTerm;
-    }
-
-    public boolean accepts(long ofTerm) {
-        return term == ofTerm;
+    /** Sets the test for the serving periods whose requests the replica takes. Call before the start. */
+    public void acceptRequestsOf(LongPredicate periods) {
+        acceptsPeriod = periods;
     }
 
     /** Only the owner may update them. */
@@ -340,7 +331,7 @@ public final class ReplicaThread {
 
         @Override
         public boolean accepts(long ofTerm) {
-            return ReplicaThread.this.accepts(ofTerm);
+            return acceptsPeriod.test(ofTerm);
         }
     }
 }

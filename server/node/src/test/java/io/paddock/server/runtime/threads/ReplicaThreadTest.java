@@ -120,7 +120,7 @@ class ReplicaThreadTest {
     void ownerOnlyMethodsRejectAnotherThread() throws Exception {
         start();
         assertThatThrownBy(rig.replicaThread::driver).hasMessageStartingWith("owned by paddock-replica, called from");
-        assertThatThrownBy(() -> rig.replicaThread.accept(2)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(rig.replicaThread::replica).isInstanceOf(AssertionError.class);
         assertThat(rig.replicaThread.ask(unused -> rig.replicaThread.replica()).get())
                 .isSameAs(rig.replica);
         rig.stop();

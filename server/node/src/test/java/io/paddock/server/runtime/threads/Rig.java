@@ -82,7 +82,7 @@ final class Rig {
                 ReplicaListener.NONE,
                 Beginning.at(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System.currentTimeMillis()));
         tail = replica.tail();
-        replicaThread.accept(TERM);
+        replicaThread.acceptRequestsOf(period -> period == TERM);
     }
 
     private void fail(String thread, Throwable cause) {

@@ -1,4 +1,4 @@
-package io.paddock.server.runtime.clients;
+package io.paddock.server.serving;
 
 import io.paddock.server.replica.stream.Applied;
 import java.util.Collections;

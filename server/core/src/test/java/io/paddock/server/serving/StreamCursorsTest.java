@@ -1,4 +1,4 @@
-package io.paddock.server.runtime.clients;
+package io.paddock.server.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,87 @@
+package io.paddock.server.serving;
+
+import io.paddock.server.replica.Submission;
+import io.paddock.server.replica.stream.Applied;
+import io.paddock.server.session.Term;
+import io.paddock.server.session.pipeline.ReadGate;
+import io.paddock.server.tree.Tree;
+
+/**
+ * One period in which a server serves clients. All connections close when it ends.
+ *
+ * <p>An event loop may learn of the end late, when the tree already shows uncommitted transactions (hazard H26). So the loops take the tree
+ * lock through the period, which refuses their reads once it is closed.
+ *
+ * <p>Changed by the replica thread, read by the event loops.
+ */
+public final class ServingPeriod implements ReadGate {
+
+    private final long number;
+    private final boolean readOnly;
+    private final Tree tree;
+    private final ReadGate treeLock;
+    private final StreamCursors cursors;
+    private final Applied first;
+
+    private volatile boolean open = true;
+
+    /** The last batch that the clients get; null unless the period ends in order. */
+    private volatile Applied last;
+
+    ServingPeriod(long number, boolean readOnly, Tree tree, ReadGate treeLock, Applied first, int loops) {
+        this.number = number;
+        this.readOnly = readOnly;
+        this.tree = tree;
+        this.treeLock = treeLock;
+        this.first = first;
+        this.cursors = new StreamCursors(first, loops);
+    }
+
+    /** Labels the requests of this period's clients; see {@link ServingPeriods#accepts}. */
+    public long number() {
+        return number;
+    }
+
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
+    /** Returns what a shard needs of the replica. Call it once for each event loop, on any thread. */
+    public Term forNextLoop(Submission.Port submissions) {
+        return new Term(tree, this, submissions, first, cursors.ofNextLoop());
+    }
+
+    @Override
+    public void enter() {
+        treeLock.enter();
+    }
+
+    @Override
+    public void leave() {
+        treeLock.leave();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public boolean leadsBeyond(Applied cursor) {
+        Applied end = last;
+        return end == null ? open : !cursor.equals(end);
+    }
+
+    /** The clients get the stream up to this batch, however late their loop is, and nothing after it. Call before the stream grows. */
+    void endWith(Applied batch) {
+        last = batch;
+    }
+
+    void close() {
+        open = false;
+    }
+
+    void unlinkPassedBatches() {
+        cursors.unlinkPassed();
+    }
+}

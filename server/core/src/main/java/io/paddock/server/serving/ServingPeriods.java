@@ -1,0 +1,208 @@
+package io.paddock.server.serving;
+
+import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.connection.CloseReason;
+import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.replica.stream.Applied;
+import io.paddock.server.session.pipeline.ReadGate;
+import io.paddock.server.zab.Discovering;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.Looking;
+
+/**
+ * Starts and ends the periods in which a server serves clients. Between two periods, the server refuses connections.
+ *
+ * <ul>
+ *   <li>A period starts after the step in which the server joins a quorum. It lasts through a leader change while the replica holds its
+ *       clients.
+ *   <li>If the replica cannot hold them, a planned leader change <em>finishes</em> the period: clients first get all that was applied.
+ *   <li>Any other loss of the quorum <em>aborts</em> the period: clients get nothing more.
+ *   <li>A read-only period starts after some time without a quorum, and is aborted before the tree changes.
+ * </ul>
+ *
+ * <p>A standalone server only needs {@link #start} and {@link #abort}. Owned by the replica thread.
+ */
+public final class ServingPeriods {
+
+    /** The client port. Each event loop carries out the calls in their order, some time later. */
+    public interface Host {
+
+        /** Gives each event loop a shard for this period, and accepts connections. */
+        void serve(ServingPeriod period);
+
+        /** Closes all connections and refuses new ones. If {@code finish} is true, the shards first deliver the rest of the stream. */
+        void stopServing(boolean finish);
+
+        /** Wakes the event loops that this batch concerns, or all of them if it is null. */
+        void wake(Applied batch);
+
+        /** New connections wait for a moment, because a client that is refused pauses for much longer. */
+        void pauseAccepting();
+
+        void resumeAccepting();
+
+        /** A leader change is about to close all connections. For metrics and the log. */
+        void onClosingAll(CloseReason reason);
+    }
+
+    private final ServingOptions options;
+    private final ReadGate treeLock;
+    private final int loops;
+    private final Host host;
+
+    private long started;
+    private long noQuorumSinceMs;
+
+    /** The replica of the current period. */
+    private Replica served;
+
+    /** Null between two periods. Read by any thread. */
+    private volatile ServingPeriod current;
+
+    /** A finished period whose clients may still read the tree; otherwise null. */
+    private ServingPeriod finishing;
+
+    public ServingPeriods(ServingOptions options, ReadGate treeLock, int loops, Host host, long nowMs) {
+        this.options = options;
+        this.treeLock = treeLock;
+        this.loops = loops;
+        this.host = host;
+        this.noQuorumSinceMs = nowMs;
+    }
+
+    /** Call whenever the replica's role changes, within the step. */
+    public void onTransition(Replica replica, EnsembleRole from, EnsembleRole to, long nowMs) {
+        if (isReadOnly() && !keepsTree(to)) {
+            replica.onReadOnly(false);
+            abort();
+        }
+        if (!(to instanceof Looking || to instanceof Discovering)) {
+            closeFinishing();
+        }
+        if (from.serves() && !to.serves()) {
+            noQuorumSinceMs = nowMs;
+            onQuorumLost(replica, to instanceof Looking looking && looking.appointed() != Looking.NOBODY);
+        } else if (to.serves() && !servesClients(to)) {
+            replica.closeHeldClients(CloseReason.LEADER_SERVES_NO_CLIENTS);
+        }
+    }
+
+    private void onQuorumLost(Replica replica, boolean planned) {
+        if (planned) {
+            host.pauseAccepting();
+        }
+        if (replica.holdsClients()) {
+            return;
+        }
+        if (!replica.isStopping()) {
+            host.onClosingAll(CloseReason.UNSUPPORTED);
+        }
+        if (planned) {
+            finish();
+        } else {
+            abort();
+        }
+    }
+
+    /** The replica no longer holds its clients. Call within the step. */
+    public void onHoldEnded(HoldResult result) {
+        if (result.closeReason() == null) {
+            host.resumeAccepting();
+        } else {
+            host.onClosingAll(result.closeReason());
+            abort();
+        }
+    }
+
+    /** Call after each step. A period starts only here, when the tree shows the new leader's history. */
+    public void afterStep(Replica replica, long nowMs) {
+        if (current != null) {
+            return;
+        }
+        if (servesClients(replica.role())) {
+            start(replica);
+        } else if (isReadOnlyDue(nowMs) && keepsTree(replica.role()) && replica.onReadOnly(true)) {
+            start(replica, true);
+        }
+    }
+
+    private boolean servesClients(EnsembleRole role) {
+        return role.serves() && (options.leaderServes() || !(role instanceof Leading));
+    }
+
+    private boolean isReadOnlyDue(long nowMs) {
+        return options.readOnlyMode() && nowMs - noQuorumSinceMs > options.readOnlyDelayMs();
+    }
+
+    private static boolean keepsTree(EnsembleRole role) {
+        return role instanceof Looking || role instanceof Discovering || role instanceof Establishing;
+    }
+
+    /** Starts a period that accepts writes. */
+    public void start(Replica replica) {
+        start(replica, false);
+    }
+
+    private void start(Replica replica, boolean readOnly) {
+        closeFinishing();
+        served = replica;
+        ServingPeriod period = new ServingPeriod(++started, readOnly, replica.tree(), treeLock, replica.tail(), loops);
+        host.serve(period);
+        current = period;
+    }
+
+    /** Ends the current period, if there is one. When this returns, its clients get no further response. */
+    public void abort() {
+        if (current != null) {
+            current.close();
+            current = null;
+            host.stopServing(false);
+        }
+    }
+
+    private void finish() {
+        if (current != null) {
+            current.endWith(served.tail());
+            finishing = current;
+            current = null;
+            host.stopServing(true);
+        }
+    }
+
+    private void closeFinishing() {
+        if (finishing != null) {
+            finishing.close();
+            finishing = null;
+        }
+    }
+
+    /** The replica has extended the stream by at most one batch. */
+    public void onApplied() {
+        ServingPeriod period = current;
+        if (period == null) {
+            host.wake(null);
+        } else {
+            host.wake(served.tail());
+            period.unlinkPassedBatches();
+        }
+    }
+
+    /** Whether the replica takes requests of this period. Once one request of a connection is dropped, all later ones must be dropped too. */
+    public boolean accepts(long period) {
+        return period == started && (current != null || finishing != null);
+    }
+
+    /** Any thread may call this. */
+    public boolean isReadOnly() {
+        ServingPeriod period = current;
+        return period != null && period.isReadOnly();
+    }
+
+    /** Whether a period accepts writes, even if they wait for a new leader. Any thread may call this. */
+    public boolean isWritable() {
+        ServingPeriod period = current;
+        return period != null && !period.isReadOnly();
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Decides when a server serves clients.
+ *
+ * <p>{@link ServingPeriods} follows the replica's role, and starts and ends each {@link ServingPeriod}, also in read-only mode.
+ *
+ * <p><b>Owner:</b> the replica thread, unless a class says otherwise. <b>Uses:</b> {@code session}, {@code replica}, {@code zab}, {@code
+ * tree}. <b>Rules:</b> hazard H26; server semantics, section 10. <b>Invariant:</b> a period is closed before the tree shows anything that
+ * its clients must not see.
+ */
+package io.paddock.server.serving;
