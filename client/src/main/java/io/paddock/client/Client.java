@@ -2,6 +2,7 @@ package io.paddock.client;
 
 import io.paddock.client.compound.ChildReads;
 import io.paddock.client.compound.GuaranteedDelete;
+import io.paddock.client.compound.Requests;
 import io.paddock.client.compound.SubtreeDelete;
 import io.paddock.client.compound.Updates;
 import io.paddock.common.Acl;
@@ -42,7 +43,7 @@ import java.util.function.Function;
  * <p>Paths are those below the chroot of the connect string; results and events are too. The configuration of the ensemble
  * is the exception: it has methods of its own and events with its full path.
  */
-public interface Client extends AutoCloseable {
+public interface Client extends Requests, AutoCloseable {
 
     /** Matches every version. */
     int ANY_VERSION = -1;
@@ -72,6 +73,7 @@ public interface Client extends AutoCloseable {
         return new NamespaceView(this, Namespace.of(path));
     }
 
+    @Override
     CompletableFuture<Created> create(NewNode node);
 
     /**
@@ -84,6 +86,7 @@ public interface Client extends AutoCloseable {
     }
 
     /** The version is the expected one, or {@link #ANY_VERSION}. */
+    @Override
     CompletableFuture<Void> delete(String path, int version);
 
     /**
@@ -109,17 +112,20 @@ public interface Client extends AutoCloseable {
     }
 
     /** The stat, empty if there is no such znode. */
+    @Override
     CompletableFuture<Optional<Stat>> exists(String path);
 
     /** The same; the watcher is told once, when the znode is created, deleted or gets new data. */
     CompletableFuture<Optional<Stat>> exists(String path, Watcher watcher);
 
+    @Override
     CompletableFuture<NodeData> getData(String path);
 
     /** The same; if the znode is there, the watcher is told once, when it is deleted or gets new data. */
     CompletableFuture<NodeData> getData(String path, Watcher watcher);
 
     /** The data must not be changed any more and may be null; the version is the expected one, or {@link #ANY_VERSION}. */
+    @Override
     CompletableFuture<Stat> setData(String path, byte[] data, int version);
 
     /** Like {@link #setData}, with the text as UTF-8. {@link NodeData#text} reads it. */
@@ -138,6 +144,7 @@ public interface Client extends AutoCloseable {
         return Updates.update(this, path, Objects.requireNonNull(change, "change"));
     }
 
+    @Override
     CompletableFuture<Children> getChildren(String path);
 
     /** The same; if the znode is there, the watcher is told once, when a child comes or goes or the znode is deleted. */
@@ -150,6 +157,7 @@ public interface Client extends AutoCloseable {
      * <p>The pages are no snapshot. A child that exists throughout the listing appears exactly once. A child that is created or deleted
      * meanwhile may or may not appear. A name can appear more than once if its child is deleted and created again.
      */
+    @Override
     default CompletableFuture<ChildPage> getChildPage(String path) {
         return getChildren(path).thenApply(all -> new ChildPage(all.names(), all.stat(), null));
     }
@@ -163,6 +171,7 @@ public interface Client extends AutoCloseable {
         return ChildReads.data(this, path);
     }
 
+    @Override
     CompletableFuture<NodeAcl> getAcl(String path);
 
     /** The version is the expected {@code aversion}, or {@link #ANY_VERSION}. */
@@ -173,12 +182,15 @@ public interface Client extends AutoCloseable {
      * not wait for it: if the connection breaks in between, the next one begins with a sync again, so what is read there is
      * no older.
      */
+    @Override
     CompletableFuture<Void> sync(String path);
 
     /** Does all or nothing; fails with {@link TransactionRefusedException} if an operation is refused. */
+    @Override
     CompletableFuture<TransactionResult> commit(Transaction transaction);
 
     /** Reads of one moment; failures are per read, see {@link ReadBatchResult}. */
+    @Override
     CompletableFuture<ReadBatchResult> read(ReadBatch batch);
 
     /**
@@ -188,6 +200,7 @@ public interface Client extends AutoCloseable {
     CompletableFuture<List<String>> getEphemerals(String pathPrefix);
 
     /** The number of all descendants. */
+    @Override
     CompletableFuture<Integer> getAllChildrenNumber(String path);
 
     /** The identities of the connection, without secrets. */
@@ -254,12 +267,14 @@ public interface Client extends AutoCloseable {
     SessionState state();
 
     /** True when nothing will work any more: closed, an identity refused, or expired without {@link ClientBuilder#renewSession}. */
+    @Override
     boolean isEnded();
 
     /** Completes when the client is connected, at once if it is; fails if its session ends before. */
     CompletableFuture<Void> connected();
 
     /** The session; empty before the first connection and between sessions. */
+    @Override
     Optional<SessionInfo> session();
 
     /** The listener is told of changes from now on. Adding it again does nothing. */
@@ -274,9 +289,11 @@ public interface Client extends AutoCloseable {
     void updateServers(String connectString);
 
     /** True on a thread that is running a callback of this client, where waiting for the client would be for ever. */
+    @Override
     boolean isCallbackThread();
 
     /** The chroot, without a slash at its end: {@code ""} if there is none. */
+    @Override
     String chroot();
 
     /**

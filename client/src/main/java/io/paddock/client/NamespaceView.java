@@ -2,8 +2,8 @@ package io.paddock.client;
 
 import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Extensions;
-import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Steps;
+import io.paddock.client.support.RecipeSupport;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.Stat;

@@ -1,7 +1,6 @@
 package io.paddock.client.compound;
 
 import io.paddock.client.ChildPage;
-import io.paddock.client.Client;
 import io.paddock.client.NodeData;
 import io.paddock.common.ErrorCode;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ public final class ChildReads {
 
     /** Collects the names of all pages of a znode with about this many children. A name can appear twice if its child is deleted and created again meanwhile. */
     public static CompletableFuture<List<String>> names(
-            Client client, RequestWindow window, String path, int children) {
+            Requests client, RequestWindow window, String path, int children) {
         Steps<List<String>> result = new Steps<>(client);
         collect(cursor -> window.page(path, children, cursor), null, new ArrayList<>(), result);
         return result;
@@ -44,9 +43,9 @@ public final class ChildReads {
         });
     }
 
-    /** See {@link Client#getChildrenData}. */
+    /** See {@code Client.getChildrenData}. */
     @SuppressWarnings("FutureReturnValueIgnored") // Closing the window cannot fail.
-    public static CompletableFuture<Map<String, NodeData>> data(Client client, String path) {
+    public static CompletableFuture<Map<String, NodeData>> data(Requests client, String path) {
         Steps<Map<String, NodeData>> result = new Steps<>(client);
         RequestWindow window = new RequestWindow(client);
         result.whenComplete((children, failure) -> window.close());

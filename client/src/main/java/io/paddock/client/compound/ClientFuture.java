@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -9,16 +8,16 @@ import java.util.concurrent.TimeoutException;
 /** A future that is completed in a callback of its client. Waiting for it in such a callback throws instead of deadlocking. */
 public class ClientFuture<T> extends CompletableFuture<T> {
 
-    private final Client client;
+    private final Requests client;
 
     private volatile boolean cancelledByInterrupt;
 
-    public ClientFuture(Client client) {
+    public ClientFuture(Requests client) {
         this.client = client;
     }
 
     /** Throws {@link IllegalStateException} in a callback of the client. A blocking method calls this before it sends anything. */
-    public static void requireOutside(Client client) {
+    public static void requireOutside(Requests client) {
         if (client.isCallbackThread()) {
             throw new IllegalStateException(
                     "A callback must not wait for its own client; that would deadlock. Chain a stage such"

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.Created;
 import io.paddock.client.NewNode;
 import io.paddock.common.CreateMode;
@@ -19,7 +18,7 @@ public final class Creates {
 
     private static final Logger LOG = LoggerFactory.getLogger(Creates.class);
 
-    private final Client client;
+    private final Requests client;
     private final NewNode request;
     private final Steps<Created> result;
 
@@ -35,7 +34,7 @@ public final class Creates {
     /** What this class has ended the operation with: the znode or the failure. Any other end comes from the caller. */
     private volatile Object outcome;
 
-    private Creates(Client client, NewNode node) {
+    private Creates(Requests client, NewNode node) {
         this.client = client;
         this.result = new Steps<>(client);
         this.parentMode = node.parentMode().orElse(null);
@@ -51,7 +50,7 @@ public final class Creates {
     }
 
     /** Implements the options of the znode with plain creates. */
-    public static CompletableFuture<Created> create(Client client, NewNode node) {
+    public static CompletableFuture<Created> create(Requests client, NewNode node) {
         Creates creates = new Creates(client, node);
         creates.attempt();
         if (node.isProtected()) {
@@ -61,7 +60,7 @@ public final class Creates {
     }
 
     /** Like {@link #create}, but succeeds if the znode exists. That makes it safe to repeat after a lost response. */
-    public static CompletableFuture<Void> ensure(Client client, NewNode node) {
+    public static CompletableFuture<Void> ensure(Requests client, NewNode node) {
         Steps<Void> result = new Steps<>(client);
         result.after(Retry.write(client, () -> create(client, node)), created -> result.complete(null), failure -> {
             if (Retry.is(failure, ErrorCode.NODE_EXISTS)) {
@@ -74,7 +73,7 @@ public final class Creates {
     }
 
     /** Creates the missing ancestors of a path. A missing chroot is created as a persistent znode; its own parent is out of reach. */
-    public static CompletableFuture<Void> parents(Client client, String path, CreateMode mode) {
+    public static CompletableFuture<Void> parents(Requests client, String path, CreateMode mode) {
         String parent = Paths.parent(path);
         if (parent.equals("/")) {
             return ensure(client, NewNode.persistent(parent));
@@ -142,7 +141,7 @@ public final class Creates {
     private CompletableFuture<Void> findAndDelete() {
         return find().thenCompose(found -> found.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : client.delete(found.get().path(), Client.ANY_VERSION));
+                : client.delete(found.get().path(), Requests.ANY_VERSION));
     }
 
     /** An ephemeral znode that its owner does not know would block others, so the search for it lasts as long as the session. */

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.NodeData;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +13,8 @@ public interface Extensions {
 
     Extensions NONE = new Extensions() {};
 
-    /** Returns the extensions of a client. Other implementations of {@link Client} have none. */
-    static Extensions of(Client client) {
+    /** Returns the extensions of a client. Other implementations of {@code Client} have none. */
+    static Extensions of(Requests client) {
         return client instanceof Extensions extensions ? extensions : NONE;
     }
 

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
 import io.paddock.common.ErrorCode;
@@ -10,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Implements {@link Client#deleteGuaranteed}. After a lost response, another client may have created the path again. So each attempt reads the stat
+ * Implements {@code Client.deleteGuaranteed}. After a lost response, another client may have created the path again. So each attempt reads the stat
  * first, and deletes only the znode that the first attempt saw.
  */
 public final class GuaranteedDelete {
 
-    private final Client client;
+    private final Requests client;
     private final String path;
     private final int version;
     private final Steps<Void> result;
@@ -29,7 +28,7 @@ public final class GuaranteedDelete {
     /** The failure of a delete that may have been executed; null if there was none. */
     private Throwable lost;
 
-    private GuaranteedDelete(Client client, String path, int version) {
+    private GuaranteedDelete(Requests client, String path, int version) {
         this.client = client;
         this.path = path;
         this.version = version;
@@ -37,7 +36,7 @@ public final class GuaranteedDelete {
         this.session = Retry.sessionId(client);
     }
 
-    public static CompletableFuture<Void> start(Client client, String path, int version) {
+    public static CompletableFuture<Void> start(Requests client, String path, int version) {
         GuaranteedDelete delete = new GuaranteedDelete(client, path, version);
         Steps<Void> result = delete.result;
         CompletableFuture<Void> attempts = Retry.acrossSessions(

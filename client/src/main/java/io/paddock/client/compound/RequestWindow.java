@@ -1,7 +1,6 @@
 package io.paddock.client.compound;
 
 import io.paddock.client.ChildPage;
-import io.paddock.client.Client;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.NodeAcl;
 import io.paddock.client.NodeData;
@@ -41,7 +40,7 @@ public final class RequestWindow implements AutoCloseable {
     /** ZooKeeper keeps a copy of its last 400 responses to getData, but none of a multiRead. So larger data is read with a multiRead. */
     private static final int CACHED_DATA_BYTES_MAX = 16 << 10;
 
-    private final Client client;
+    private final Requests client;
     private final Estimate nameBytes = new Estimate(256);
     private final Estimate responseBytes = new Estimate(64 << 10);
     private final Estimate aclBytes = new Estimate(4 << 10);
@@ -59,7 +58,7 @@ public final class RequestWindow implements AutoCloseable {
 
     private record Request<T>(LongSupplier bytes, Supplier<CompletableFuture<T>> sender, CompletableFuture<T> result) {}
 
-    public RequestWindow(Client client) {
+    public RequestWindow(Requests client) {
         this.client = client;
     }
 

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
@@ -28,18 +27,18 @@ public final class Retry {
     private Retry() {}
 
     /** For an operation that changes nothing that matters. */
-    public static <T> CompletableFuture<T> read(Client client, Supplier<CompletableFuture<T>> operation) {
+    public static <T> CompletableFuture<T> read(Requests client, Supplier<CompletableFuture<T>> operation) {
         return new Repetition<>(client, operation, Retry::isLoss, false).start();
     }
 
     /** For an operation whose effect matters. After a lost response, every failure is a {@link MayHaveHappenedException}. */
-    public static <T> CompletableFuture<T> write(Client client, Supplier<CompletableFuture<T>> operation) {
+    public static <T> CompletableFuture<T> write(Requests client, Supplier<CompletableFuture<T>> operation) {
         return new Repetition<>(client, operation, Retry::isLoss, true).start();
     }
 
     /** Repeats the operation while that session lasts, and then fails with {@code SESSION_EXPIRED}. */
     public static <T> CompletableFuture<T> inSession(
-            Client client, long session, Supplier<CompletableFuture<T>> operation) {
+            Requests client, long session, Supplier<CompletableFuture<T>> operation) {
         Supplier<CompletableFuture<T>> bound = () -> session != 0 && sessionId(client) == session
                 ? operation.get()
                 : CompletableFuture.failedFuture(sessionOver());
@@ -47,13 +46,13 @@ public final class Retry {
     }
 
     /** Repeats the operation until the client ends, also in a renewed session. */
-    public static <T> CompletableFuture<T> acrossSessions(Client client, Supplier<CompletableFuture<T>> operation) {
+    public static <T> CompletableFuture<T> acrossSessions(Requests client, Supplier<CompletableFuture<T>> operation) {
         return acrossSessions(client, operation, Retry::isPassing);
     }
 
     /** The same, but the caller decides which failures within a session are temporary. */
     public static <T> CompletableFuture<T> acrossSessions(
-            Client client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> temporary) {
+            Requests client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> temporary) {
         Predicate<Throwable> passing =
                 failure -> temporary.test(failure) || (is(failure, ErrorCode.SESSION_EXPIRED) && !client.isEnded());
         return new Repetition<>(client, operation, passing, false).start();
@@ -114,7 +113,7 @@ public final class Retry {
     }
 
     /** Returns 0 between sessions. */
-    public static long sessionId(Client client) {
+    public static long sessionId(Requests client) {
         return client.session().map(SessionInfo::id).orElse(0L);
     }
 
@@ -144,7 +143,10 @@ public final class Retry {
         private int pauses;
 
         Repetition(
-                Client client, Supplier<CompletableFuture<T>> operation, Predicate<Throwable> passing, boolean write) {
+                Requests client,
+                Supplier<CompletableFuture<T>> operation,
+                Predicate<Throwable> passing,
+                boolean write) {
             this.operation = operation;
             this.passing = passing;
             this.write = write;

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -13,7 +12,7 @@ public final class Steps<T> extends ClientFuture<T> {
     /** Null before the first step. */
     private volatile CompletableFuture<?> current;
 
-    public Steps(Client client) {
+    public Steps(Requests client) {
         super(client);
     }
 

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.ClientException;
 import io.paddock.client.DidNotHappenException;
 import io.paddock.client.MayHaveHappenedException;
@@ -40,7 +39,7 @@ public final class SubtreeDelete {
 
     private record Batch(List<String> paths, CompletableFuture<?> result) {}
 
-    private final Client client;
+    private final Requests client;
     private final Extensions extensions;
     private final String root;
     private final int batchSize;
@@ -64,7 +63,7 @@ public final class SubtreeDelete {
 
     private boolean passEnded;
 
-    private SubtreeDelete(Client client, Extensions extensions, String root, int batchSize, int batchBytes) {
+    private SubtreeDelete(Requests client, Extensions extensions, String root, int batchSize, int batchBytes) {
         this.client = client;
         this.extensions = extensions;
         this.root = root;
@@ -73,13 +72,13 @@ public final class SubtreeDelete {
         this.result = new Steps<>(client);
     }
 
-    /** See {@link Client#deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
-    public static CompletableFuture<Void> start(Client client, String root) {
+    /** See {@code Client.deleteRecursive}. For the root of the tree, this deletes what can be deleted and then fails. */
+    public static CompletableFuture<Void> start(Requests client, String root) {
         return new SubtreeDelete(client, Extensions.of(client), root, BATCH_SIZE, BATCH_BYTES).run();
     }
 
     /** Like {@link #start}, but always in transactions within these limits. */
-    public static CompletableFuture<Void> inBatches(Client client, String root, int batchSize, int batchBytes) {
+    public static CompletableFuture<Void> inBatches(Requests client, String root, int batchSize, int batchBytes) {
         return new SubtreeDelete(client, Extensions.NONE, root, batchSize, batchBytes).run();
     }
 
@@ -175,10 +174,10 @@ public final class SubtreeDelete {
 
     private CompletableFuture<?> send(List<String> paths) {
         if (paths.size() == 1) {
-            return client.delete(paths.get(0), Client.ANY_VERSION);
+            return client.delete(paths.get(0), Requests.ANY_VERSION);
         }
         Transaction transaction = new Transaction();
-        paths.forEach(path -> transaction.delete(path, Client.ANY_VERSION));
+        paths.forEach(path -> transaction.delete(path, Requests.ANY_VERSION));
         return client.commit(transaction);
     }
 

@@ -1,7 +1,6 @@
 package io.paddock.client.compound;
 
 import io.paddock.client.ChildPage;
-import io.paddock.client.Client;
 import io.paddock.client.RefusedException;
 import io.paddock.common.Stat;
 import java.util.ArrayDeque;
@@ -99,7 +98,7 @@ public final class SubtreeWalk {
 
     private record Read<T>(Node node, CompletableFuture<T> result) {}
 
-    private final Client client;
+    private final Requests client;
     private final RequestWindow window;
     private final boolean needsDataBytes;
     private final Deque<Node> toList = new ArrayDeque<>();
@@ -107,7 +106,7 @@ public final class SubtreeWalk {
     private List<Node> finished;
 
     /** @param needsDataBytes if false, the walk may finish leaves without reading them */
-    public SubtreeWalk(Client client, String path, boolean needsDataBytes) {
+    public SubtreeWalk(Requests client, String path, boolean needsDataBytes) {
         this.client = client;
         this.window = new RequestWindow(client);
         this.needsDataBytes = needsDataBytes;

@@ -1,6 +1,5 @@
 package io.paddock.client.compound;
 
-import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.common.ErrorCode;
@@ -14,8 +13,8 @@ public final class Updates {
 
     private Updates() {}
 
-    /** See {@link Client#createOrSet}. */
-    public static CompletableFuture<Stat> createOrSet(Client client, NewNode node) {
+    /** See {@code Client.createOrSet}. */
+    public static CompletableFuture<Stat> createOrSet(Requests client, NewNode node) {
         if (node.mode().isSequential()) {
             throw new IllegalArgumentException("createOrSet needs a fixed path, but " + node.path() + " is sequential");
         }
@@ -25,25 +24,26 @@ public final class Updates {
     }
 
     /** The setData comes first: the znode usually exists, and then the client needs no permission on the parent. */
-    private static void createOrSet(Client client, NewNode node, Steps<Stat> result) {
+    private static void createOrSet(Requests client, NewNode node, Steps<Stat> result) {
         Runnable create = () -> result.after(
                 Creates.create(client, node),
                 created -> result.complete(created.stat()),
                 on(ErrorCode.NODE_EXISTS, () -> createOrSet(client, node, result), result));
         result.after(
-                client.setData(node.path(), node.data(), Client.ANY_VERSION),
+                client.setData(node.path(), node.data(), Requests.ANY_VERSION),
                 result::complete,
                 on(ErrorCode.NO_NODE, create, result));
     }
 
-    /** See {@link Client#update}. */
-    public static CompletableFuture<NodeData> update(Client client, String path, Function<NodeData, byte[]> change) {
+    /** See {@code Client.update}. */
+    public static CompletableFuture<NodeData> update(Requests client, String path, Function<NodeData, byte[]> change) {
         Steps<NodeData> result = new Steps<>(client);
         update(client, path, change, result);
         return result;
     }
 
-    private static void update(Client client, String path, Function<NodeData, byte[]> change, Steps<NodeData> result) {
+    private static void update(
+            Requests client, String path, Function<NodeData, byte[]> change, Steps<NodeData> result) {
         result.after(Retry.read(client, () -> client.getData(path)), before -> {
             byte[] data = change.apply(before);
             result.after(

@@ -1,8 +1,8 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
-import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Timers;
+import io.paddock.client.support.RecipeSupport;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -2,8 +2,8 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.DidNotHappenException;
-import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.support.RecipeSupport;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import java.util.ArrayDeque;

@@ -3,8 +3,8 @@ package io.paddock.client.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
-import io.paddock.client.compound.RecipeSupport;
 import io.paddock.client.compound.Timers;
+import io.paddock.client.support.RecipeSupport;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Deque;

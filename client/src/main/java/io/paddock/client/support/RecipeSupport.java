@@ -1,4 +1,4 @@
-package io.paddock.client.compound;
+package io.paddock.client.support;
 
 import io.paddock.client.Client;
 import io.paddock.client.Transaction;
