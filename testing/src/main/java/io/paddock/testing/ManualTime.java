@@ -62,7 +62,7 @@ final class ManualTime implements ServerClock {
         nowMs = newNowMs;
         replica.at(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), nowMs, wallMs());
         for (long session : heard) {
-            replica.onTouched(session, nowMs);
+            replica.clients().onTouched(session, nowMs);
         }
         replica.onTick();
     }

@@ -256,7 +256,7 @@ public final class TestServer implements AutoCloseable {
         journal.add("test", "expires session 0x" + Long.toHexString(session));
         ReplicaThread decider = decider().inside().replicaThread();
         WriteRequest close = new WriteRequest(null, session, 0, OpCode.CLOSE_SESSION, null, List.of());
-        decider.post(() -> decider.replica().onWrite(close, null));
+        decider.post(() -> decider.replica().clients().onWrite(close, null));
         ManualTime.settle(decider);
         while (sessions().contains(session)) {
             Thread.onSpinWait(); // A follower learns it a moment later.

@@ -29,7 +29,7 @@ class FullDiskScenarioTest {
     private LeaderTransfer transfer(long successor) {
         List<LeaderTransfer> started = new ArrayList<>();
         SimPeer leader = stage.leaderOf();
-        leader.deliver(() -> started.add(leader.replica().transferLeadership(successor)));
+        leader.deliver(() -> started.add(leader.replica().participation().transferLeadership(successor)));
         stage.pass(1_200);
         return started.get(0);
     }

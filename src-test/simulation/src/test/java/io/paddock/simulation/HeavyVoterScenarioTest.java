@@ -50,7 +50,7 @@ class HeavyVoterScenarioTest {
     @Test
     void anEmptyVoterDoesNotLeadThoseThatStillFollowItsFormerProcess() {
         Stage stage = ensemble(10);
-        stage.peer(3).deliver(() -> stage.peer(3).replica().transferLeadership(1));
+        stage.peer(3).deliver(() -> stage.peer(3).replica().participation().transferLeadership(1));
         stage.await("server 1 leads", stage.peer(1)::leads);
         stage.leaderOf(1, 2, 3);
         stage.done(stage.session(stage.peer(2)).create("/a"));

@@ -214,7 +214,7 @@ class LeaderChangeScenarioTest {
         writer.send(set(A));
         stage.pass(20);
         SimPeer observer = stage.peer(4);
-        observer.deliver(() -> observer.replica().tryObserveThrough(next));
+        observer.deliver(() -> observer.replica().participation().tryObserveThrough(next));
         stage.pass(300);
         assertThat(clients.masterOf(4)).isEqualTo(next);
         stage.mend();

@@ -147,8 +147,8 @@ class ObserverScenarioTest {
         network().cut(leader.sid(), slow);
         stage.done(stage.session(observer).create("/a"));
 
-        observer.deliver(
-                () -> assertThat(observer.replica().tryObserveThrough(slow)).isTrue());
+        observer.deliver(() -> assertThat(observer.replica().participation().tryObserveThrough(slow))
+                .isTrue());
         stage.pass(300);
         assertThat(observer.serves()).isFalse();
         stage.mend();

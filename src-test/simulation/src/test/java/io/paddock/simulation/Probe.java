@@ -67,14 +67,14 @@ final class Probe implements ClientConnection {
 
     static Probe at(SimPeer peer, int timeoutMs) {
         Probe probe = new Probe(peer);
-        peer.deliver(() -> peer.replica().onOpenSession(probe, timeoutMs));
+        peer.deliver(() -> peer.replica().clients().onOpenSession(probe, timeoutMs));
         return probe;
     }
 
     /** Comes with a session that was opened elsewhere. */
     static Probe resume(Probe other, SimPeer peer) {
         Probe probe = new Probe(peer);
-        peer.deliver(() -> peer.replica().onResumeSession(probe, other.sessionId(), 30_000));
+        peer.deliver(() -> peer.replica().clients().onResumeSession(probe, other.sessionId(), 30_000));
         return probe;
     }
 
@@ -113,14 +113,14 @@ final class Probe implements ClientConnection {
     Request send(OpCode type, ClientRequest body, List<AuthId> who) {
         Request origin = new Request();
         WriteRequest request = new WriteRequest(origin, sessionId(), ++cxid, type, body, who);
-        peer.deliver(() -> peer.replica().onWrite(request, this));
+        peer.deliver(() -> peer.replica().clients().onWrite(request, this));
         return origin;
     }
 
     Request sync() {
         Request origin = new Request();
         WriteRequest request = new WriteRequest(origin, sessionId(), ++cxid, OpCode.SYNC, new Sync(Path.ROOT), NOBODY);
-        peer.deliver(() -> peer.replica().onSync(request));
+        peer.deliver(() -> peer.replica().clients().onWrite(request, this));
         return origin;
     }
 }

@@ -495,17 +495,17 @@ final class SimPeer implements Party {
 
     @Override
     public void reachable(long other, boolean can) {
-        deliver(() -> replica().onReachable(other, can));
+        deliver(() -> replica().participation().onReachable(other, can));
     }
 
     @Override
     public void linked(long link, long dialled) {
-        deliver(() -> replica().onLinked(link, dialled));
+        deliver(() -> replica().participation().onLinked(link, dialled));
     }
 
     @Override
     public void dialFailed() {
-        deliver(() -> replica().onDialFailed());
+        deliver(() -> replica().participation().onDialFailed());
     }
 
     @Override

@@ -171,7 +171,8 @@ final class SimProcess implements PeerWorld {
         Host host = new Host();
         this.driver = new ReplicaDriver(tickMs, TICK_INTERVAL_MS, peer.longReaders(), host, host);
         this.replica = peer.isStandalone()
-                ? Replica.alone(state.tree(), acls, prepare, options, this::append, ReplicaListener.NONE, beginning)
+                ? Replica.standalone(
+                        state.tree(), acls, prepare, options, this::append, ReplicaListener.NONE, beginning)
                 : new Replica(
                         state.tree(),
                         acls,
@@ -358,17 +359,17 @@ final class SimProcess implements PeerWorld {
             trace(() -> "hears " + from + ": " + notification);
         }
         heardVotes.add(from, notification);
-        replica.onNotification(from, notification);
+        replica.participation().onNotification(from, notification);
     }
 
     void unlinked(long link, String why) {
         received.remove(link);
-        replica.onUnlinked(link, why);
+        replica.participation().onUnlinked(link, why);
     }
 
     /** A client says that it lives. */
     void touch(long sessionId) {
-        replica.onTouched(sessionId, clock.localMs());
+        replica.clients().onTouched(sessionId, clock.localMs());
         onTouched(sessionId, clock.localMs());
     }
 
@@ -478,7 +479,7 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void catchUp(long link) {
-        peer.afterwards(1, () -> peer.deliver(() -> replica.onCaughtUp(link)));
+        peer.afterwards(1, () -> peer.deliver(() -> replica.participation().onCaughtUp(link)));
     }
 
     @Override
@@ -650,7 +651,7 @@ final class SimProcess implements PeerWorld {
     }
 
     @Override
-    public void alone(Runnable change) {
+    public void runExclusive(Runnable change) {
         driver.runExclusive(change);
     }
 

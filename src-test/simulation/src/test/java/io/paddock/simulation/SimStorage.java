@@ -391,7 +391,7 @@ final class SimStorage {
             acceptedEpoch = accepted;
             currentEpoch = current;
             world.witness().durableChanged();
-            tell(() -> peer.replica().onEpochsPersisted(accepted, current));
+            tell(() -> peer.replica().participation().onEpochsPersisted(accepted, current));
         });
     }
 
@@ -424,7 +424,7 @@ final class SimStorage {
             world.witness().durableChanged();
             tell(
                     ofOwnTree
-                            ? () -> peer.replica().onOwnTreeSaved(zxid)
+                            ? () -> peer.replica().participation().onSnapshotSaved(zxid)
                             : () -> peer.replica().onSnapshotSaved(zxid, tree));
         });
     }

@@ -335,7 +335,8 @@ final class Simulation {
                 long successor = transfers.chance(0.4) ? LeaderTransfer.ANY : transfers.between(1, peers.size());
                 peers.values().stream()
                         .filter(SimPeer::leads)
-                        .forEach(peer -> peer.deliver(() -> peer.replica().transferLeadership(successor)));
+                        .forEach(peer -> peer.deliver(
+                                () -> peer.replica().participation().transferLeadership(successor)));
                 transferLater(meanMs);
             }
         });

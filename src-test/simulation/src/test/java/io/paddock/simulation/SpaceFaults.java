@@ -132,7 +132,7 @@ final class SpaceFaults {
             restarted.kill("to restart beside a full disk");
             simulation.agenda().after(luck.between(20, 500), restarted::boot);
         } else {
-            leader.deliver(() -> leader.replica().transferLeadership(LeaderTransfer.ANY));
+            leader.deliver(() -> leader.replica().participation().transferLeadership(LeaderTransfer.ANY));
         }
         writer.finishAfter(4_000);
         heal();

@@ -26,7 +26,7 @@ class TransferScenarioTest {
 
     private LeaderTransfer transfer(SimPeer leader, long successor) {
         AtomicReference<LeaderTransfer> started = new AtomicReference<>();
-        leader.deliver(() -> started.set(leader.replica().transferLeadership(successor)));
+        leader.deliver(() -> started.set(leader.replica().participation().transferLeadership(successor)));
         stage.await("the transfer starts", () -> started.get() != null);
         return started.get();
     }

@@ -82,7 +82,7 @@ final class Disk {
         asked.add(replica -> {
             acceptedEpoch = accepted;
             currentEpoch = current;
-            replica.onEpochsPersisted(accepted, current);
+            replica.participation().onEpochsPersisted(accepted, current);
         });
     }
 

@@ -2,7 +2,6 @@ package io.paddock.transcript;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.ClientRequest;
-import io.paddock.common.protocol.Sync;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.election.ElectionOptions;
@@ -105,7 +104,7 @@ final class OneServer implements PeerWorld {
         ReplicaOptions options = new ReplicaOptions(sid, TICK_MS, 60_000, 10_000, 0, true);
         AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
         if (voters.isEmpty()) {
-            replica = Replica.alone(
+            replica = Replica.standalone(
                     disk.tree(), acls, PrepareOptions.DEFAULT, options, this::append, ReplicaListener.NONE, beginning);
             note("role: " + replica.role());
             return;
@@ -156,18 +155,18 @@ final class OneServer implements PeerWorld {
     void hear(long from, PeerState state, Vote vote, long round) {
         String text = EnsembleText.write(Ensemble.majority(
                 0, voters.stream().map(voter -> peer(voter, true)).toList()));
-        step(() -> replica.onNotification(from, Notification.of(state, vote, round, text)));
+        step(() -> replica.participation().onNotification(from, Notification.of(state, vote, round, text)));
     }
 
     /** @param dialled the peer, or {@link EnsembleRole#INBOUND} if it has dialled */
     void link(long peer, long dialled) {
         long link = links.size() + 1L;
         links.put(link, peer);
-        step(() -> replica.onLinked(link, dialled));
+        step(() -> replica.participation().onLinked(link, dialled));
     }
 
     void unlink(long peer) {
-        step(() -> replica.onUnlinked(linkOf(peer), "it hung up"));
+        step(() -> replica.participation().onUnlinked(linkOf(peer), "it hung up"));
     }
 
     void receive(long from, QuorumPacket packet) {
@@ -185,25 +184,19 @@ final class OneServer implements PeerWorld {
 
     void open(String name, int timeoutMs) {
         Clients.Client client = clients.opening(name);
-        step(() -> replica.onOpenSession(client.connect(), timeoutMs));
+        step(() -> replica.clients().onOpenSession(client.connect(), timeoutMs));
     }
 
     void comeBack(String name) {
         Clients.Client client = clients.named(name);
-        step(() -> replica.onResumeSession(client.connect(), client.sessionId(), 30_000));
+        step(() -> replica.clients().onResumeSession(client.connect(), client.sessionId(), 30_000));
     }
 
     void ask(String name, String what, ClientRequest body) {
         Clients.Client client = clients.named(name);
         WriteRequest request = new WriteRequest(
                 new Clients.Request(name, what), client.sessionId(), client.nextCxid(), body.op(), body, List.of());
-        step(() -> {
-            if (body instanceof Sync) {
-                replica.onSync(request);
-            } else {
-                replica.onWrite(request, client.connection());
-            }
-        });
+        step(() -> replica.clients().onWrite(request, client.connection()));
     }
 
     private void step(Runnable event) {
@@ -273,7 +266,7 @@ final class OneServer implements PeerWorld {
 
     @Override
     public void catchUp(long link) {
-        afterwards.add(() -> replica.onCaughtUp(link));
+        afterwards.add(() -> replica.participation().onCaughtUp(link));
     }
 
     @Override
@@ -324,7 +317,7 @@ final class OneServer implements PeerWorld {
     }
 
     @Override
-    public void alone(Runnable change) {
+    public void runExclusive(Runnable change) {
         change.run();
     }
 

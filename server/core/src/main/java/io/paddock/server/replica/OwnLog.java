@@ -28,7 +28,7 @@ record OwnLog(Consumer<Proposal> log) implements PeerWorld {
 
     /** Only before it serves: nobody reads the tree yet. */
     @Override
-    public void alone(Runnable change) {
+    public void runExclusive(Runnable change) {
         change.run();
     }
 

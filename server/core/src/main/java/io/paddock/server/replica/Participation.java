@@ -13,6 +13,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.MasterSearch;
@@ -34,9 +35,12 @@ import java.util.function.Function;
  * A peer that tried to lead or to follow and could not waits a little longer each time, and longest if it was elected
  * and could not be followed, so that the others elect somebody whom they can reach (H31).
  *
+ * <p>The public events concern only the role. The others reach this class through {@link Replica}, because they can commit
+ * transactions or replace the tree.
+ *
  * <p>Owned by the replica thread.
  */
-final class Participation {
+public final class Participation {
 
     private static final long PAUSE_MS_MIN = 20;
     /** For one that was elected and got no quorum: longer than the others need to elect somebody else meanwhile. */
@@ -107,21 +111,21 @@ final class Participation {
         election.suspend();
     }
 
-    Configuration configuration() {
+    public Configuration configuration() {
         return self.configuration();
     }
 
-    public EnsembleRole role() {
+    EnsembleRole role() {
         return role;
     }
 
     /** The time of the events that follow. Never goes back. */
-    public void at(long newNowMs) {
+    void at(long newNowMs) {
         nowMs = newNowMs;
     }
 
     /** To be called every few ms. */
-    public void onTick() {
+    void onTick() {
         become(role.onTick(nowMs, world));
         election.onTick(nowMs, world);
         settle();
@@ -189,7 +193,7 @@ final class Participation {
         step(current -> current.onUnlinked(link, why, nowMs, world));
     }
 
-    public void onPacket(long link, QuorumPacket packet) {
+    void onPacket(long link, QuorumPacket packet) {
         step(current -> {
             try {
                 return current.onPacket(link, packet, nowMs, world);
@@ -200,16 +204,17 @@ final class Participation {
         });
     }
 
+    /** Every packet that had arrived on this link before {@link PeerWorld#catchUp} has been delivered. */
     public void onCaughtUp(long link) {
         step(current -> current.onCaughtUp(link, nowMs, world));
     }
 
-    public void onLogSynced(long zxid) {
+    void onLogSynced(long zxid) {
         history.onLogSynced(zxid);
         step(current -> current.onLogSynced(nowMs, world));
     }
 
-    public void onTruncated(long zxid) {
+    void onTruncated(long zxid) {
         history.onTruncated(zxid);
         step(current -> {
             try {
@@ -221,11 +226,12 @@ final class Participation {
     }
 
     /** The log has no such transaction, and is as it was. */
-    public void onTruncateRefused() {
+    void onTruncateRefused() {
         history.onTruncateRefused();
         step(current -> current.onTruncateRefused(nowMs, world));
     }
 
+    /** This server's own tree is on disk. For a received tree, call {@link Replica#onSnapshotSaved}. */
     public void onSnapshotSaved(long zxid) {
         history.onSnapshotSaved(zxid);
         settle();
@@ -236,17 +242,18 @@ final class Participation {
         step(role -> role.onEpochsPersisted(nowMs, world));
     }
 
-    /** Of the snapshot that is on its way over a link. */
+    /** The transfer of a snapshot over this link has made progress. */
     public void onPartMoved(long link) {
         step(current -> current.onPartMoved(link, nowMs));
     }
 
-    /** Of the snapshot that is being saved. */
+    /** The saving of a snapshot has made progress. */
     public void onDiskMoved() {
         step(current -> current.onDiskMoved(nowMs));
     }
 
-    boolean tryObserveThrough(long sid) {
+    /** Moves this observer to that observer master. Returns false, and changes nothing, if it cannot observe there. */
+    public boolean tryObserveThrough(long sid) {
         if (!(role instanceof Observing observing)) {
             return false;
         } else if (observing.master().sid() == sid) {
@@ -258,6 +265,18 @@ final class Participation {
         world.unlink(observing.link(), why);
         step(current -> new Looking(why, false));
         return true;
+    }
+
+    /** Starts to pass the leadership to that server, or to {@link LeaderTransfer#ANY}. Returns null if this server is not the leader. */
+    public LeaderTransfer transferLeadership(long successor) {
+        return role instanceof Leading leading ? leading.transferTo(successor, nowMs, world) : null;
+    }
+
+    /** Whether this server leads an ensemble that has no other member, and none is proposed. */
+    public boolean isSoleLeader() {
+        return role instanceof Leading
+                && configuration().current().peers().size() == 1
+                && !configuration().changes();
     }
 
     /** Ends the leadership. The next election starts with a later event, once the disk is at rest. */

@@ -35,7 +35,7 @@ public interface PeerWorld extends EnsembleEffects, ElectionEffects {
     void foreignHistory(long leader, long epoch, long ownEpoch);
 
     /** Runs while nobody reads the tree. Within a step: what a leader sends of its tree must show what it has committed. */
-    void alone(Runnable change);
+    void runExclusive(Runnable change);
 
     /**
      * After that transaction the tree is not what the leader that made it has foretold (hazard H48).

@@ -1,55 +1,26 @@
 package io.paddock.server.replica;
 
-import io.paddock.common.Acl;
-import io.paddock.common.ErrorCode;
-import io.paddock.common.OpCode;
-import io.paddock.common.Path;
+import io.paddock.common.Zxid;
 import io.paddock.server.election.ElectionOptions;
 import io.paddock.server.election.FastElection;
-import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
-import io.paddock.server.read.DeferredRead;
-import io.paddock.server.replica.connection.Attachment;
-import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.CloseReason;
-import io.paddock.server.replica.connection.SessionMarker;
-import io.paddock.server.replica.connection.SessionOpened;
 import io.paddock.server.replica.context.Beginning;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
-import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
-import io.paddock.server.replica.leader.Sequencer;
-import io.paddock.server.replica.leader.ServingAsLeader;
-import io.paddock.server.replica.requests.Attachments;
-import io.paddock.server.replica.requests.PendingRequest;
-import io.paddock.server.replica.requests.PendingRequests;
 import io.paddock.server.replica.requests.Serving;
-import io.paddock.server.replica.requests.ServingAsLearner;
-import io.paddock.server.replica.sessions.LocalSessions;
-import io.paddock.server.replica.sessions.SessionIds;
-import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
-import io.paddock.server.replica.stream.AppliedStream;
-import io.paddock.server.replica.stream.ClientWrite;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
-import io.paddock.server.txn.Apply;
-import io.paddock.server.txn.Change;
-import io.paddock.server.txn.LoggedTxn;
-import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.PrepareOptions;
-import io.paddock.server.txn.WriteRequest;
-import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
-import io.paddock.server.zab.InSync;
-import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Synchronizing;
@@ -63,70 +34,39 @@ import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * One server: its participation in the ensemble, its copy of the state, and the sessions that it knows. Stepped by events; a step
- * ends with {@link #applyCommitted}, behind the gate, or {@linkplain #mayApplyLater leaves it to a later one}: that is the only place where the tree changes. A server that is alone is its
- * own ensemble, which it leads from the start.
+ * One server's replica. It keeps three parts in step: its role in the ensemble ({@link Participation}), the replicated
+ * state ({@link StateMachine}), and its clients' requests ({@link ClientRequests}).
  *
- * <p>Owned by the replica thread. Times are given: monotonic milliseconds, and the wall clock for transactions.
+ * <p>An event that concerns only the role goes to {@link #participation}, and a request goes to {@link #clients}. The
+ * events of this class can commit transactions or replace the tree. A step ends with {@link #applyCommitted} under the
+ * tree lock, or {@linkplain #mayApplyLater leaves that to a later step}.
+ *
+ * <p>Owned by the replica thread.
  */
 public final class Replica {
 
-    /** What a snapshot has of a znode besides path and data, about. */
-    private static final long ZNODE_BYTES = 80;
+    /** About 10,000 short transactions, which take about 10 ms to apply. */
+    private static final long DEFERRED_BYTES_MAX = 2 << 20;
 
-    /** Some ten thousand short transactions, which are applied in as many microseconds. */
-    private static final long LATER_BYTES_MAX = 2 << 20;
-
-    private final AclRules acls;
-    private final PrepareOptions prepareOptions;
-    private final ReplicaOptions options;
+    private final StepTime time = new StepTime();
     private final PeerWorld world;
-    private final ReplicaListener listener;
-    private final Participation participation;
-    private final long sid;
-    private final boolean alone;
-    private final Random random;
-    /** Made anew when this peer serves: only then does it know all sessions. */
-    private SessionIds sessionIds;
-
-    private boolean knowsSessions;
-
-    /** Nothing was applied since the role has begun. */
-    private boolean roleIsNew;
-
-    private boolean stopping;
-    /** Whether clients may read although there is no quorum. */
-    private boolean readOnly;
-
-    private Tree tree;
-    private Apply apply;
-    /** What this peer does for clients in its present role. Never null. */
-    private Serving serving = Serving.NOBODY;
-
     private final History history;
     private final OwnCapacity capacity;
     private final long uncommittedBytesMax;
-    private final AppliedStream stream;
-    private final WriteResults results;
-    private final TreeCheck check;
-    private final LocalSessions locals;
-    private final Attachments attachments;
-    private final PendingRequests requests;
+    private final Participation participation;
+    private final StateMachine state;
+    private final ClientRequests clients;
     private final ConnectionHold hold;
 
-    private final StepTime time = new StepTime();
-    /** Of the newest transaction that is known. */
-    private long lastTxnTimeMs;
-    /** The same, also if it cannot be true: ids of sessions are given away by the clock, however wrong it was. */
-    private long newestTimeMs;
+    /** Nothing was applied since the role began. */
+    private boolean roleIsNew;
 
-    /** @param beginning its random has a seed of its own for each peer */
+    private boolean stopping;
+
+    /** Creates the replica of a server in an ensemble. Each server's {@link Beginning#random} needs its own seed. */
     public Replica(
             Tree tree,
             AclRules acls,
@@ -146,46 +86,28 @@ public final class Replica {
             PrepareOptions prepareOptions,
             ReplicaOptions options,
             Self self,
-            boolean alone,
+            boolean standalone,
             FastElection election,
             PeerWorld world,
             ReplicaListener listener,
             Beginning beginning) {
-        this.acls = acls;
-        this.prepareOptions = prepareOptions;
-        this.options = options;
         this.world = world;
-        this.listener = listener;
-        this.sid = self.sid();
-        this.alone = alone;
-        this.random = beginning.random();
-        this.newestTimeMs = beginning.newestTxnMs();
         this.history = self.history();
         this.capacity = self.capacity();
-        capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
         this.uncommittedBytesMax = prepareOptions.space().uncommittedBytes();
+        capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
         history.limitOutstanding(uncommittedBytesMax);
-        this.participation =
-                new Participation(self, alone, election, world, new Roles(), beginning.random(), beginning.memberMs());
-        this.check = new TreeCheck(world::diverged);
-        this.results = beginning.results();
-        results.continueAt(tree.lastZxid());
-        this.stream = new AppliedStream(tree.lastZxid(), results);
-        this.locals = new LocalSessions(options, stream, listener, time);
-        this.attachments = new Attachments(stream, time);
-        this.requests = new PendingRequests(attachments, locals, stream);
-        this.hold = new ConnectionHold(self.options(), attachments, requests, time, world::holdEnded);
-        use(tree);
-        at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
-        this.lastTxnTimeMs = time.plausible(beginning.newestTxnMs());
+        time.at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
+        this.participation = new Participation(
+                self, standalone, election, world, new Transitions(), beginning.random(), beginning.memberMs());
+        this.state = new StateMachine(tree, beginning, new TreeCheck(world::diverged), listener, time);
+        this.clients = new ClientRequests(
+                state, acls, prepareOptions, options, self, standalone, world, listener, time, beginning.random());
+        this.hold = clients.hold();
     }
 
-    /**
-     * Of a server that is no member of an ensemble. It serves from here on.
-     *
-     * @param log takes what is to be written
-     */
-    public static Replica alone(
+    /** Creates the replica of a standalone server: an ensemble of one, which serves at once and writes to {@code log}. */
+    public static Replica standalone(
             Tree tree,
             AclRules acls,
             PrepareOptions prepareOptions,
@@ -195,53 +117,36 @@ public final class Replica {
             Beginning beginning) {
         long sid = options.serverId();
         Ensemble itself = Ensemble.majority(0, List.of(new Peer(sid, List.of(), true, null)));
-        RecentTxns forNobody = new RecentTxns(0, tree.lastZxid(), List.of());
-        Replica replica = new Replica(
-                tree,
-                acls,
-                prepareOptions,
-                options,
-                new Self(
-                        sid,
-                        Configuration.fixed(itself),
-                        ZabOptions.alone(options.tickMs()),
-                        new History(0, 0, tree.lastZxid(), forNobody)),
-                true,
-                new FastElection(sid, itself, itself, "", ElectionOptions.DEFAULTS),
-                new OwnLog(log),
-                listener,
-                beginning);
+        History history = new History(0, 0, tree.lastZxid(), new RecentTxns(0, tree.lastZxid(), List.of()));
+        Self self = new Self(sid, Configuration.fixed(itself), ZabOptions.alone(options.tickMs()), history);
+        FastElection election = new FastElection(sid, itself, itself, "", ElectionOptions.DEFAULTS);
+        PeerWorld world = new OwnLog(log);
+        Replica replica =
+                new Replica(tree, acls, prepareOptions, options, self, true, election, world, listener, beginning);
         replica.onTick();
-        replica.meetSessions();
+        replica.clients.renewSessionIds();
         return replica;
     }
 
-    /** The time of the events that follow: monotonic, and of the clock on the wall. */
-    public void at(long newNowMs, long newWallMs) {
-        at(newNowMs, newNowMs, newWallMs);
+    public Participation participation() {
+        return participation;
     }
 
-    /**
-     * The same, where sessions do not grow old as members do.
-     *
-     * @param memberMs monotonic; by which members watch each other
-     * @param newNowMs monotonic; by which sessions and znodes grow old
-     */
-    public void at(long memberMs, long newNowMs, long newWallMs) {
-        time.at(memberMs, newNowMs, newWallMs);
-        participation.at(memberMs);
+    public ClientRequests clients() {
+        return clients;
     }
 
     public EnsembleRole role() {
         return participation.role();
     }
 
-    public Configuration configuration() {
-        return participation.configuration();
+    public boolean serves() {
+        return role().serves();
     }
 
-    public boolean serves() {
-        return participation.role().serves();
+    /** Whether clients may read the tree: with a quorum, or in read-only mode. */
+    public boolean mayBeRead() {
+        return serves() || clients.isReadOnly();
     }
 
     /** Whether this server keeps its client connections open while it cannot forward their writes. */
@@ -249,110 +154,97 @@ public final class Replica {
         return hold.isActive();
     }
 
-    /** Closes the connections that this server holds, if it does. */
-    public void closeHeldClients(CloseReason reason) {
-        hold.abandon(reason);
-    }
-
-    /** By clients: with a quorum, or in read-only mode. */
-    public boolean mayBeRead() {
-        return serves() || readOnly;
+    public boolean isStopping() {
+        return stopping;
     }
 
     public Tree tree() {
-        return tree;
+        return state.tree();
     }
 
-    /** The end of the stream: where a new client loop starts to follow. */
+    /** Returns the end of the stream, where a new event loop starts to follow. */
     public Applied tail() {
-        return stream.tail();
+        return state.stream().tail();
     }
 
-    // Of the ensemble.
+    /** Returns the number of transactions that this leader has proposed and not committed; 0 in other roles. */
+    public int outstanding() {
+        return clients.sequencer() == null ? 0 : history.outstandingCount();
+    }
 
-    /** To be called some times per tick. */
+    public SpaceUsage space() {
+        return new SpaceUsage(tree().heapBytes(), capacity.get(), role().capacity());
+    }
+
+    /** Returns the approximate size of a snapshot of the tree. */
+    public long snapshotBytes() {
+        return state.snapshotBytes();
+    }
+
+    /** Returns the tree's digests at the latest multiples of 128 zxids, oldest first. */
+    public List<DigestHistory.Mark> digests() {
+        return state.check().marks();
+    }
+
+    public ReplicaStatus status() {
+        Tree tree = tree();
+        Serving serving = clients.serving();
+        return new ReplicaStatus(
+                role() instanceof Leading leading
+                        ? Math.max(tree.lastZxid(), Zxid.of(leading.epoch(), 0))
+                        : tree.lastZxid(),
+                tree.size() + 1L,
+                tree.ephemeralCount(),
+                tree.dataSize(),
+                tree.sessions().size(),
+                clients.locals().count(),
+                serving.heldRequests() + clients.pending().unsent(),
+                serving.waitingSyncs(),
+                serving.pendingRevalidations());
+    }
+
+    // Time and other servers.
+
+    /** Sets the monotonic time and the wall clock for the events that follow. */
+    public void at(long nowMs, long wallMs) {
+        at(nowMs, nowMs, wallMs);
+    }
+
+    /** The same with two monotonic clocks: one for timeouts between servers, and one by which sessions and znodes expire. */
+    public void at(long memberMs, long sessionMs, long wallMs) {
+        time.at(memberMs, sessionMs, wallMs);
+        participation.at(memberMs);
+    }
+
+    /** Call several times per {@code tickTime}. */
     public void onTick() {
         participation.onTick();
-        serving.afterCommits();
-        serving.onTick();
+        clients.serving().afterCommits();
+        clients.serving().onTick();
         if (!history.hasUnapplied()) {
             hold.confirm(role());
         }
         hold.onTick(role());
-        if (!stopping && mayBeRead()) { // Or nobody of them could be heard.
-            locals.onTick();
+        if (!stopping && mayBeRead()) { // Otherwise no client can send a heartbeat.
+            clients.locals().onTick();
         }
     }
 
-    public void onNotification(long from, Notification notification) {
-        participation.onNotification(from, notification);
-    }
-
-    public void onReachable(long sid, boolean reachable) {
-        participation.onReachable(sid, reachable);
-    }
-
-    public void onLinked(long link, long dialled) {
-        participation.onLinked(link, dialled);
-    }
-
-    public void onDialFailed() {
-        participation.onDialFailed();
-    }
-
-    public void onUnlinked(long link, String why) {
-        participation.onUnlinked(link, why);
-    }
-
-    /** A SNAP packet comes here when the stream behind it has been received. */
+    /** A packet has arrived. A SNAP packet arrives only when the snapshot after it has been received. */
     public void onPacket(long link, QuorumPacket packet) {
         if (hold.isActive() && role() instanceof Synchronizing && replacesTree(packet)) {
             hold.abandon(CloseReason.SNAPSHOT);
         }
         participation.onPacket(link, packet);
-        serving.afterCommits();
+        clients.serving().afterCommits();
     }
 
     private boolean replacesTree(QuorumPacket packet) {
         return packet.type() == PacketType.SNAP
-                || (packet.type() == PacketType.TRUNC && packet.zxid() < tree.lastZxid());
+                || (packet.type() == PacketType.TRUNC && packet.zxid() < tree().lastZxid());
     }
 
-    /** A snapshot is on its way over this link, and some more of it has got through. */
-    public void onPartMoved(long link) {
-        participation.onPartMoved(link);
-    }
-
-    /** All that had arrived on that link when it was asked for has been told. */
-    public void onCaughtUp(long link) {
-        participation.onCaughtUp(link);
-    }
-
-    /** An operator sends this observer to that follower. Returns false, and changes nothing, if it cannot observe there. */
-    public boolean tryObserveThrough(long master) {
-        return participation.tryObserveThrough(master);
-    }
-
-    public boolean isStopping() {
-        return stopping;
-    }
-
-    /** Starts to pass the leadership to that server, or to {@link LeaderTransfer#ANY}. Returns null if this server is not the leader. */
-    public LeaderTransfer transferLeadership(long successor) {
-        return role() instanceof Leading leading ? leading.transferTo(successor, time.memberMs(), world) : null;
-    }
-
-    /** The end of this server has begun: what it had under way is finished, and little that is new is begun. */
-    public void onStopping() {
-        stopping = true;
-        serving.onStopping();
-    }
-
-    public SpaceUsage space() {
-        return new SpaceUsage(tree.heapBytes(), capacity.get(), role().capacity());
-    }
-
-    // Of the disk.
+    // The disk.
 
     /** Sets the level of this server's own disk. It takes effect with the next tick. */
     public void onDiskLevel(DiskLevel level) {
@@ -364,244 +256,126 @@ public final class Replica {
         history.limitOutstanding(Math.min(bytes, uncommittedBytesMax));
     }
 
-    /** The snapshot that is being saved: some more of it has been written. */
-    public void onDiskMoved() {
-        participation.onDiskMoved();
-    }
-
-    /** All of the log up to that zxid is on disk. */
+    /** The log is on disk up to and including this zxid. */
     public void onLogSynced(long zxid) {
         participation.onLogSynced(zxid);
-        serving.afterCommits();
+        clients.serving().afterCommits();
     }
 
     /**
-     * The log ends there now.
+     * The log now ends at this zxid.
      *
-     * @param reloaded the tree as the log has it now, if it showed more before; else null
+     * @param reloaded the tree at that zxid, or null if the current tree shows no later transaction
      */
     public void onTruncated(long zxid, Tree reloaded) {
         if (reloaded != null) {
-            use(reloaded);
+            assertNoHeldClients();
+            state.replaceTree(reloaded);
         }
         participation.onTruncated(zxid);
     }
 
+    /** The log does not contain the zxid that it should end at, and is unchanged. */
     public void onTruncateRefused() {
         hold.abandon(CloseReason.SNAPSHOT);
         participation.onTruncateRefused();
     }
 
-    /** The tree that this peer has is on disk, as it has asked by {@code OWN_TREE}. */
-    public void onOwnTreeSaved(long zxid) {
-        participation.onSnapshotSaved(zxid);
-    }
-
     /**
-     * Frees the heap of the tree, for the one that {@link #onSnapshotSaved} brings. Only while that is awaited: until then no role begins, and
-     * nobody may be served. Operators see an empty tree meanwhile, on which they have no rights.
+     * Frees the tree's heap for the tree that the disk is about to deliver. No role begins until then, and operators see an
+     * empty, read-only tree.
      */
-    public void makeRoomForSnapshot() {
-        assert !history.atRest() && !serves() && !readOnly : "the tree is in use";
-        world.alone(() -> {
-            Tree former = tree;
-            Tree standIn = new Tree(0);
-            standIn.setAcl(standIn.find(Path.ROOT), Acl.READ_ONLY, 0);
-            standIn.lastZxid(former.lastZxid());
-            use(standIn);
-            former.discard();
-        });
+    public void releaseTree() {
+        assert !history.atRest() && !mayBeRead() : "the tree is in use";
+        assertNoHeldClients();
+        world.runExclusive(state::releaseTree);
     }
 
+    /** The snapshot that this server received is on disk. */
     public void onSnapshotSaved(long zxid, Tree received) {
-        adopt(received);
+        assertNoHeldClients();
+        state.adoptTree(received);
         if (role().leadership() == null) {
-            results.distrustUntilSynchronized(); // A snapshot from ZooKeeper may already show later transactions.
+            // A snapshot from ZooKeeper may already show later transactions.
+            state.results().distrustUntilSynchronized();
         }
         participation.onSnapshotSaved(zxid);
     }
 
-    private void adopt(Tree received) {
-        use(received);
-        newestTimeMs = Math.max(newestTimeMs, received.newestTimeMs());
-        lastTxnTimeMs = Math.max(lastTxnTimeMs, time.plausible(received.newestTimeMs()));
-        check.onReceived();
+    private void assertNoHeldClients() {
+        assert !hold.isActive() : "held clients still read the former tree";
     }
 
-    /** Whether this server leads an ensemble that has no other member, and none is proposed. */
-    public boolean isSoleLeader() {
-        return role() instanceof Leading
-                && configuration().current().peers().size() == 1
-                && !configuration().changes();
-    }
+    // Commands.
 
     /**
-     * Replaces the history of a {@linkplain #isSoleLeader sole leader} with that tree. The tree gets a new epoch, because clients
-     * have seen zxids of both histories and reconnect only to a server that is not behind them. Uncommitted proposals are dropped.
+     * Replaces the history of a {@linkplain Participation#isSoleLeader sole leader} with this tree, and drops uncommitted
+     * proposals. The tree gets a new epoch, because clients have seen zxids of both histories and reconnect only to a
+     * server that is not behind them.
      */
     public void restore(Tree given) {
-        assert isSoleLeader() : "other servers have the history that is replaced";
-        world.alone(this::applyCommitted);
+        assert participation.isSoleLeader() : "other servers have the history that is replaced";
+        applyNow();
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
         given.lastZxid(history.startOfEpochAfter(given.lastZxid()));
-        world.alone(() -> adopt(given));
+        world.runExclusive(() -> state.adoptTree(given));
         history.restore(given.lastZxid(), world);
     }
 
-    public void onEpochsPersisted(long accepted, long current) {
-        participation.onEpochsPersisted(accepted, current);
-    }
-
     /**
-     * Without a quorum clients may read what this server has, or may not any more. It has to end before this peer follows or leads:
-     * then the tree changes.
+     * Enters or leaves read-only mode. The mode must end before this server follows or leads, because the tree then changes.
      *
-     * @return false if there is nothing that could be shown
+     * @return false if the server cannot enter the mode: it has no data, or it serves or holds clients
      */
     public boolean onReadOnly(boolean begins) {
         if (begins && (history.blank() || history.isBeingRewritten() || serves() || hold.isActive())) {
             return false;
         }
-        readOnly = begins;
-        hold.forgetClients();
-        if (!begins && options.newSessions() == SessionScope.GLOBAL) {
-            locals.endAll(); // With a leader each session is known to all.
-        }
+        clients.setReadOnly(begins);
         return true;
     }
 
-    // Of clients. Only while this peer serves or holds them: otherwise they are disconnected, and nothing is answered.
+    /** Closes the connections that this server holds, if there are any. */
+    public void closeHeldClients(CloseReason reason) {
+        hold.abandon(reason);
+    }
 
-    /** A client wants a new session. Answered by {@link SessionOpened}. */
-    public void onOpenSession(ClientConnection connection, int timeoutMs) {
-        if (hold.isActive() || !locals.admitsAnother(capacity.get(), tree.heapBytes())) {
-            stream.opened(SessionOpened.elsewhere(connection, 0));
-            return;
-        } else if (!knowsSessions) {
-            meetSessions();
+    /** Shutdown begins. The replica finishes the writes in flight, but expires no session and ignores its learners' requests. */
+    public void onStopping() {
+        stopping = true;
+        clients.serving().onStopping();
+    }
+
+    /** Returns an image of the tree with every commit applied. The caller closes it. */
+    public TreeCapture captureCommitted() {
+        if (history.hasUnapplied() && role() instanceof Establishing) {
+            hold.abandon(CloseReason.SNAPSHOT);
         }
-        long id = sessionIds.next(known -> tree.sessions().containsKey(known) || locals.contains(known));
-        Attachment attachment = attachments.attach(id, connection, timeoutMs);
-        if (readOnly || options.newSessions() != SessionScope.GLOBAL) {
-            locals.open(id, timeoutMs, connection);
-        } else {
-            requests.createSession(attachment);
-        }
-    }
-
-    private void meetSessions() {
-        knowsSessions = true;
-        sessionIds = SessionIds.from(
-                        sid, time.wallMs(), newestTimeMs, tree.sessions().keySet(), random)
-                .notBelow(sessionIds);
-    }
-
-    /** A client wants to go on with a session; its password was right. Answered by {@link SessionOpened}. */
-    public void onResumeSession(ClientConnection connection, long id, int timeoutMs) {
-        if (!hold.isActive() && locals.tryResume(id, timeoutMs, connection)) {
-            attachments.attach(id, connection, timeoutMs);
-        } else if (serves() && !hold.isActive()) {
-            serving.resumeSession(attachments.beginResumption(id, connection, timeoutMs));
-        } else if (readOnly || hold.isActive()) {
-            stream.opened(SessionOpened.elsewhere(connection, id)); // It may live: only a leader knows.
-        }
-    }
-
-    /** The session was heard at that (monotonic) time. */
-    public void onTouched(long id, long heardMs) {
-        if (hold.isActive() || serving.usesMarkers()) {
-            attachments.onActive(id, heardMs);
-        }
-        if (!locals.tryTouch(id, heardMs)) {
-            serving.touched(id, heardMs);
-        }
-    }
-
-    /** Of a client, or a sync. Answered by {@link Answer}. */
-    public void onWrite(WriteRequest request, ClientConnection connection) {
-        if (request.type() == OpCode.SYNC) {
-            onSync(request);
-        } else if (request.type() == OpCode.CLOSE_SESSION && locals.contains(request.sessionId())) {
-            locals.close(request, tree.lastZxid());
-        } else {
-            requests.write(request, connection);
-        }
-    }
-
-    /** The client wants to see everything that anybody was told by now. Answered when its session may read it. */
-    public void onSync(WriteRequest request) {
-        requests.sync(request);
-    }
-
-    /** Transactions that were made here and are not committed. */
-    public int outstanding() {
-        return serving.leads() ? history.outstandingCount() : 0;
-    }
-
-    /** Digests of the tree at every 128th zxid, the last thousand of them, oldest first. */
-    public List<DigestHistory.Mark> digests() {
-        return check.marks();
-    }
-
-    /** Changes of znodes that were ever prepared, and of these {@link #changesRemoved} that wait no more. */
-    public long changesQueued() {
-        return serving.changesQueued();
-    }
-
-    public long changesRemoved() {
-        return serving.changesRemoved();
-    }
-
-    /** Clients that came back to their sessions and wait for the word of the leader. */
-    public int pendingRevalidations() {
-        return serving.pendingRevalidations();
-    }
-
-    /** Requests that the leader has not proposed yet, because of its limits, a zxid rollover, or a leader change. */
-    public int heldRequests() {
-        return serving.heldRequests() + requests.unsent();
-    }
-
-    /** Syncs and session resumptions that wait for a quorum or a commit; on a learner, for the leader. */
-    public int waitingSyncs() {
-        return serving.waitingSyncs();
-    }
-
-    /** Sessions that only this server knows. */
-    public long localSessions() {
-        return locals.count();
-    }
-
-    /** Deadlines (monotonic ms) and the sessions that expire then, as far as this server decides it. */
-    public SortedMap<Long, List<Long>> sessionsByDeadline() {
-        return serving.sessionsByDeadline();
-    }
-
-    /** The same for some sessions, by their ids: a copy, without those that this server does not expire. */
-    public Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
-        return serving.deadlinesOf(sessionIds);
+        applyNow();
+        return tree().capture();
     }
 
     // The end of a step.
 
-    /** No more events come in this step. */
+    /** The step has no more events. */
     public void onStepEnd() {
-        if (participation.role() instanceof Leading leading) {
+        if (role() instanceof Leading leading) {
             leading.onStepEnd(world);
             if (leading.isTransferring()) {
                 participation.continueTransfer();
-                serving.afterCommits(); // If the transfer has failed, the requests that waited for it continue.
+                // If the transfer has failed, the requests that waited for it continue.
+                clients.serving().afterCommits();
             }
-        } else if (requests.isBarrierPassed()) {
-            world.alone(this::applyCommitted);
-            hold.onBarrierPassed(role(), serving);
+        } else if (clients.pending().isBarrierPassed()) {
+            applyNow();
+            hold.onBarrierPassed(role(), clients.serving());
         }
     }
 
-    /** True if this step has something to apply or to publish. */
+    /** Whether this step has something to apply or to publish. */
     public boolean hasNews() {
-        return mayApplyNext() || stream.hasAnswers();
+        return mayApplyNext() || state.stream().hasAnswers();
     }
 
     /** A new leader commits its whole log before it is established. Held clients must not see that until a quorum has it. */
@@ -610,219 +384,80 @@ public final class Replica {
     }
 
     /**
-     * Whether the news may wait for a later step, while what this one has sent is on its way. To the replica that is one long step. Not if anything
-     * is judged by the tree that it does not show yet: a role that has just begun, or a quota. Nor if much has gathered: then the writers have to be slowed down.
+     * Whether {@link #applyCommitted} may wait for a later step. It may not if a decision needs the current tree, as a new
+     * role and a changed quota do. It also may not if many commits are waiting, because the writers must then slow down.
      */
     public boolean mayApplyLater() {
         return serves()
                 && !stopping
                 && !roleIsNew
-                && history.unappliedBytes() < LATER_BYTES_MAX
-                && !(role() instanceof Leading leading && leading.needsApplied() > tree.lastZxid());
+                && history.unappliedBytes() < DEFERRED_BYTES_MAX
+                && !(role() instanceof Leading leading && leading.needsApplied() > tree().lastZxid());
     }
 
-    /** Applies what was committed and links it to the stream. Behind the gate. */
+    /** Applies the commits, and appends them to the stream as one batch. The caller holds the tree lock. */
     public Applied applyCommitted() {
         while (mayApplyNext()) {
-            apply(history.takeUnapplied());
+            clients.applyAndRespond(history.takeUnapplied().txn());
         }
         roleIsNew = false;
-        history.snapshotBytes(snapshotBytes());
-        Applied step = stream.end(tree, offersTracking());
-        step.closedSessions().forEach(attachments::onSessionEnded);
-        hold.confirm(role());
-        serving.onApplied(tree.lastZxid());
-        return step;
+        history.snapshotBytes(state.snapshotBytes());
+        return clients.publish(role());
     }
 
-    /**
-     * In an ensemble, only markers fence a connection for good. With local sessions they do not: once a session is closed, a leader takes a late write of it for the
-     * write of a local session.
-     */
-    private boolean offersTracking() {
-        return (alone || hold.isActive() || serving.usesMarkers())
-                && options.newSessions() == SessionScope.GLOBAL
-                && options.writesTracked();
+    /** Applies the commits in the middle of a step. */
+    private void applyNow() {
+        world.runExclusive(this::applyCommitted);
     }
 
-    /** For a learner: the tree with everything that is committed. To be closed. */
-    public TreeCapture captureCommitted() {
-        if (history.hasUnapplied() && role() instanceof Establishing) {
-            hold.abandon(CloseReason.SNAPSHOT);
-        }
-        world.alone(this::applyCommitted);
-        return tree.capture();
-    }
+    private final class Transitions implements Participation.Transitions {
 
-    /** What a snapshot of the tree would take, about. */
-    public long snapshotBytes() {
-        return tree.dataSize() + tree.size() * ZNODE_BYTES + tree.aclBytes();
-    }
-
-    private void apply(Proposal proposal) {
-        LoggedTxn txn = proposal.txn();
-        int changesBefore = stream.changeCount();
-        PendingRequest pending = requests.take(txn);
-        List<DeferredRead.Result> readsBefore = pending == null
-                ? List.of()
-                : ClientWrite.lookUpReadsBefore(pending.request().origin());
-        Outcome outcome = apply.apply(txn);
-        results.onApplied(txn, outcome);
-        listener.applied(txn.txn());
-        lastTxnTimeMs = Math.max(time.plausible(lastTxnTimeMs), txn.header().timeMs());
-        newestTimeMs = Math.max(newestTimeMs, lastTxnTimeMs);
-        check.onApplied(txn, tree.digest());
-        publish(txn);
-        if (pending != null) {
-            answer(pending, txn, outcome, readsBefore);
-        }
-        if (txn.header().type() == OpCode.CLOSE_SESSION) {
-            for (Change change : stream.changesSince(changesBefore)) {
-                listener.ephemeralDeleted(txn.header().sessionId(), change.path());
-            }
-        }
-    }
-
-    private void publish(LoggedTxn txn) {
-        long id = txn.header().sessionId();
-        OpCode type = txn.header().type();
-        if (type == OpCode.CREATE_SESSION) {
-            serving.onSessionOpened(id);
-        } else if (type == OpCode.CLOSE_SESSION) {
-            stream.closed(id);
-            serving.onSessionClosed(id);
-        } else if (SessionMarker.isMarker(txn)) {
-            attachments.onMarker(id, txn.zxid());
-        }
-    }
-
-    private void answer(PendingRequest pending, LoggedTxn txn, Outcome outcome, List<DeferredRead.Result> readsBefore) {
-        WriteRequest request = pending.request();
-        if (pending.createsSession() && outcome.err() == ErrorCode.QUOTA_EXCEEDED.code()) {
-            attachments.turnAway(pending.attachment());
-            stream.closed(request.sessionId());
-        } else if (pending.createsSession() && pending.attachment().isRevoked()) {
-            attachments.turnAway(pending.attachment());
-        } else if (pending.createsSession()) {
-            int timeoutMs = outcome.err() == 0 ? tree.sessions().getOrDefault(request.sessionId(), 0) : 0;
-            stream.opened(new SessionOpened(pending.attachment().connection(), request.sessionId(), timeoutMs));
-        } else if (request.origin() != null) {
-            // Decided first: the transaction of another connection cannot be read with this request's operations.
-            boolean moved = outcome.err() == ErrorCode.SESSION_MOVED.code()
-                    || pending.mayBeOfAnotherConnection(txn.txn(), attachments.lastMarker(request.sessionId()));
-            if (request.type() == OpCode.CLOSE_SESSION && pending.isAttached()) {
-                pending.attachment().onClosedByClient();
-            }
-            Outcome own = moved ? null : pending.outcome(txn.txn(), outcome);
-            stream.answered(new Answer(
-                    request.origin(), txn.zxid(), moved ? null : locals.toClient(request, own), readsBefore));
-            if (!moved) {
-                listener.carriedOut(request, own);
-            }
-        }
-    }
-
-    /** Returns false while this server follows a leader that does not understand Keeper's writes. */
-    public boolean acceptsKeeperWrites() {
-        return serving.acceptsKeeperWrites();
-    }
-
-    /** Never while this peer serves. */
-    private void use(Tree newTree) {
-        assert !hold.isActive() : "held clients still read the former tree";
-        if (tree != null) { // The first tree comes with its record.
-            results.restart(newTree.lastZxid());
-        }
-        tree = newTree;
-        apply = new Apply(newTree, stream.changes());
-        stream.restart(newTree.lastZxid());
-        check.onRestored(newTree);
-    }
-
-    // Roles.
-
-    private final class Roles implements Participation.Transitions {
         @Override
         public void transition(EnsembleRole from, EnsembleRole to) {
-            onTransition(from, to);
+            if (from.serves()) {
+                endServing(from, to);
+            } else if (to instanceof Synchronizing || to instanceof Leading) {
+                hold.onJoining(to.leadership());
+            } else if (from instanceof Establishing && history.hasUnapplied()) {
+                // The tree is about to show transactions that may be lost.
+                hold.abandon(CloseReason.FAILED_LEADERSHIP);
+            }
+            clients.endRole();
+            state.check().became(to);
+            if (to instanceof Leading || (to.serves() && hold.isActive())) {
+                applyNow();
+            }
+            clients.beginRole(to);
+            roleIsNew = true;
+            if (stopping) {
+                clients.serving().onStopping();
+            }
+            world.transition(from, to);
+            if (to.serves()) {
+                clients.locals().forgive();
+                state.results().onSynchronized(history.end());
+                clients.serving().begin();
+                hold.onServing(to, clients.serving());
+            }
+        }
+
+        private void endServing(EnsembleRole from, EnsembleRole to) {
+            boolean holds = hold.isActive() || (!stopping && hold.canFollow(from));
+            if (holds || (to instanceof Looking looking && looking.appointed() != Looking.NOBODY)) {
+                applyNow(); // Clients get the responses that are due, such as the response to a reconfig.
+            }
+            if (holds) {
+                hold.begin(from, tree().sessions(), clients.locals());
+            } else {
+                hold.forgetClients();
+            }
         }
 
         @Override
         public void goesOn(EnsembleRole role) {
-            check.became(role);
+            state.check().became(role);
             world.goesOn(role);
-            serving.onNextEpoch();
+            clients.serving().onNextEpoch();
         }
-    }
-
-    private void onTransition(EnsembleRole from, EnsembleRole to) {
-        if (from.serves()) {
-            endServing(from, to);
-        } else if (to instanceof Synchronizing || to instanceof Leading) {
-            hold.onJoining(to.leadership());
-        } else if (from instanceof Establishing && history.hasUnapplied()) {
-            hold.abandon(CloseReason.FAILED_LEADERSHIP); // The tree is about to show transactions that may be lost.
-        }
-        serving = Serving.NOBODY;
-        knowsSessions = false;
-        check.became(to);
-        if (to instanceof Leading || (to.serves() && hold.isActive())) {
-            world.alone(this::applyCommitted);
-        }
-        serving = servingAs(to);
-        roleIsNew = true;
-        if (stopping) {
-            serving.onStopping();
-        }
-        world.transition(from, to);
-        if (to.serves()) {
-            locals.forgive();
-            results.onSynchronized(history.end());
-        }
-        serving.begin();
-        if (to.serves()) {
-            hold.onServing(to, serving);
-        }
-    }
-
-    private void endServing(EnsembleRole from, EnsembleRole to) {
-        boolean holds = hold.isActive() || (!stopping && hold.canFollow(from));
-        if (holds || (to instanceof Looking looking && looking.appointed() != Looking.NOBODY)) {
-            world.alone(this::applyCommitted); // Clients get the responses that are due, such as that to a reconfig.
-        }
-        if (holds) {
-            hold.begin(from, tree.sessions(), locals);
-        } else {
-            hold.forgetClients();
-        }
-    }
-
-    private Serving servingAs(EnsembleRole role) {
-        if (role instanceof Leading leading) {
-            Serving asLeader = new ServingAsLeader(
-                    leading, newSequencer(leading), attachments, requests, tree.sessions(), world, time);
-            leading.tell(asLeader);
-            return asLeader;
-        } else if (role instanceof InSync learner) {
-            Serving asLearner = new ServingAsLearner(learner, tree.sessions(), attachments, requests, world);
-            learner.tell(asLearner);
-            return asLearner;
-        }
-        return Serving.NOBODY;
-    }
-
-    private Sequencer newSequencer(Leading leading) {
-        return new Sequencer(
-                tree,
-                acls,
-                prepareOptions,
-                options,
-                leading,
-                alone,
-                world,
-                time,
-                locals,
-                listener,
-                Math.max(lastTxnTimeMs, time.wallMs()));
     }
 }

@@ -178,15 +178,17 @@ public final class ReplicaDriver {
 
     private void submit(Submission submission) {
         if (submission instanceof Submission.Write write) {
-            replica.onWrite(write.request(), write.connection());
+            replica.clients().onWrite(write.request(), write.connection());
         } else if (submission instanceof Submission.Touched touched) {
             for (int i = 0; i < touched.sessionIds().size(); i++) {
-                replica.onTouched(touched.sessionIds().get(i), touched.heardMs().get(i));
+                replica.clients()
+                        .onTouched(
+                                touched.sessionIds().get(i), touched.heardMs().get(i));
             }
         } else if (submission instanceof Submission.OpenSession open) {
-            replica.onOpenSession(open.connection(), open.timeoutMs());
+            replica.clients().onOpenSession(open.connection(), open.timeoutMs());
         } else if (submission instanceof Submission.ResumeSession resume) {
-            replica.onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
+            replica.clients().onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
         }
     }
 
@@ -207,7 +209,7 @@ public final class ReplicaDriver {
         listener.onApplied(replica.tail());
     }
 
-    /** Changes the tree in the middle of a step, after waiting for all readers. Implements {@link PeerWorld#alone}. */
+    /** Changes the tree in the middle of a step, after waiting for all readers. Implements {@link PeerWorld#runExclusive}. */
     public void runExclusive(Runnable change) {
         treeLock.lockExclusive();
         changeAndUnlock(change);

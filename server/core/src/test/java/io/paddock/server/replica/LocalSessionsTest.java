@@ -72,9 +72,9 @@ class LocalSessionsTest {
         ReplicaBench full =
                 new ReplicaBench(new Tree(4), options, new SpaceOptions(1, 1 << 20, 1, 1, ErrorCode.QUOTA_EXCEEDED));
         for (int i = 0; i < 2_000; i++) {
-            full.replica.onOpenSession(connection, 5000);
+            full.replica.clients().onOpenSession(connection, 5000);
         }
-        assertThat(full.replica.localSessions()).isEqualTo(1_024);
+        assertThat(full.replica.status().localSessions()).isEqualTo(1_024);
     }
 
     @Test
@@ -103,7 +103,7 @@ class LocalSessionsTest {
         upgrading.write(new Asker("multi"), session, connection, new Multi(List.of(ephemeral)));
         assertThat(upgrading.sync().answers().get(0).outcome().err()).isZero();
         assertThat(upgrading.tree.sessions()).containsEntry(session, 5000);
-        assertThat(upgrading.replica.localSessions()).isZero();
+        assertThat(upgrading.replica.status().localSessions()).isZero();
         upgrading.write(new Asker("end"), session, connection, OpCode.CLOSE_SESSION, null);
         upgrading.sync();
         assertThat(upgrading.exists("/e")).isFalse();
@@ -113,12 +113,12 @@ class LocalSessionsTest {
     void itEndsWhenItIsNotHeardAndNotBefore() {
         long session = bench.open(connection, 5000);
         bench.pass(4000);
-        bench.replica.onTouched(session, bench.nowMs);
+        bench.replica.clients().onTouched(session, bench.nowMs);
         bench.pass(4000);
         assertThat(bench.sync().closedSessions()).isEmpty();
         bench.pass(3000);
         assertThat(bench.sync().closedSessions()).containsExactly(session);
-        bench.replica.onResumeSession(connection, session, 5000);
+        bench.replica.clients().onResumeSession(connection, session, 5000);
         assertThat(bench.sync().opened().get(0).refused()).isTrue();
     }
 
@@ -126,7 +126,7 @@ class LocalSessionsTest {
     void itsClientComesBackToTheSameServer() {
         long session = bench.open(connection, 5000);
         ClientConnection other = new ClientConnection() {};
-        bench.replica.onResumeSession(other, session, 6000);
+        bench.replica.clients().onResumeSession(other, session, 6000);
         assertThat(bench.sync().opened()).containsExactly(new SessionOpened(other, session, 6000));
     }
 

@@ -51,7 +51,7 @@ public final class ReplicaBench {
     ReplicaBench(Tree tree, ReplicaOptions options, SpaceOptions space) {
         this.tree = tree;
         PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 1 << 20, space);
-        replica = Replica.alone(
+        replica = Replica.standalone(
                 tree,
                 new AccessRules(AuthOptions.DEFAULT),
                 prepare,
@@ -88,7 +88,7 @@ public final class ReplicaBench {
     }
 
     public long open(ClientConnection connection, int timeoutMs) {
-        replica.onOpenSession(connection, timeoutMs);
+        replica.clients().onOpenSession(connection, timeoutMs);
         return sync().opened().get(0).sessionId();
     }
 
@@ -97,7 +97,7 @@ public final class ReplicaBench {
     }
 
     void write(Asker asker, long session, ClientConnection connection, OpCode type, ClientRequest body) {
-        replica.onWrite(new WriteRequest(asker, session, ++cxid, type, body, ANYBODY), connection);
+        replica.clients().onWrite(new WriteRequest(asker, session, ++cxid, type, body, ANYBODY), connection);
     }
 
     public static Create create(String path, CreateMode mode) {

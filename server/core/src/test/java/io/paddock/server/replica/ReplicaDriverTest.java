@@ -46,7 +46,7 @@ class ReplicaDriverTest {
 
     @BeforeEach
     void openSession() {
-        driver.drive(Replica.alone(
+        driver.drive(Replica.standalone(
                 tree,
                 new AccessRules(AuthOptions.DEFAULT),
                 PrepareOptions.DEFAULT,

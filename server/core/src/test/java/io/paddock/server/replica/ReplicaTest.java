@@ -62,10 +62,10 @@ class ReplicaTest {
         for (int i = 0; i < (SpaceOptions.UNLIMITED.uncommittedBytes() >> 20) + 3; i++) {
             bench.write(ASKER, session, connection, large);
         }
-        assertThat(bench.replica.heldRequests()).isEqualTo(3);
+        assertThat(bench.replica.status().heldRequests()).isEqualTo(3);
 
         bench.sync();
-        assertThat(bench.replica.heldRequests()).isZero();
+        assertThat(bench.replica.status().heldRequests()).isZero();
     }
 
     @Test
@@ -73,10 +73,10 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
         bench.write(ASKER, session, connection, new Sync(Path.ROOT));
-        assertThat(bench.replica.waitingSyncs()).isEqualTo(1);
+        assertThat(bench.replica.status().waitingSyncs()).isEqualTo(1);
 
         bench.sync();
-        assertThat(bench.replica.waitingSyncs()).isZero();
+        assertThat(bench.replica.status().waitingSyncs()).isZero();
     }
 
     @Test
@@ -148,7 +148,7 @@ class ReplicaTest {
 
     @Test
     void aNewSessionIsOpenWhenItsTransactionIsApplied() {
-        bench.replica.onOpenSession(connection, 5000);
+        bench.replica.clients().onOpenSession(connection, 5000);
         assertThat(bench.replica.hasNews()).isFalse();
         SessionOpened opened = bench.sync().opened().get(0);
         assertThat(opened.connection()).isSameAs(connection);
@@ -170,7 +170,7 @@ class ReplicaTest {
     void aResumedSessionIsAnsweredWithItsNewTimeoutAndTakesNoZxid() {
         long session = bench.open(connection, 5000);
         ClientConnection other = new ClientConnection() {};
-        bench.replica.onResumeSession(other, session, 7000);
+        bench.replica.clients().onResumeSession(other, session, 7000);
         assertThat(bench.replica.hasNews()).isTrue();
         Applied applied = bench.sync();
         assertThat(applied.opened()).containsExactly(new SessionOpened(other, session, 7000));
@@ -180,7 +180,7 @@ class ReplicaTest {
 
     @Test
     void anUnknownSessionIsRefused() {
-        bench.replica.onResumeSession(connection, 12345, 7000);
+        bench.replica.clients().onResumeSession(connection, 12345, 7000);
         assertThat(bench.sync().opened().get(0).refused()).isTrue();
     }
 
@@ -189,7 +189,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, new CloseSession());
         bench.write(new Asker("late"), session, connection, create("/e", CreateMode.EPHEMERAL));
-        bench.replica.onResumeSession(new ClientConnection() {}, session, 7000);
+        bench.replica.clients().onResumeSession(new ClientConnection() {}, session, 7000);
         Applied applied = bench.sync();
 
         assertThat(applied.opened().get(0).refused()).isTrue();
@@ -218,7 +218,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         ClientConnection other = new ClientConnection() {};
         bench.write(new Asker("before"), session, connection, create("/a", CreateMode.PERSISTENT));
-        bench.replica.onResumeSession(other, session, 5000);
+        bench.replica.clients().onResumeSession(other, session, 5000);
         bench.write(ASKER, session, connection, create("/b", CreateMode.PERSISTENT));
         bench.write(new Asker("new"), session, other, create("/c", CreateMode.PERSISTENT));
         Applied applied = bench.sync();
@@ -236,7 +236,7 @@ class ReplicaTest {
     @Test
     void anyConnectionMayCloseTheSession() {
         long session = bench.open(connection, 5000);
-        bench.replica.onResumeSession(new ClientConnection() {}, session, 5000);
+        bench.replica.clients().onResumeSession(new ClientConnection() {}, session, 5000);
         bench.write(ASKER, session, connection, new CloseSession());
         Applied applied = bench.sync();
         assertThat(applied.answers().get(0).outcome().err()).isZero();
@@ -288,7 +288,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         for (int i = 0; i < 10; i++) {
             bench.pass(3000);
-            bench.replica.onTouched(session, bench.nowMs);
+            bench.replica.clients().onTouched(session, bench.nowMs);
         }
         assertThat(bench.log).hasSize(1);
         bench.pass(6001);
@@ -300,7 +300,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         long heard = bench.nowMs + 1000;
         bench.pass(4000);
-        bench.replica.onTouched(session, heard);
+        bench.replica.clients().onTouched(session, heard);
         bench.pass(3001);
         assertThat(bench.replica.outstanding()).isEqualTo(1);
     }
@@ -325,7 +325,7 @@ class ReplicaTest {
             bench.stall(60_000);
             bench.replica.onTick();
             bench.pass(2400);
-            bench.replica.onTouched(alive, bench.nowMs);
+            bench.replica.clients().onTouched(alive, bench.nowMs);
             bench.sync();
             assertThat(bench.tree.sessions().containsKey(dead)).isEqualTo(pause < 2);
         }
@@ -357,7 +357,7 @@ class ReplicaTest {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
         ClientConnection next = new ClientConnection() {};
-        bench.replica.onResumeSession(next, session, 5000);
+        bench.replica.clients().onResumeSession(next, session, 5000);
         bench.write(ASKER, session, connection, create("/late", CreateMode.PERSISTENT));
         assertThat(bench.replica.applyCommitted().opened()).isEmpty();
 
@@ -372,7 +372,7 @@ class ReplicaTest {
     void whoComesBackToASessionThatEndsMeanwhileIsRefused() {
         long session = bench.open(connection, 5000);
         bench.write(ASKER, session, connection, create("/a", CreateMode.PERSISTENT));
-        bench.replica.onResumeSession(connection, session, 5000);
+        bench.replica.clients().onResumeSession(connection, session, 5000);
         bench.write(ASKER, session, connection, OpCode.CLOSE_SESSION, new CloseSession());
         assertThat(bench.sync().opened()).extracting(SessionOpened::refused).containsExactly(true);
     }
@@ -380,7 +380,8 @@ class ReplicaTest {
     @Test
     void deadlinesAreShownToOperators() {
         long session = bench.open(connection, 5000);
-        assertThat(bench.replica.sessionsByDeadline()).containsExactly(Map.entry(56_000L, List.of(session)));
+        assertThat(bench.replica.clients().sequencer().sessions().byDeadline())
+                .containsExactly(Map.entry(56_000L, List.of(session)));
     }
 
     @Test

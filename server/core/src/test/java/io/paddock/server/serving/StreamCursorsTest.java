@@ -14,7 +14,7 @@ import io.paddock.server.txn.PrepareOptions;
 import org.junit.jupiter.api.Test;
 
 class StreamCursorsTest {
-    private final Replica replica = Replica.alone(
+    private final Replica replica = Replica.standalone(
             new Tree(1),
             new AccessRules(AuthOptions.DEFAULT),
             PrepareOptions.DEFAULT,

@@ -165,7 +165,7 @@ final class ShardBench {
         this.auth = auth;
         tree = new Tree(6);
         PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 2_097_150);
-        replica = Replica.alone(
+        replica = Replica.standalone(
                 tree,
                 new AccessRules(auth),
                 prepare,
@@ -228,14 +228,16 @@ final class ShardBench {
 
     private void deliver(Submission submission) {
         if (submission instanceof Submission.Write write) {
-            replica.onWrite(write.request(), write.connection());
+            replica.clients().onWrite(write.request(), write.connection());
         } else if (submission instanceof Submission.OpenSession open) {
-            replica.onOpenSession(open.connection(), open.timeoutMs());
+            replica.clients().onOpenSession(open.connection(), open.timeoutMs());
         } else if (submission instanceof Submission.ResumeSession resume) {
-            replica.onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
+            replica.clients().onResumeSession(resume.connection(), resume.sessionId(), resume.timeoutMs());
         } else if (submission instanceof Submission.Touched touched) {
             for (int i = 0; i < touched.sessionIds().size(); i++) {
-                replica.onTouched(touched.sessionIds().get(i), touched.heardMs().get(i));
+                replica.clients()
+                        .onTouched(
+                                touched.sessionIds().get(i), touched.heardMs().get(i));
             }
         }
     }

@@ -143,7 +143,7 @@ final class ClientPortBench implements AfterEachCallback {
     private long appended;
     long nowMs;
     private final AccessRules rules = new AccessRules(AuthOptions.DEFAULT);
-    private final Replica replica = Replica.alone(
+    private final Replica replica = Replica.standalone(
             tree,
             rules,
             PrepareOptions.DEFAULT,
@@ -272,9 +272,9 @@ final class ClientPortBench implements AfterEachCallback {
             submitted.clear();
             for (Submission submission : batch) {
                 if (submission instanceof Submission.OpenSession open) {
-                    replica.onOpenSession(open.connection(), open.timeoutMs());
+                    replica.clients().onOpenSession(open.connection(), open.timeoutMs());
                 } else if (submission instanceof Submission.Write write) {
-                    replica.onWrite(write.request(), write.connection());
+                    replica.clients().onWrite(write.request(), write.connection());
                 }
             }
             replica.onLogSynced(appended);

@@ -137,7 +137,7 @@ public final class Sequencer {
         unknownOwners.clear();
     }
 
-    SessionTable sessions() {
+    public SessionTable sessions() {
         return sessions;
     }
 
@@ -149,7 +149,7 @@ public final class Sequencer {
         return leading.committed() < pausedUntilZxid;
     }
 
-    ProposedTree proposed() {
+    public ProposedTree proposed() {
         return proposed;
     }
 

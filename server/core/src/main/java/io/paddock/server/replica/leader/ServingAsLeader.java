@@ -23,7 +23,6 @@ import io.paddock.server.zab.wire.Touch;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A leader serves: its own clients, and those of its learners, go through one {@link Sequencer}.
@@ -285,11 +284,6 @@ public final class ServingAsLeader implements Serving {
     }
 
     @Override
-    public boolean leads() {
-        return true;
-    }
-
-    @Override
     public int heldRequests() {
         return held.size();
     }
@@ -297,25 +291,5 @@ public final class ServingAsLeader implements Serving {
     @Override
     public int waitingSyncs() {
         return leading.waitingSyncs();
-    }
-
-    @Override
-    public long changesQueued() {
-        return sequencer.proposed().queued();
-    }
-
-    @Override
-    public long changesRemoved() {
-        return sequencer.proposed().removed();
-    }
-
-    @Override
-    public TreeMap<Long, List<Long>> sessionsByDeadline() {
-        return sequencer.sessions().byDeadline();
-    }
-
-    @Override
-    public Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
-        return sequencer.sessions().deadlinesOf(sessionIds);
     }
 }

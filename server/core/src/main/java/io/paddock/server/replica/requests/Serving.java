@@ -4,9 +4,6 @@ import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.Resumption;
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.peer.ClientSide;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * What a peer does for clients in the role that it has: a leader decides, and a learner asks its leader. Begins with a role and ends with it.
@@ -63,19 +60,6 @@ public interface Serving extends ClientSide {
     /** This server ends. Learners are not heard any more: their clients, who never pause, would keep the end of a leader away. */
     default void onStopping() {}
 
-    /** Whether what is not committed was made here. */
-    default boolean leads() {
-        return false;
-    }
-
-    default long changesQueued() {
-        return 0;
-    }
-
-    default long changesRemoved() {
-        return 0;
-    }
-
     /** Clients that came back to their sessions and wait for the word of the leader. */
     default int pendingRevalidations() {
         return 0;
@@ -89,14 +73,6 @@ public interface Serving extends ClientSide {
         return 0;
     }
 
-    default TreeMap<Long, List<Long>> sessionsByDeadline() {
-        return new TreeMap<>();
-    }
-
     /** The role has taken an event that may have committed something: what waited for that may go on. */
     default void afterCommits() {}
-
-    default Map<Long, Long> deadlinesOf(List<Long> sessionIds) {
-        return new TreeMap<>();
-    }
 }

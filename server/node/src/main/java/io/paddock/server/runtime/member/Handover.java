@@ -47,7 +47,7 @@ final class Handover {
         } else if (leader != sid) {
             throw new MaintenanceFailure("this server is not the leader; send the command to server " + leader);
         }
-        LeaderTransfer transfer = onReplica(replica -> replica.transferLeadership(requested));
+        LeaderTransfer transfer = onReplica(replica -> replica.participation().transferLeadership(requested));
         while (true) {
             String failure = onReplica(replica -> failureOf(transfer, replica.role()));
             if (failure != null) {

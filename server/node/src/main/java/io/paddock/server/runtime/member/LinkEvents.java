@@ -59,12 +59,12 @@ final class LinkEvents implements PeerEvents {
 
     @Override
     public void onNotification(long from, Notification notification) {
-        tell(() -> replica.get().onNotification(from, notification));
+        tell(() -> replica.get().participation().onNotification(from, notification));
     }
 
     @Override
     public void onReachable(long peer, boolean reachable) {
-        tell(() -> replica.get().onReachable(peer, reachable));
+        tell(() -> replica.get().participation().onReachable(peer, reachable));
     }
 
     @Override
@@ -73,26 +73,26 @@ final class LinkEvents implements PeerEvents {
             if (dialled != EnsembleRole.INBOUND) {
                 dialledLinks.add(link);
             }
-            replica.get().onLinked(link, dialled);
+            replica.get().participation().onLinked(link, dialled);
         });
     }
 
     @Override
     public void onDialFailed() {
-        tell(() -> replica.get().onDialFailed());
+        tell(() -> replica.get().participation().onDialFailed());
     }
 
     @Override
     public void onUnlinked(long link, String why) {
         tell(() -> {
             discard(link);
-            replica.get().onUnlinked(link, why);
+            replica.get().participation().onUnlinked(link, why);
         });
     }
 
     @Override
     public void onPartMoved(long link) {
-        tell(() -> replica.get().onPartMoved(link));
+        tell(() -> replica.get().participation().onPartMoved(link));
     }
 
     @Override

@@ -318,7 +318,7 @@ final class Membership implements RunMode, PeerWorld {
             self.history().requestSnapshot();
         }
         unlink(link, LearnerSpace.REASON);
-        replica.onUnlinked(link, LearnerSpace.REASON);
+        replica.participation().onUnlinked(link, LearnerSpace.REASON);
         return false;
     }
 
@@ -368,7 +368,7 @@ final class Membership implements RunMode, PeerWorld {
 
     @Override
     public void catchUp(long link) {
-        port.catchUp(() -> events.tell(() -> replica.onCaughtUp(link)));
+        port.catchUp(() -> events.tell(() -> replica.participation().onCaughtUp(link)));
     }
 
     @Override
@@ -400,7 +400,7 @@ final class Membership implements RunMode, PeerWorld {
         replicaThread.driver().flushAppends();
         changes.begin();
         if (reload && treeBytes > budget.secondTreeBytes()) {
-            replica.makeRoomForSnapshot();
+            replica.releaseTree();
         }
         history.truncate(
                 zxid,
@@ -421,13 +421,17 @@ final class Membership implements RunMode, PeerWorld {
         history.persistEpochs(
                 acceptedEpoch,
                 currentEpoch,
-                () -> replicaThread.post(() -> replica.onEpochsPersisted(acceptedEpoch, currentEpoch)));
+                () -> replicaThread.post(() -> replica.participation().onEpochsPersisted(acceptedEpoch, currentEpoch)));
     }
 
     @Override
     public void saveSnapshot(long link, long zxid) {
         if (link == OWN_TREE) {
-            save(replica.tree(), ReceivedSnapshot.NO_DRAFT, zxid, () -> replica.onOwnTreeSaved(zxid));
+            save(
+                    replica.tree(),
+                    ReceivedSnapshot.NO_DRAFT,
+                    zxid,
+                    () -> replica.participation().onSnapshotSaved(zxid));
             return;
         }
         ReceivedSnapshot received = link == EnsembleEffects.NOTHING
@@ -454,10 +458,10 @@ final class Membership implements RunMode, PeerWorld {
                 replica.tree().heapBytes() >> 20);
         replicaThread.driver().flushAppends();
         changes.begin();
-        replica.makeRoomForSnapshot();
+        replica.releaseTree();
         history.replace(
                 spool,
-                () -> replicaThread.post(replica::onDiskMoved),
+                () -> replicaThread.post(replica.participation()::onDiskMoved),
                 zxid,
                 tree -> replicaThread.post(() -> {
                     changes.end();
@@ -471,7 +475,7 @@ final class Membership implements RunMode, PeerWorld {
         history.replace(
                 tree,
                 draft,
-                () -> replicaThread.post(replica::onDiskMoved),
+                () -> replicaThread.post(replica.participation()::onDiskMoved),
                 zxid,
                 () -> replicaThread.post(() -> {
                     changes.end();
@@ -552,7 +556,7 @@ final class Membership implements RunMode, PeerWorld {
     /** Every member writes the configuration that it has into its own tree, without a transaction (storage, section 6). */
     private void showConfiguration() {
         Tree tree = replica.tree();
-        Configuration shown = replica.configuration();
+        Configuration shown = replica.participation().configuration();
         byte[] text = shown.currentText();
         tree.showConfiguration(text, shown.version(), System.currentTimeMillis());
         counters.record(Metric.WRITE_PER_NAMESPACE, "zookeeper", "/zookeeper/config".length() + text.length);
@@ -568,7 +572,7 @@ final class Membership implements RunMode, PeerWorld {
     }
 
     @Override
-    public void alone(Runnable change) {
+    public void runExclusive(Runnable change) {
         replicaThread.driver().runExclusive(change);
     }
 

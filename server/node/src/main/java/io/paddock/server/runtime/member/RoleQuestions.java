@@ -82,8 +82,8 @@ final class RoleQuestions {
     /** False also if this server is too busy to say. */
     boolean tryObserveThrough(long master) {
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
-        replicaThread.post(
-                () -> sent.complete(!sent.isDone() && replicaThread.replica().tryObserveThrough(master)));
+        replicaThread.post(() -> sent.complete(
+                !sent.isDone() && replicaThread.replica().participation().tryObserveThrough(master)));
         return sent.completeOnTimeout(false, ANSWER_MS_MAX, TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -106,14 +106,14 @@ final class RoleRehearsal {
         awaitLeader();
         actors.forEach(this::write);
         Actor former = leader();
-        step(former, () -> former.replica.transferLeadership(LeaderTransfer.ANY));
+        step(former, () -> former.replica.participation().transferLeadership(LeaderTransfer.ANY));
         await(() -> leader() != former);
         awaitLeader();
         Actor gone = leader();
         actors.remove(gone);
         for (Actor other : actors) {
-            step(other, () -> other.replica.onReachable(gone.sid, false));
-            step(other, () -> other.replica.onUnlinked(other.link, "it is gone"));
+            step(other, () -> other.replica.participation().onReachable(gone.sid, false));
+            step(other, () -> other.replica.participation().onUnlinked(other.link, "it is gone"));
         }
         awaitLeader();
         actors.forEach(this::write);
@@ -134,16 +134,17 @@ final class RoleRehearsal {
 
     private void write(Actor at) {
         ClientConnection connection = new ClientConnection() {};
-        step(at, () -> at.replica.onOpenSession(connection, 30_000));
+        step(at, () -> at.replica.clients().onOpenSession(connection, 30_000));
         await(() -> at.sessionId != 0);
         Create create = new Create(OpCode.CREATE, PATH, new byte[1], Acl.OPEN, 0, 0);
-        step(at, () -> at.replica.onWrite(at.request(1, OpCode.CREATE, create), connection));
+        step(at, () -> at.replica.clients().onWrite(at.request(1, OpCode.CREATE, create), connection));
         step(
                 at,
-                () -> at.replica.onWrite(
-                        at.request(2, OpCode.SET_DATA, new SetData(PATH, new byte[1], -1)), connection));
-        step(at, () -> at.replica.onTouched(at.sessionId, nowMs));
-        step(at, () -> at.replica.onSync(at.request(3, OpCode.SYNC, new Sync(PATH))));
+                () -> at.replica
+                        .clients()
+                        .onWrite(at.request(2, OpCode.SET_DATA, new SetData(PATH, new byte[1], -1)), connection));
+        step(at, () -> at.replica.clients().onTouched(at.sessionId, nowMs));
+        step(at, () -> at.replica.clients().onWrite(at.request(3, OpCode.SYNC, new Sync(PATH)), connection));
         await(() -> at.answers >= 3);
         at.answers = 0;
         at.sessionId = 0;
@@ -231,8 +232,8 @@ final class RoleRehearsal {
             link = ++lastLink;
             leader = other(to);
             long made = link;
-            later(leader, () -> leader.replica.onLinked(made, EnsembleRole.INBOUND));
-            later(this, () -> replica.onLinked(made, to));
+            later(leader, () -> leader.replica.participation().onLinked(made, EnsembleRole.INBOUND));
+            later(this, () -> replica.participation().onLinked(made, to));
         }
 
         @Override
@@ -275,7 +276,7 @@ final class RoleRehearsal {
 
         @Override
         public void persistEpochs(long acceptedEpoch, long currentEpoch) {
-            later(this, () -> replica.onEpochsPersisted(acceptedEpoch, currentEpoch));
+            later(this, () -> replica.participation().onEpochsPersisted(acceptedEpoch, currentEpoch));
         }
 
         @Override
@@ -288,7 +289,7 @@ final class RoleRehearsal {
             Actor hearing = other(to);
             if (hearing != this) {
                 Notification heard = Notification.read(notification.toBytes());
-                later(hearing, () -> hearing.replica.onNotification(sid, heard));
+                later(hearing, () -> hearing.replica.participation().onNotification(sid, heard));
             }
         }
 
@@ -301,7 +302,7 @@ final class RoleRehearsal {
         public void goesOn(EnsembleRole role) {}
 
         @Override
-        public void alone(Runnable change) {
+        public void runExclusive(Runnable change) {
             change.run();
         }
 

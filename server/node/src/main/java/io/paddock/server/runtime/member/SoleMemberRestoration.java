@@ -46,7 +46,7 @@ final class SoleMemberRestoration implements Restoration.Target {
     @Override
     public void install(Tree given, CompletableFuture<Long> done) {
         Replica replica = parts.replicaThread().replica();
-        if (!replica.isSoleLeader()) {
+        if (!replica.participation().isSoleLeader()) {
             done.completeExceptionally(
                     new IllegalStateException("an election or a reconfiguration is in progress. Try again"));
             return;

@@ -46,7 +46,7 @@ final class Standalone implements RunMode {
 
     private static Replica replica(
             ServerParts parts, Tree tree, AclRules acls, ReplicaListener listener, Beginning beginning) {
-        return Replica.alone(
+        return Replica.standalone(
                 tree,
                 acls,
                 CoreSettings.prepare(parts.config(), parts.memory()),

@@ -4,6 +4,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.metrics.ProcessGauges;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaStatus;
 import io.paddock.server.runtime.logging.DroppedLines;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.tree.Quota;
@@ -17,27 +18,6 @@ import org.slf4j.LoggerFactory;
 
 /** The gauges of a running server. */
 final class Gauges {
-
-    /** Asked as one: each question waits for a step of the replica, which may be a long one. */
-    private record OfReplica(
-            long znodes,
-            long ephemerals,
-            long dataBytes,
-            long globalSessions,
-            long localSessions,
-            int heldRequests,
-            int waitingSyncs) {
-        OfReplica(Replica replica) {
-            this(
-                    ServerState.reportedNodes(replica.tree()),
-                    replica.tree().ephemeralCount(),
-                    replica.tree().dataSize(),
-                    replica.tree().sessions().size(),
-                    replica.localSessions(),
-                    replica.heldRequests(),
-                    replica.waitingSyncs());
-        }
-    }
 
     private static final Logger LOG = LoggerFactory.getLogger(Gauges.class);
     private static final long UNLIMITED = -1;
@@ -57,14 +37,14 @@ final class Gauges {
         metrics.gauge(Metric.DROPPED_LOG_LINES, DroppedLines.ORDINARY::count);
         metrics.gauge(Metric.DROPPED_AUDIT_LINES, DroppedLines.AUDIT::count);
         metrics.gauge(Metric.WATCH_COUNT, state::watchCount);
-        Supplier<OfReplica> replica = () -> state.replica(OfReplica::new);
-        metrics.gauge(Metric.ZNODE_COUNT, replica, OfReplica::znodes);
-        metrics.gauge(Metric.EPHEMERALS_COUNT, replica, OfReplica::ephemerals);
-        metrics.gauge(Metric.APPROXIMATE_DATA_SIZE, replica, OfReplica::dataBytes);
-        metrics.gauge(Metric.GLOBAL_SESSIONS, replica, OfReplica::globalSessions);
-        metrics.gauge(Metric.LOCAL_SESSIONS, replica, OfReplica::localSessions);
-        metrics.gauge(Metric.LEADER_HELD_REQUESTS, replica, OfReplica::heldRequests);
-        metrics.gauge(Metric.WAITING_SYNCS, replica, OfReplica::waitingSyncs);
+        Supplier<ReplicaStatus> replica = () -> state.replica(Replica::status);
+        metrics.gauge(Metric.ZNODE_COUNT, replica, ReplicaStatus::znodes);
+        metrics.gauge(Metric.EPHEMERALS_COUNT, replica, ReplicaStatus::ephemerals);
+        metrics.gauge(Metric.APPROXIMATE_DATA_SIZE, replica, ReplicaStatus::dataBytes);
+        metrics.gauge(Metric.GLOBAL_SESSIONS, replica, ReplicaStatus::globalSessions);
+        metrics.gauge(Metric.LOCAL_SESSIONS, replica, ReplicaStatus::localSessions);
+        metrics.gauge(Metric.LEADER_HELD_REQUESTS, replica, ReplicaStatus::heldRequests);
+        metrics.gauge(Metric.WAITING_SYNCS, replica, ReplicaStatus::waitingSyncs);
         BusyShare replicaShare = new BusyShare(() -> server.replicaThread().busyNanos());
         BusyShare log = new BusyShare(() -> server.database().logThread().busyNanos());
         metrics.gauge(Metric.REPLICA_BUSY_SHARE, replicaShare::now);

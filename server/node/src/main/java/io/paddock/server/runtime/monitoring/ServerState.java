@@ -1,7 +1,6 @@
 package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.Path;
-import io.paddock.common.Zxid;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
 import io.paddock.server.admin.EnsembleView;
@@ -15,6 +14,8 @@ import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.ReplicaStatus;
+import io.paddock.server.replica.leader.Sequencer;
 import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.session.SessionShard;
@@ -28,7 +29,6 @@ import io.paddock.server.watch.WatchList;
 import io.paddock.server.watch.WatchSummary;
 import io.paddock.server.watch.WatchTable;
 import io.paddock.server.watch.WatchedPaths;
-import io.paddock.server.zab.Leading;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
@@ -115,35 +115,23 @@ final class ServerState implements ServerView {
         return runMode.members();
     }
 
-    /** The original has the root under two names and counts both: whoever compares members sees equal numbers. */
-    static long reportedNodes(Tree tree) {
-        return tree.size() + 1L;
-    }
-
     @Override
     public StatusView status() {
         // Replica and loops are asked at once: health checks ask this all the time.
-        CompletableFuture<long[]> asked =
-                server.replicaThread().ask(replica -> new long[] {shownZxid(replica), reportedNodes(replica.tree())});
+        CompletableFuture<ReplicaStatus> asked = server.replicaThread().ask(Replica::status);
         long outstanding = outstanding();
-        long[] ofTree = join(asked);
+        ReplicaStatus replica = join(asked);
         return new StatusView(
-                ofTree[0],
+                replica.lastZxid(),
                 server.clients().port().connections(),
                 outstanding,
-                ofTree[1],
+                replica.znodes(),
                 portOf(server.clients().address()),
                 portOf(server.clients().secureAddress()));
     }
 
     private static int portOf(InetSocketAddress address) {
         return address == null ? -1 : address.getPort();
-    }
-
-    /** A leader is where its epoch begins before its first transaction is: the tree learns of that only with this one. */
-    private static long shownZxid(Replica replica) {
-        long lastZxid = replica.tree().lastZxid();
-        return replica.role() instanceof Leading leading ? Math.max(lastZxid, Zxid.of(leading.epoch(), 0)) : lastZxid;
     }
 
     @Override
@@ -155,7 +143,10 @@ final class ServerState implements ServerView {
                 .map(view -> view.session().id())
                 .toList();
         // Of these alone: a leader knows the sessions of the whole ensemble, and nothing is written while it is asked.
-        Map<Long, Long> deadlines = replica(replica -> replica.deadlinesOf(ids));
+        Map<Long, Long> deadlines = replica(replica -> {
+            Sequencer leader = replica.clients().sequencer();
+            return leader == null ? new HashMap<>() : leader.sessions().deadlinesOf(ids);
+        });
         long wallOffsetMs = wallOffsetMs();
         deadlines.replaceAll((id, deadlineMs) -> deadlineMs + wallOffsetMs);
         return views.stream().map(view -> withDeadline(view, deadlines)).toList();
@@ -211,9 +202,14 @@ final class ServerState implements ServerView {
     @Override
     public List<SessionView> sessions() {
         return replica(replica -> {
+            Sequencer leader = replica.clients().sequencer();
+            if (leader == null) {
+                return List.of();
+            }
             long wallOffsetMs = wallOffsetMs();
             List<SessionView> views = new ArrayList<>();
-            replica.sessionsByDeadline()
+            leader.sessions()
+                    .byDeadline()
                     .forEach((deadlineMs, ids) -> ids.forEach(id -> {
                         int timeoutMs = replica.tree().sessions().getOrDefault(id, 0);
                         views.add(new SessionView(id, timeoutMs, deadlineMs + wallOffsetMs));
@@ -283,7 +279,7 @@ final class ServerState implements ServerView {
 
     @Override
     public int pendingRevalidations() {
-        return replica(Replica::pendingRevalidations);
+        return replica(Replica::status).pendingRevalidations();
     }
 
     @Override

@@ -177,7 +177,7 @@ public final class ReplicaThread {
         return space;
     }
 
-    /** See {@link Replica#acceptsKeeperWrites}; as of the last step. */
+    /** Whether the leader understands Keeper's writes, as of the last step. */
     public boolean acceptsKeeperWrites() {
         return acceptsKeeperWrites;
     }
@@ -293,8 +293,8 @@ public final class ReplicaThread {
                 space = replica().space();
                 afterTick.run();
             }
-            if (acceptsKeeperWrites != replica().acceptsKeeperWrites()) {
-                acceptsKeeperWrites = replica().acceptsKeeperWrites();
+            if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
+                acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
             }
             afterStep.run();
             if (abandoned || driver.isStopped()) {

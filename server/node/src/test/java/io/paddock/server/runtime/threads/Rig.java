@@ -73,7 +73,7 @@ final class Rig {
                 replicaThread::onLogSynced,
                 this::fail,
                 metrics.newCounters());
-        replica = Replica.alone(
+        replica = Replica.standalone(
                 tree,
                 new AccessRules(AuthOptions.DEFAULT),
                 PrepareOptions.DEFAULT,

@@ -1,0 +1,24 @@
+package io.paddock.server.replica;
+
+/**
+ * The numbers that operators see of a replica, all from one moment. One query gets them all, because each query waits
+ * for a step.
+ *
+ * @param lastZxid the zxid of the tree; on a leader, at least the start of its epoch
+ * @param znodes counted as ZooKeeper does, with the root twice, so that all servers of a mixed ensemble agree
+ * @param localSessions sessions that only this server knows
+ * @param heldRequests requests that the leader has not proposed yet, because of its limits, a zxid rollover or a leader
+ *     change
+ * @param waitingSyncs syncs and reconnects that wait for a quorum or a commit; on a learner, for the leader
+ * @param pendingRevalidations reconnects that a learner has asked its leader to confirm
+ */
+public record ReplicaStatus(
+        long lastZxid,
+        long znodes,
+        long ephemerals,
+        long dataBytes,
+        long globalSessions,
+        long localSessions,
+        int heldRequests,
+        int waitingSyncs,
+        int pendingRevalidations) {}
