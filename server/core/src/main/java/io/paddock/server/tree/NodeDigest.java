@@ -11,9 +11,6 @@ import java.util.zip.CRC32;
  */
 public final class NodeDigest {
 
-    /** The version that logs and snapshots carry. */
-    public static final int VERSION = 2;
-
     private static final byte[] LEFT_OUT = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
 
     // Bytes of the stat that are digested behind a field.

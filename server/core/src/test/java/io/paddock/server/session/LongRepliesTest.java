@@ -59,7 +59,7 @@ class LongRepliesTest {
 
     @Test
     void anArrayBeyondTheLimitIsNotKept() {
-        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX, any -> true);
         Connection connection = bench.connected().connection;
         outbox.of(connection)
                 .buffer()
@@ -72,7 +72,7 @@ class LongRepliesTest {
 
     @Test
     void allArraysThatAreKeptStayWithinTheLimit() {
-        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX, any -> true);
         List<Connection> connections = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             connections.add(bench.connected().connection);

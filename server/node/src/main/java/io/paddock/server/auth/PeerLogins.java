@@ -48,16 +48,8 @@ public final class PeerLogins {
      * As the JAAS file of this JVM says. Throws {@link UnusableLogin} if a section is missing or its JAAS login fails, as ZooKeeper
      * does. Other mistakes are logged and make each authentication fail.
      *
-     * @param hosts of the members, as the configuration writes them: the principals of others must be of one of these
-     */
-    public static PeerLogins open(PeerSaslConfig config, long renewalPauseMs, Collection<String> hosts) {
-        return open(config, renewalPauseMs, () -> hosts);
-    }
-
-    /**
-     * The same for members that may change.
-     *
-     * @param hosts asked at each login
+     * @param hosts of the members, as the configuration writes them: the principals of others must be of one of these. Asked at
+     *     each login
      */
     public static PeerLogins open(PeerSaslConfig config, long renewalPauseMs, Supplier<Collection<String>> hosts) {
         try {

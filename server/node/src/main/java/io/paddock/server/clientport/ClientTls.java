@@ -26,11 +26,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  */
 public record ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login, boolean dropsEarly) {
 
-    /** With handshakes at any time. */
-    public ClientTls(LiveTls tls, boolean plainToo, CertificateLogin login) {
-        this(tls, plainToo, login, false);
-    }
-
     /** Puts what decrypts in front of the handlers that are there. */
     void install(ChannelPipeline pipeline, InetSocketAddress client, Consumer<String> onFailure) {
         pipeline.addFirst(new TlsGuard("client", onFailure));

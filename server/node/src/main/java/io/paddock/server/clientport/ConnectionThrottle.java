@@ -32,11 +32,6 @@ public final class ConnectionThrottle implements Admission {
     private long filledMs;
     private long changedMs;
 
-    /** For a server whose sessions are global. */
-    public ConnectionThrottle(ConnectionThrottleConfig config, LongSupplier clockMs, DoubleSupplier luck) {
-        this(config, false, clockMs, luck);
-    }
-
     /**
      * @param opensLocal whether new sessions are local
      * @param clockMs monotonic milliseconds

@@ -26,32 +26,6 @@ public record ConnectionThrottleConfig(
         int renewWeight,
         int localWeight) {
 
-    /** With the default weight of a local session. */
-    public ConnectionThrottleConfig(
-            int tokens,
-            int fillMs,
-            int fillTokens,
-            int freezeMs,
-            double dropIncrease,
-            double dropDecrease,
-            double decreaseRatio,
-            boolean weighted,
-            int globalWeight,
-            int renewWeight) {
-        this(
-                tokens,
-                fillMs,
-                fillTokens,
-                freezeMs,
-                dropIncrease,
-                dropDecrease,
-                decreaseRatio,
-                weighted,
-                globalWeight,
-                renewWeight,
-                1);
-    }
-
     static ConnectionThrottleConfig read(Settings settings) {
         int local = weight(settings, Keys.WEIGHT_LOCAL, 1);
         return new ConnectionThrottleConfig(

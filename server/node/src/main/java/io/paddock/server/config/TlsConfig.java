@@ -43,18 +43,6 @@ public record TlsConfig(
 
     private static final Pattern MEANS_FALSE = Pattern.compile("(?i)[\"']?(false|no|off|0)[\"']?;?\\s*(#.*)?");
 
-    /** With handshakes at any time. */
-    public TlsConfig(
-            TlsSettings clients,
-            boolean clientUnification,
-            AlternativeNameConfig clientName,
-            TlsSettings servers,
-            boolean serversDial,
-            boolean serverUnification,
-            boolean nativeEngine) {
-        this(clients, clientUnification, clientName, servers, serversDial, serverUnification, nativeEngine, false);
-    }
-
     static TlsConfig read(Settings settings, Members members, OwnPorts own) {
         boolean member = members.ensemble() != null;
         Setting inLine = own.secure() == null ? null : own.at();

@@ -54,7 +54,8 @@ class ConnectionThrottleTest {
 
     @Test
     void weightsMakeTheBucketLargerAndNewSessionsDearer() {
-        ConnectionThrottle throttle = throttle(new ConnectionThrottleConfig(2, 100, 1, -1, 0.02, 0.002, 0, true, 3, 2));
+        ConnectionThrottle throttle =
+                throttle(new ConnectionThrottleConfig(2, 100, 1, -1, 0.02, 0.002, 0, true, 3, 2, 1));
         assertThat(throttle.admit(false)).isEqualTo(3);
         assertThat(throttle.admit(true)).isEqualTo(5);
         assertThat(throttle.admit(true)).isEqualTo(REFUSED);
@@ -65,7 +66,7 @@ class ConnectionThrottleTest {
     @Test
     void whileTheBucketIsEmptyMoreAndMoreAreDroppedAndWhileItIsFullFewer() {
         ConnectionThrottle throttle =
-                throttle(new ConnectionThrottleConfig(2, 1_000, 2, 10, 0.3, 0.2, 0.5, false, 3, 2));
+                throttle(new ConnectionThrottleConfig(2, 1_000, 2, 10, 0.3, 0.2, 0.5, false, 3, 2, 1));
         throttle.admit(false);
         throttle.admit(false);
         for (int i = 1; i <= 5; i++) {
@@ -87,10 +88,10 @@ class ConnectionThrottleTest {
     }
 
     private ConnectionThrottle throttle(ConnectionThrottleConfig config) {
-        return new ConnectionThrottle(config, () -> nowMs, () -> die);
+        return new ConnectionThrottle(config, false, () -> nowMs, () -> die);
     }
 
     private static ConnectionThrottleConfig bucket(int tokens, int fillMs, int fillTokens) {
-        return new ConnectionThrottleConfig(tokens, fillMs, fillTokens, -1, 0.02, 0.002, 0, false, 3, 2);
+        return new ConnectionThrottleConfig(tokens, fillMs, fillTokens, -1, 0.02, 0.002, 0, false, 3, 2, 1);
     }
 }

@@ -109,7 +109,7 @@ class SlowClientsTest {
     void whatIsFlushedTogetherDoesNotWaitBehindItself() {
         ClientPortBench.ClientChannel channel = port.connected();
         channel.room = 0;
-        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX, any -> true);
         for (int i = 0; i < 10; i++) {
             outbox.of(connection(0)).accept(Slice.of(new byte[ClientPortBench.UNTAKEN_BYTES_MAX]));
         }
@@ -151,7 +151,7 @@ class SlowClientsTest {
 
     /** Something that nobody has to ask for. */
     private void push(int client, int bytes) {
-        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX);
+        Outbox outbox = new Outbox(MemoryBudget.LOOP_BUFFER_BYTES_MAX, any -> true);
         outbox.of(connection(client)).accept(Slice.of(new byte[bytes]));
         outbox.flush(closed -> {});
     }

@@ -25,10 +25,6 @@ public final class Outbox {
 
     private final Predicate<Connection> allowsOutput;
 
-    public Outbox(int spareBytesMax) {
-        this(spareBytesMax, connection -> true);
-    }
-
     /** @param allowsOutput if false, a flush leaves the connection's output in place until the connection is listed again by {@link #of} */
     public Outbox(int spareBytesMax, Predicate<Connection> allowsOutput) {
         this.spareBytesMax = spareBytesMax;

@@ -27,7 +27,6 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -76,11 +75,6 @@ public final class AdminPort {
     private final OpenConnections connections = new OpenConnections();
     private final Class<? extends ServerChannel> serverChannel;
     private final MultiThreadIoEventLoopGroup group;
-
-    /** Without pages for browsers, and without maintenance commands. */
-    AdminPort(ServerConfig server, Commands commands, DataAccess data, Metrics metrics) {
-        this(server, commands, data, null, new BrowserGuard(server, List::of), WebPages.NONE, null, metrics);
-    }
 
     /**
      * @param https null for HTTP alone

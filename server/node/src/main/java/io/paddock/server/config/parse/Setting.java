@@ -32,10 +32,6 @@ public record Setting(String key, String value, String source, int line) {
         return new Setting(name, value, COMMAND_LINE, 0);
     }
 
-    boolean isFromFile() {
-        return line > 0;
-    }
-
     String where() {
         if (source.equals(COMMAND_LINE)) {
             return COMMAND_LINE + key;

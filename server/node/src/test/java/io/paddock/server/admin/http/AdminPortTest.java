@@ -3,6 +3,7 @@ package io.paddock.server.admin.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ConfigResult;
@@ -264,7 +265,15 @@ class AdminPortTest {
     private AdminPort port(ServerConfig config) {
         Metrics metrics = new Metrics();
         FourLetterWords words = new FourLetterWords(config, metrics, server);
-        AdminPort port = new AdminPort(config, new Commands(config, metrics, words, server), server, metrics);
+        AdminPort port = new AdminPort(
+                config,
+                new Commands(config, metrics, words, server),
+                server,
+                null,
+                new BrowserGuard(config, List::of),
+                WebPages.NONE,
+                null,
+                metrics);
         ports.add(port);
         return port;
     }

@@ -2,6 +2,7 @@ package io.paddock.server.admin.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.FourLetterWords;
 import io.paddock.server.admin.LentMap;
 import io.paddock.server.admin.ReportTooLong;
@@ -54,7 +55,15 @@ class ReportsTest {
                 ((ConfigResult.Accepted) ServerConfigReader.embedded(Path.of("/opt/zk/data"), properties)).config();
         Metrics metrics = new Metrics();
         words = new FourLetterWords(config, metrics, server);
-        port = new AdminPort(config, new Commands(config, metrics, words, server), server, metrics);
+        port = new AdminPort(
+                config,
+                new Commands(config, metrics, words, server),
+                server,
+                null,
+                new BrowserGuard(config, List::of),
+                WebPages.NONE,
+                null,
+                metrics);
         address = port.open().join();
         server.watches = CompletableFuture.completedFuture(MANY);
     }

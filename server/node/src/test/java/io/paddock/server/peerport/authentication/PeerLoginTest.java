@@ -66,7 +66,7 @@ class PeerLoginTest {
     private static PeerLogins logins(String section, boolean insists) {
         PeerSaslConfig config = new PeerSaslConfig(
                 section != null, insists, section, "QuorumServer", "zkquorum/localhost", false, false);
-        return PeerLogins.open(config, 60_000, List.of(TestPeers.LOOPBACK));
+        return PeerLogins.open(config, 60_000, () -> List.of(TestPeers.LOOPBACK));
     }
 
     @ParameterizedTest(name = "from {0} to {1}, insisting: {2}")
@@ -117,7 +117,7 @@ class PeerLoginTest {
     void aSetupThatCannotAuthenticateStartsAndMakesNoLink(String learnerSection, String serverSection, boolean fips) {
         PeerSaslConfig config =
                 new PeerSaslConfig(true, true, learnerSection, serverSection, "zkquorum/localhost", false, fips);
-        PeerLogins logins = PeerLogins.open(config, 60_000, List.of(TestPeers.LOOPBACK));
+        PeerLogins logins = PeerLogins.open(config, 60_000, () -> List.of(TestPeers.LOOPBACK));
         peers.logins(1, logins).logins(3, logins);
         PeerPort learner = peers.started(1, one);
         peers.started(3, three).listen(true);

@@ -15,7 +15,7 @@ public final class DamagedData extends StorageProblem {
     }
 
     private DamagedData(String finding, String advice, boolean restorable) {
-        super(1, advice.isEmpty() ? finding : finding + ".\n" + advice, null);
+        super(advice.isEmpty() ? finding : finding + ".\n" + advice, null);
         this.finding = finding;
         this.restorable = restorable;
     }

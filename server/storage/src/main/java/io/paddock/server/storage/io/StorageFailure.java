@@ -7,6 +7,6 @@ package io.paddock.server.storage.io;
 public final class StorageFailure extends StorageProblem {
 
     public StorageFailure(String message, Throwable cause) {
-        super(1, message, cause);
+        super(message, cause);
     }
 }

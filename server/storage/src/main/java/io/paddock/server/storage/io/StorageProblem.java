@@ -7,15 +7,7 @@ package io.paddock.server.storage.io;
 public abstract sealed class StorageProblem extends RuntimeException
         permits DamagedData, StorageFailure, UnusableDirectory {
 
-    private final int exitCode;
-
-    StorageProblem(int exitCode, String message, Throwable cause) {
+    StorageProblem(String message, Throwable cause) {
         super(message, cause);
-        this.exitCode = exitCode;
-    }
-
-    /** The documented exit code of a process that ends because of this (operations, section 8). */
-    public int exitCode() {
-        return exitCode;
     }
 }

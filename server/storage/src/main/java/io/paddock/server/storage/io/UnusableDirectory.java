@@ -4,6 +4,6 @@ package io.paddock.server.storage.io;
 public final class UnusableDirectory extends StorageProblem {
 
     public UnusableDirectory(String message) {
-        super(3, message, null);
+        super(message, null);
     }
 }

@@ -165,9 +165,7 @@ class TxnLogTest {
                 .isInstanceOf(StorageFailure.class)
                 .hasMessageContaining("log.1")
                 .hasMessageContaining("Input/output error")
-                .hasMessageContaining("up to 0x1 are on disk")
-                .extracting(problem -> ((StorageFailure) problem).exitCode())
-                .isEqualTo(1);
+                .hasMessageContaining("up to 0x1 are on disk");
         assertThatThrownBy(log::force).as("no second try").isInstanceOf(StorageFailure.class);
         assertThatThrownBy(() -> log.append(3, Records.of(3, 10))).isInstanceOf(StorageFailure.class);
         log.close();

@@ -153,8 +153,6 @@ class DataDirsTest {
     private static void assertRefused(DataDirs directories, boolean create, String message) {
         assertThatThrownBy(() -> directories.prepare(create))
                 .isInstanceOf(UnusableDirectory.class)
-                .hasMessage(message)
-                .extracting(problem -> ((UnusableDirectory) problem).exitCode())
-                .isEqualTo(3);
+                .hasMessage(message);
     }
 }

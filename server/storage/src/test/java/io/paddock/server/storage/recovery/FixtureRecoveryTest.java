@@ -109,9 +109,7 @@ class FixtureRecoveryTest {
         assertThatThrownBy(() -> recover(fixture, false))
                 .isInstanceOf(DamagedData.class)
                 .hasMessageContaining(folder.toString())
-                .hasMessageContaining("This server stopped")
-                .extracting(problem -> ((DamagedData) problem).exitCode())
-                .isEqualTo(1);
+                .hasMessageContaining("This server stopped");
     }
 
     @ParameterizedTest
