@@ -68,7 +68,8 @@ class KeysTest {
 
     @Test
     void everyKeyOfTheDocumentationIsKnown() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "operations", "configuration.md"));
+        String page =
+                Files.readString(Path.of(System.getProperty("paddock.root"), "docs", "operations", "configuration.md"));
         // The lines of the examples. Environment variables begin with a capital letter.
         List<String> names = Pattern.compile("^([a-z0-9][\\w.]*)=", Pattern.MULTILINE)
                 .matcher(page)
@@ -82,7 +83,7 @@ class KeysTest {
 
     @Test
     void theSampleConfigurationUsesKnownKeysOnly() throws IOException {
-        Path sample = Path.of("..", "conf", "zoo_sample.cfg");
+        Path sample = Path.of(System.getProperty("paddock.root"), "conf", "zoo_sample.cfg");
         for (Setting entry : PropertyLines.parse(Files.readString(sample), "sample", new ArrayList<>())) {
             assertThat(Keys.isKnown(entry.key())).as(entry.key()).isTrue();
         }
