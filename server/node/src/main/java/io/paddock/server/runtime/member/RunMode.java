@@ -33,7 +33,7 @@ public interface RunMode {
         Beginning beginning = beginning(parts.machine().clock(), recovered.newestTimeMs(), recovered.results());
         return parts.config().ensemble() == null
                 ? new Standalone(parts, recovered.tree(), acls, listener, beginning)
-                : new Membership(parts, recovered, acls, listener, beginning);
+                : new EnsembleMember(parts, recovered, acls, listener, beginning);
     }
 
     /** Of a replica that begins now. */

@@ -1,0 +1,207 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.LearnerView;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.election.FastElection;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.context.Beginning;
+import io.paddock.server.replica.context.ReplicaListener;
+import io.paddock.server.runtime.settings.CoreSettings;
+import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.serving.ServingPeriods;
+import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.tree.AclRules;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Following;
+import io.paddock.server.zab.history.Self;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles a server of an ensemble, and runs the work of its parts after each step. Owned by the replica thread. */
+final class EnsembleMember implements RunMode {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
+
+    private final long sid;
+    private final ReplicaThread replicaThread;
+    private final ServingPeriods periods;
+    private final MemberMemory memory;
+    private final SoleMemberRestoration restoreTarget;
+    private final Restoration restoration;
+    private final RoleQuestions questions;
+    private final RoleTimes times;
+    private final MemberStorage storage;
+    private final RoleReports reports;
+    private final PeerNetwork network;
+    private final Replica replica;
+
+    /** Whether this server has led, or has warmed up the code for leading. */
+    private boolean warmedUp;
+
+    EnsembleMember(
+            ServerParts parts, RecoveredState recovered, AclRules acls, ReplicaListener listener, Beginning beginning)
+            throws IOException {
+        ServerConfig config = parts.config();
+        this.sid = config.serverId();
+        this.replicaThread = parts.replicaThread();
+        this.periods = parts.clients().periods();
+        this.memory = new MemberMemory(config.ensemble());
+        this.restoreTarget = new SoleMemberRestoration(parts, memory::current);
+        this.restoration = new Restoration(parts, restoreTarget);
+        this.questions = new RoleQuestions(
+                sid, memory::current, config.ensemble().observers().hasMasters(), replicaThread);
+        Self self = MemberParts.self(
+                config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered.lastZxid()));
+        FastElection election = MemberParts.election(config, self.oracle());
+        RoleLog roleLog = new RoleLog(sid, election, parts.database().quarantineFolders(), System.nanoTime());
+        this.times = new RoleTimes(replicaThread.counters(), System.nanoTime());
+        this.storage = new MemberStorage(parts, self.history());
+        // The network has threads, so it comes after the steps that can fail.
+        this.network = new PeerNetwork(parts, memory, times, storage::tryAccept);
+        RoleGauges gauges =
+                new RoleGauges(parts.metrics(), sid, memory::current, questions::followership, questions::behind);
+        this.reports = new RoleReports(parts, roleLog, times, gauges);
+        this.replica = new Replica(
+                recovered.tree(),
+                acls,
+                CoreSettings.prepare(config, parts.memory()),
+                CoreSettings.replica(config),
+                self,
+                election,
+                new MemberEffects(parts, network, storage, reports),
+                listener,
+                beginning);
+        replicaThread.afterStep(this::afterStep);
+    }
+
+    private void afterStep() {
+        network.port().flush();
+        periods.afterStep(replica, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        if (reports.afterStep(replica.role())) {
+            onJoined(replica.role());
+        }
+        storage.afterStep(replica);
+    }
+
+    private void onJoined(EnsembleRole role) {
+        if (!warmedUp && role instanceof Following) {
+            RoleRehearsal.begin(); // A follower has time for it now, and none when it takes over.
+        }
+        warmedUp = true;
+        storage.onJoined(role);
+        restoreTarget.onJoined();
+    }
+
+    /** Binds the election port. */
+    @Override
+    public void enter() throws IOException {
+        replicaThread.prepare();
+        network.port().receiveBy(storage.snapshotIntake());
+        network.port().start();
+        LOG.info(
+                "Member {} of the ensemble {}, last zxid {}: looking for a leader",
+                sid,
+                memory.current().peers().stream().map(Peer::sid).toList(),
+                Zxid.toHex(replica.tree().lastZxid()));
+    }
+
+    @Override
+    public void onListening(int clientPort, long startMs) {
+        LOG.info("Clients will be served on port {} once a leader is elected", clientPort);
+    }
+
+    @Override
+    public void leave() {
+        network.port().leave();
+    }
+
+    @Override
+    public void stop() {
+        network.port().close();
+    }
+
+    @Override
+    public Replica replica() {
+        return replica;
+    }
+
+    @Override
+    public Restoration restoration() {
+        return restoration;
+    }
+
+    @Override
+    public Mode mode() {
+        return reports.mode();
+    }
+
+    @Override
+    public String whyNotServing() {
+        return reports.whyNotServing();
+    }
+
+    @Override
+    public EnsembleView view() {
+        return questions.view();
+    }
+
+    @Override
+    public Ensemble members() {
+        return memory.current();
+    }
+
+    @Override
+    public String proposalSizes() {
+        return reports.gauges().proposalSizes();
+    }
+
+    @Override
+    public void resetProposalSizes() {
+        replicaThread.post(reports.gauges()::resetProposals);
+    }
+
+    @Override
+    public Map<Long, InetSocketAddress> learners() {
+        return network.port().learners();
+    }
+
+    @Override
+    public List<LearnerView> learnerConnections() {
+        return questions.learners(network.port());
+    }
+
+    @Override
+    public void resetObserverConnections() {
+        replicaThread.post(network.port()::resetObserverTraffic);
+    }
+
+    @Override
+    public void endLearner(long learner) {
+        network.port().endLearner(learner, "closed by an operator");
+    }
+
+    @Override
+    public boolean tryObserveThrough(long master) {
+        return questions.tryObserveThrough(master);
+    }
+
+    @Override
+    public long electionMs() {
+        return times.electionMs();
+    }
+
+    @Override
+    public void onRoleChanged(Runnable action) {
+        reports.onRoleChanged(action);
+    }
+}

@@ -1,0 +1,184 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.server.election.Notification;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.replica.PeerWorld;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.serving.ServingPeriods;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.peer.Configuration;
+import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.wire.Proposal;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes each effect of a replica in an ensemble to the parts that carry it out. Owned by the replica thread. */
+final class MemberEffects implements PeerWorld {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberEffects.class);
+
+    private final ReplicaThread replicaThread;
+    private final ServingPeriods periods;
+    private final PeerNetwork network;
+    private final MemberStorage storage;
+    private final RoleReports reports;
+    private final WrongData wrongData;
+
+    MemberEffects(ServerParts parts, PeerNetwork network, MemberStorage storage, RoleReports reports) {
+        this.replicaThread = parts.replicaThread();
+        this.periods = parts.clients().periods();
+        this.network = network;
+        this.storage = storage;
+        this.reports = reports;
+        this.wrongData = new WrongData(parts.database().keeper(), replicaThread.counters(), parts.onFailure());
+    }
+
+    // The role.
+
+    @Override
+    public void transition(EnsembleRole from, EnsembleRole to) {
+        reports.onTransition(from, to);
+        storage.onTransition(from, to);
+        network.onTransition(from, to);
+        periods.onTransition(replicaThread.replica(), from, to, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        if (!from.serves() && to.serves()) {
+            runExclusive(this::showConfiguration);
+        }
+    }
+
+    /** Every server writes its configuration into its own tree, without a transaction (storage, section 6). */
+    private void showConfiguration() {
+        Replica replica = replicaThread.replica();
+        Configuration shown = replica.participation().configuration();
+        byte[] text = shown.currentText();
+        replica.tree().showConfiguration(text, shown.version(), System.currentTimeMillis());
+        replicaThread
+                .counters()
+                .record(Metric.WRITE_PER_NAMESPACE, "zookeeper", "/zookeeper/config".length() + text.length);
+    }
+
+    @Override
+    public void holdEnded(HoldResult result) {
+        reports.onHoldEnded(result);
+        periods.onHoldEnded(result);
+    }
+
+    @Override
+    public void configured(Configuration members) {
+        network.configure(members);
+        reports.onMembersChanged();
+    }
+
+    @Override
+    public void goesOn(EnsembleRole role) {
+        LOG.info("Started a new epoch after zxid rollover: {}", role);
+    }
+
+    @Override
+    public void throttlesWrites(long voter, long bytesPerSecond) {
+        LOG.warn(
+                "Limiting writes to {} MB/s while server {} catches up, because its last attempt failed under heavy writes",
+                bytesPerSecond >> 20,
+                voter);
+    }
+
+    @Override
+    public void runExclusive(Runnable change) {
+        replicaThread.driver().runExclusive(change);
+    }
+
+    // The network.
+
+    @Override
+    public void dial(long to) {
+        network.port().dial(to);
+    }
+
+    @Override
+    public void dialObserverMaster(long to) {
+        network.dialObserverMaster(to);
+    }
+
+    @Override
+    public void notify(long to, Notification notification) {
+        network.port().notify(to, notification);
+    }
+
+    @Override
+    public void send(long link, QuorumPacket packet) {
+        network.send(link, packet);
+    }
+
+    @Override
+    public void sendSnapshot(long link, long label) {
+        network.sendSnapshot(link, label);
+    }
+
+    @Override
+    public void sendLackOrSnapshot(long link, Lack lack, long label) {
+        network.sendLackOrSnapshot(link, lack, label);
+    }
+
+    @Override
+    public void unlink(long link, String why) {
+        network.unlink(link, why);
+    }
+
+    @Override
+    public void catchUp(long link) {
+        network.catchUp(link);
+    }
+
+    // The disk.
+
+    @Override
+    public void append(Proposal proposal) {
+        if (leads()) {
+            reports.onProposed(proposal);
+        }
+        storage.append(proposal);
+    }
+
+    @Override
+    public void truncate(long zxid) {
+        storage.truncate(zxid);
+    }
+
+    @Override
+    public void persistEpochs(long acceptedEpoch, long currentEpoch) {
+        storage.persistEpochs(acceptedEpoch, currentEpoch);
+    }
+
+    @Override
+    public void saveSnapshot(long link, long zxid) {
+        if (link == OWN_TREE) {
+            storage.saveOwnTree(zxid);
+        } else if (link == NOTHING) {
+            storage.save(new ReceivedSnapshot(new Tree(new Random().nextLong()), new byte[0]), zxid);
+        } else {
+            storage.save(network.takeSnapshot(link), zxid);
+        }
+    }
+
+    @Override
+    public void foreignHistory(long leader, long epoch, long ownEpoch) {
+        wrongData.foreignHistory(leader, epoch, ownEpoch);
+    }
+
+    @Override
+    public void diverged(long zxid, long expectedDigest, long digest, boolean ofOurs) {
+        wrongData.diverged(zxid, expectedDigest, digest, ofOurs, leads());
+    }
+
+    private boolean leads() {
+        return replicaThread.replica().role() instanceof Leading;
+    }
+}

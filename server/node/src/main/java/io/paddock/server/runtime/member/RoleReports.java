@@ -1,0 +1,132 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.server.admin.Mode;
+import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.serving.ServingPeriods;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.Observing;
+import io.paddock.server.zab.wire.Proposal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the role of a server to operators: its {@link Mode}, log lines and metrics. Owned by the replica thread. */
+final class RoleReports {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RoleReports.class);
+
+    private final ServingPeriods periods;
+    private final RoleTimes times;
+    private final RoleGauges gauges;
+    private final RoleLog roleLog;
+    private final HoldReports holds;
+    private final ReadyLines readyLines;
+
+    private Runnable listener = () -> {};
+
+    /** Whether the server has joined a quorum in this step. */
+    private boolean joined;
+
+    /** Null unless held connections were resumed in this step. */
+    private HoldResult resumed;
+
+    /** Read by any thread. */
+    private volatile Mode mode = Mode.NOT_SERVING;
+
+    RoleReports(ServerParts parts, RoleLog roleLog, RoleTimes times, RoleGauges gauges) {
+        this.periods = parts.clients().periods();
+        this.times = times;
+        this.gauges = gauges;
+        this.roleLog = roleLog;
+        this.holds = new HoldReports(parts.clients(), parts.replicaThread().counters());
+        this.readyLines = new ReadyLines(parts.config());
+        parts.clients().onClosingAll(holds::onClosingAll);
+    }
+
+    /** See {@link RunMode#onRoleChanged}. */
+    void onRoleChanged(Runnable action) {
+        listener = action;
+    }
+
+    /** Any thread. */
+    Mode mode() {
+        return mode;
+    }
+
+    /** Any thread. */
+    String whyNotServing() {
+        return roleLog.reason();
+    }
+
+    RoleGauges gauges() {
+        return gauges;
+    }
+
+    /** A server that joins a quorum shows its new mode only after the step, when it accepts sessions. */
+    void onTransition(EnsembleRole from, EnsembleRole to) {
+        gauges.became(to);
+        times.became(from, to, System.nanoTime());
+        roleLog.became(from, to, System.nanoTime());
+        if (from.serves()) {
+            joined &= to.serves();
+            show(joined ? Mode.NOT_SERVING : modeOf(to));
+        } else {
+            joined = to.serves();
+        }
+    }
+
+    /** Call after {@link ServingPeriods#afterStep}. Returns true if the server has joined a quorum in this step. */
+    boolean afterStep(EnsembleRole role) {
+        if (resumed != null) {
+            holds.logResumed(resumed);
+            resumed = null;
+        }
+        if (!role.serves()) {
+            roleLog.look(role, System.nanoTime());
+            if (periods.isReadOnly() && mode != Mode.READ_ONLY) {
+                LOG.warn("No quorum: entering read-only mode. Read-only clients may see stale data");
+            }
+            show(periods.isReadOnly() ? Mode.READ_ONLY : Mode.NOT_SERVING);
+        }
+        if (!joined) {
+            return false;
+        }
+        joined = false;
+        show(modeOf(role));
+        readyLines.member(mode, times.electionMs());
+        return true;
+    }
+
+    private void show(Mode next) {
+        if (mode != next) {
+            mode = next;
+            listener.run();
+        }
+    }
+
+    private static Mode modeOf(EnsembleRole role) {
+        if (!role.serves()) {
+            return Mode.NOT_SERVING;
+        } else if (role instanceof Leading) {
+            return Mode.LEADER;
+        }
+        return role instanceof Observing ? Mode.OBSERVER : Mode.FOLLOWER;
+    }
+
+    void onMembersChanged() {
+        listener.run();
+    }
+
+    /** This server has proposed a transaction as the leader. */
+    void onProposed(Proposal proposal) {
+        gauges.proposed(proposal.payload().length);
+        times.proposed();
+    }
+
+    void onHoldEnded(HoldResult result) {
+        holds.onEnded(result);
+        if (result.closeReason() == null) {
+            resumed = result;
+        }
+    }
+}
