@@ -100,7 +100,7 @@ public final class Replica {
         time.at(beginning.memberMs(), beginning.nowMs(), beginning.wallMs());
         this.participation = new Participation(
                 self, standalone, election, world, new Transitions(), beginning.random(), beginning.memberMs());
-        this.state = new StateMachine(tree, beginning, new TreeCheck(world::diverged), listener, time);
+        this.state = new StateMachine(tree, beginning, new DigestCheck(world::diverged), listener, time);
         this.clients = new ClientRequests(
                 state, acls, prepareOptions, options, self, standalone, world, listener, time, beginning.random());
         this.hold = clients.hold();
@@ -120,7 +120,7 @@ public final class Replica {
         History history = new History(0, 0, tree.lastZxid(), new RecentTxns(0, tree.lastZxid(), List.of()));
         Self self = new Self(sid, Configuration.fixed(itself), ZabOptions.alone(options.tickMs()), history);
         FastElection election = new FastElection(sid, itself, itself, "", ElectionOptions.DEFAULTS);
-        PeerWorld world = new OwnLog(log);
+        PeerWorld world = new StandaloneWorld(log);
         Replica replica =
                 new Replica(tree, acls, prepareOptions, options, self, true, election, world, listener, beginning);
         replica.onTick();

@@ -27,7 +27,7 @@ final class StateMachine {
 
     private final ReplicaListener listener;
     private final StepTime time;
-    private final TreeCheck check;
+    private final DigestCheck check;
     private final WriteResults results;
     private final AppliedStream stream;
 
@@ -40,7 +40,7 @@ final class StateMachine {
     /** The same, even if it is implausible: session ids derive from the clock, however wrong the clock was. */
     private long newestTimeMs;
 
-    StateMachine(Tree tree, Beginning beginning, TreeCheck check, ReplicaListener listener, StepTime time) {
+    StateMachine(Tree tree, Beginning beginning, DigestCheck check, ReplicaListener listener, StepTime time) {
         this.listener = listener;
         this.time = time;
         this.check = check;
@@ -64,7 +64,7 @@ final class StateMachine {
         return results;
     }
 
-    TreeCheck check() {
+    DigestCheck check() {
         return check;
     }
 

@@ -14,7 +14,7 @@ import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.SessionOpened;
-import io.paddock.server.replica.requests.Forwarded;
+import io.paddock.server.replica.requests.RequestForwarder;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.SpaceOptions;
@@ -81,7 +81,7 @@ class ReplicaTest {
 
     @Test
     void aForwardedSyncCountsAsWaitingUntilTheLeaderResponds() {
-        Forwarded forwarded = new Forwarded(1);
+        RequestForwarder forwarded = new RequestForwarder(1);
         forwarded.sync(new WriteRequest(ASKER, 1, 1, OpCode.SYNC, new Sync(Path.ROOT), List.of()), true);
         assertThat(forwarded.waitingSyncs()).isEqualTo(1);
 

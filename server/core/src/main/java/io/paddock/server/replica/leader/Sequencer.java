@@ -9,8 +9,8 @@ import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
-import io.paddock.server.replica.context.Ticks;
 import io.paddock.server.replica.sessions.LocalSessions;
+import io.paddock.server.replica.sessions.PauseDetector;
 import io.paddock.server.replica.sessions.SessionTable;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
@@ -68,7 +68,7 @@ public final class Sequencer {
     /** Of the last transaction. Does not go back with the clock of the machine (hazard H34), as long as it is {@link StepTime#plausible}. */
     private long timeMs;
 
-    private final Ticks ticks;
+    private final PauseDetector ticks;
 
     /** The last zxid of a portion that may have left sessions due; else 0. The next portion waits for it. */
     private long portionEnd;
@@ -105,7 +105,7 @@ public final class Sequencer {
         this.effects = effects;
         this.time = time;
         this.timeMs = timeMs;
-        this.ticks = new Ticks(options.tickMs(), time.nowMs());
+        this.ticks = new PauseDetector(options.tickMs(), time.nowMs());
         // With local sessions, a late write of a closed session would pass for the write of a local session.
         int removedMarkers = options.newSessions() == SessionScope.GLOBAL ? 0 : REMOVED_MARKERS_MAX;
         this.sessions = new SessionTable(options.tickMs(), removedMarkers);
@@ -114,7 +114,7 @@ public final class Sequencer {
                 tree,
                 proposed,
                 acls,
-                new KnownToLeader(sessions, locals, options),
+                new LeaderSessions(sessions, locals, options),
                 new EnsembleChanges(leading, listener),
                 prepareOptions,
                 listener);

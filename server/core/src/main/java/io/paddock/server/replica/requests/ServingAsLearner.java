@@ -30,7 +30,7 @@ import java.util.Map;
  */
 public final class ServingAsLearner implements Serving {
 
-    private final Forwarded forwarded;
+    private final RequestForwarder forwarded;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
     private final boolean acceptsKeeperWrites;
@@ -56,7 +56,7 @@ public final class ServingAsLearner implements Serving {
             Attachments attachments,
             PendingRequests requests,
             EnsembleEffects effects) {
-        this.forwarded = new Forwarded(role.link());
+        this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
         this.acceptsKeeperWrites = role.leaderAcceptsKeeperWrites();
@@ -163,7 +163,7 @@ public final class ServingAsLearner implements Serving {
         SessionOwner observer = new SessionOwner.AtLearner(link);
         owners.put(id, observer);
         attachments.close(attachments.of(id), CloseReason.SESSION_MOVED);
-        forwarded.relayedRevalidation(new Forwarded.OfObserver(link, id));
+        forwarded.relayedRevalidation(new RequestForwarder.OfObserver(link, id));
         send(packet);
     }
 
@@ -171,7 +171,7 @@ public final class ServingAsLearner implements Serving {
         ForwardedRequest request = ForwardedRequest.read(packet.data());
         OpCode type = OpCode.of(request.opCode());
         if (type == OpCode.SYNC) {
-            forwarded.relayedSync(new Forwarded.OfObserver(link, request.sessionId()));
+            forwarded.relayedSync(new RequestForwarder.OfObserver(link, request.sessionId()));
         } else if (type == OpCode.CREATE_SESSION) {
             // Read here: one that is malformed must cost the observer its link, not this follower.
             request.readBody().int32();
@@ -195,7 +195,7 @@ public final class ServingAsLearner implements Serving {
 
     private void onSyncAnswered(QuorumPacket packet) {
         WriteRequest.Origin origin = forwarded.synced();
-        if (origin instanceof Forwarded.OfObserver asker) {
+        if (origin instanceof RequestForwarder.OfObserver asker) {
             observers.answer(asker.link(), packet, effects);
         } else {
             requests.onSynced(origin);
@@ -208,7 +208,7 @@ public final class ServingAsLearner implements Serving {
             onSessionClosed(answer.sessionId());
         }
         WriteRequest.Origin origin = forwarded.revalidated(answer);
-        if (origin instanceof Forwarded.OfObserver asker) {
+        if (origin instanceof RequestForwarder.OfObserver asker) {
             observers.answer(asker.link(), packet, effects);
         } else if (origin instanceof Resumption resumption && !answer.valid()) {
             attachments.refuse(resumption, sessions.containsKey(answer.sessionId()));

@@ -12,7 +12,6 @@ import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
-import io.paddock.server.replica.context.Ticks;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.AppliedStream;
 import io.paddock.server.space.Capacity;
@@ -40,7 +39,7 @@ public final class LocalSessions {
     private final AppliedStream stream;
     private final ReplicaListener listener;
     private final StepTime time;
-    private final Ticks ticks;
+    private final PauseDetector ticks;
 
     /** Of the clock of sessions before that of members, at the last tick. */
     private long aheadMs;
@@ -51,7 +50,7 @@ public final class LocalSessions {
         this.stream = stream;
         this.listener = listener;
         this.time = time;
-        this.ticks = new Ticks(options.tickMs(), time.nowMs());
+        this.ticks = new PauseDetector(options.tickMs(), time.nowMs());
     }
 
     public boolean contains(long id) {

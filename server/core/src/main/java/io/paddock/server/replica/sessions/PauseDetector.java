@@ -1,12 +1,12 @@
-package io.paddock.server.replica.context;
+package io.paddock.server.replica.sessions;
 
 /** Tells by the time between two ticks whether the process has stood still: nobody could be heard then. Owned by the replica thread. */
-public final class Ticks {
+public final class PauseDetector {
 
     private final int tickMs;
     private long lastMs;
 
-    public Ticks(int tickMs, long nowMs) {
+    public PauseDetector(int tickMs, long nowMs) {
         this.tickMs = tickMs;
         this.lastMs = nowMs;
     }

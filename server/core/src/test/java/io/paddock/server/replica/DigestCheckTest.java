@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TreeCheckTest {
+class DigestCheckTest {
     private static final long DIGEST = 7;
 
     /** The digests of the transactions 1, 2 and so on fit (=) or differ (x). */
@@ -28,7 +28,7 @@ class TreeCheckTest {
             """)
     void aTreeThatIsAheadOfItsLogIsComparedWhenItHasCaughtUp(long mixedUpToZxid, String digests, String told) {
         List<Long> diverged = new ArrayList<>();
-        TreeCheck check = new TreeCheck((zxid, expected, digest, ofOurs) -> diverged.add(zxid));
+        DigestCheck check = new DigestCheck((zxid, expected, digest, ofOurs) -> diverged.add(zxid));
         Tree tree = new Tree(1);
         tree.mixedUpToZxid(mixedUpToZxid);
         check.onRestored(tree);

@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <p>Owned by the replica thread.
  */
-final class TreeCheck {
+final class DigestCheck {
 
     /** As {@link PeerWorld#diverged}. */
     @FunctionalInterface
@@ -36,7 +36,7 @@ final class TreeCheck {
     /** The difference that was told last is one from a leader of another make, which has ended nothing. */
     private boolean borne;
 
-    TreeCheck(Divergence world) {
+    DigestCheck(Divergence world) {
         this.world = world;
     }
 

@@ -16,7 +16,7 @@ import java.util.ArrayDeque;
  *
  * <p>Owned by the replica thread.
  */
-public final class Forwarded {
+public final class RequestForwarder {
 
     /** An observer behind this follower waits for the answer. */
     record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
@@ -29,7 +29,7 @@ public final class Forwarded {
     private final ArrayDeque<WriteRequest.Origin> resumes = new ArrayDeque<>();
     private final ArrayDeque<WriteRequest.Origin> syncs = new ArrayDeque<>();
 
-    public Forwarded(long link) {
+    public RequestForwarder(long link) {
         this.link = link;
     }
 

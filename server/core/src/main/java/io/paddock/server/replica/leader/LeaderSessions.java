@@ -8,7 +8,7 @@ import io.paddock.server.replica.sessions.SessionTable;
 import io.paddock.server.txn.KnownSessions;
 
 /** The sessions that may make requests: those of the table, and with local sessions those that only their own servers know. */
-record KnownToLeader(SessionTable sessions, LocalSessions locals, ReplicaOptions options) implements KnownSessions {
+record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOptions options) implements KnownSessions {
 
     @Override
     public boolean isOpen(long id) {

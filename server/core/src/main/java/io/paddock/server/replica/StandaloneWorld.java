@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  *
  * @param log takes what is to be written; what is on disk comes back by {@link Replica#onLogSynced}
  */
-record OwnLog(Consumer<Proposal> log) implements PeerWorld {
+record StandaloneWorld(Consumer<Proposal> log) implements PeerWorld {
 
     @Override
     public void append(Proposal proposal) {
