@@ -387,7 +387,7 @@ public final class Replica {
      * Whether {@link #applyCommitted} may wait for a later step. It may not if a decision needs the current tree, as a new
      * role and a changed quota do. It also may not if many commits are waiting, because the writers must then slow down.
      */
-    public boolean mayApplyLater() {
+    boolean mayApplyLater() {
         return serves()
                 && !stopping
                 && !roleIsNew

@@ -1,12 +1,14 @@
 /**
  * One server's copy of the replicated state, and everything that may change it.
  *
- * <p>{@link Replica} joins the server's {@link Participation} in the ensemble with its tree and its sessions. A
- * standalone server is an ensemble of one. {@link ReplicaDriver} groups {@link ReplicaInput}s into steps. It decides
- * when proposals go to the log and when commits are applied.
+ * <p>{@link Replica} joins three parts. {@link Participation} holds the server's role in the ensemble. {@link
+ * StateMachine} applies committed transactions to the tree. {@link ClientRequests} passes requests to the role and
+ * responds to them. A standalone server is an ensemble of one. {@link ReplicaDriver} groups {@link ReplicaInput}s into
+ * steps. It decides when proposals go to the log and when commits are applied.
  *
  * <p>A replica has three outputs: {@link PeerWorld} for the disk and other servers, the {@code stream} for clients,
- * and a listener for operators. Production, the simulator and the transcripts use no others.
+ * and a listener for operators. Production, the simulator and the transcripts use no others. Operators can also ask
+ * for a {@link ReplicaStatus}.
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code zab}, {@code election}, {@code ensemble}, {@code txn},
  * {@code tree}. <b>Invariants:</b> transactions are applied in zxid order. A session that is closing gets no further

@@ -26,7 +26,7 @@ import java.util.List;
 /** A replica with a log in memory and a clock that stands still until it is told the time. */
 public final class ReplicaBench {
 
-    static final int TICK_MS = 1000;
+    public static final int TICK_MS = 1000;
     static final ReplicaOptions OPTIONS = new ReplicaOptions(1, TICK_MS, 60_000, 10_000, 0, true);
     static final List<AuthId> ANYBODY = List.of(new AuthId("ip", "127.0.0.1"));
 
@@ -36,8 +36,8 @@ public final class ReplicaBench {
     public final Tree tree;
     public final Replica replica;
     public final List<Proposal> log = new ArrayList<>();
-    long nowMs = 50_000;
-    long wallMs = 1_700_000_000_000L;
+    public long nowMs = 50_000;
+    public long wallMs = 1_700_000_000_000L;
     private int cxid;
 
     public ReplicaBench() {
@@ -48,7 +48,7 @@ public final class ReplicaBench {
         this(tree, options, SpaceOptions.UNLIMITED);
     }
 
-    ReplicaBench(Tree tree, ReplicaOptions options, SpaceOptions space) {
+    public ReplicaBench(Tree tree, ReplicaOptions options, SpaceOptions space) {
         this.tree = tree;
         PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 1 << 20, space);
         replica = Replica.standalone(
@@ -73,7 +73,7 @@ public final class ReplicaBench {
     }
 
     /** The process stands still. */
-    void stall(long ms) {
+    public void stall(long ms) {
         nowMs += ms;
         wallMs += ms;
         replica.at(nowMs, wallMs);
@@ -96,7 +96,7 @@ public final class ReplicaBench {
         write(asker, session, connection, body.op(), body);
     }
 
-    void write(Asker asker, long session, ClientConnection connection, OpCode type, ClientRequest body) {
+    public void write(Asker asker, long session, ClientConnection connection, OpCode type, ClientRequest body) {
         replica.clients().onWrite(new WriteRequest(asker, session, ++cxid, type, body, ANYBODY), connection);
     }
 

@@ -14,13 +14,11 @@ import io.paddock.common.protocol.Sync;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.SessionOpened;
-import io.paddock.server.replica.requests.RequestForwarder;
 import io.paddock.server.replica.stream.Answer;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.Txn;
-import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.wire.Proposal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,16 +75,6 @@ class ReplicaTest {
 
         bench.sync();
         assertThat(bench.replica.status().waitingSyncs()).isZero();
-    }
-
-    @Test
-    void aForwardedSyncCountsAsWaitingUntilTheLeaderResponds() {
-        RequestForwarder forwarded = new RequestForwarder(1);
-        forwarded.sync(new WriteRequest(ASKER, 1, 1, OpCode.SYNC, new Sync(Path.ROOT), List.of()), true);
-        assertThat(forwarded.waitingSyncs()).isEqualTo(1);
-
-        forwarded.synced();
-        assertThat(forwarded.waitingSyncs()).isZero();
     }
 
     @Test

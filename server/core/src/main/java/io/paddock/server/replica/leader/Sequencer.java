@@ -39,9 +39,9 @@ public final class Sequencer {
      * Sessions that are ended in one step, and the bytes of these transactions, about: some milliseconds of work. Tens of thousands may
      * be due at once, and no PING leaves during a step.
      */
-    public static final int PORTION_SESSIONS = 256;
+    static final int PORTION_SESSIONS = 256;
 
-    public static final int PORTION_BYTES = 256 << 10;
+    static final int PORTION_BYTES = 256 << 10;
 
     /** No portion goes ahead of the commit of the last one while so many transactions wait: the writes of clients would wait behind them all. */
     static final int OUTSTANDING_MAX = 16 * PORTION_SESSIONS;

@@ -131,7 +131,7 @@ public final class PendingRequests {
      * An observer master has refused this write, because the session has moved to another of its servers. A client may repeat an xid, so the xid does
      * not identify the write. The connection closes anyway, so all its writes are dropped.
      */
-    public void onReturned(ForwardedRequest write) {
+    void onReturned(ForwardedRequest write) {
         for (Iterator<PendingRequest> all = writes.iterator(); all.hasNext(); ) {
             PendingRequest pending = all.next();
             if (pending.request().sessionId() == write.sessionId()) {

@@ -16,7 +16,7 @@ import java.util.ArrayDeque;
  *
  * <p>Owned by the replica thread.
  */
-public final class RequestForwarder {
+final class RequestForwarder {
 
     /** An observer behind this follower waits for the answer. */
     record OfObserver(long link, long sessionId) implements WriteRequest.Origin {}
@@ -29,7 +29,7 @@ public final class RequestForwarder {
     private final ArrayDeque<WriteRequest.Origin> resumes = new ArrayDeque<>();
     private final ArrayDeque<WriteRequest.Origin> syncs = new ArrayDeque<>();
 
-    public RequestForwarder(long link) {
+    RequestForwarder(long link) {
         this.link = link;
     }
 
@@ -65,7 +65,7 @@ public final class RequestForwarder {
         return QuorumPacket.of(PacketType.REVALIDATE, -1, question);
     }
 
-    public QuorumPacket sync(WriteRequest request, boolean ofSessionOnly) {
+    QuorumPacket sync(WriteRequest request, boolean ofSessionOnly) {
         syncs.add(request.origin());
         return packet(request, ofSessionOnly ? ForwardedRequest.SESSION_SYNC : -1);
     }
@@ -89,11 +89,11 @@ public final class RequestForwarder {
     }
 
     /** Who asked first; null if nobody did. */
-    public WriteRequest.Origin synced() {
+    WriteRequest.Origin synced() {
         return syncs.poll();
     }
 
-    public int waitingSyncs() {
+    int waitingSyncs() {
         return syncs.size();
     }
 

@@ -1,4 +1,4 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.sessions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Multi;
+import io.paddock.server.replica.ReplicaBench;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.SessionOpened;

@@ -1,4 +1,4 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,9 +12,6 @@ import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.context.StepTime;
-import io.paddock.server.replica.requests.Attachments;
-import io.paddock.server.replica.requests.PendingRequests;
-import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.replica.sessions.LocalSessions;
 import io.paddock.server.replica.stream.AppliedStream;
 import io.paddock.server.txn.LoggedTxn;

@@ -1,10 +1,10 @@
-package io.paddock.server.replica;
+package io.paddock.server.replica.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.CreateMode;
+import io.paddock.server.replica.ReplicaBench;
 import io.paddock.server.replica.connection.ClientConnection;
-import io.paddock.server.replica.leader.Sequencer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
