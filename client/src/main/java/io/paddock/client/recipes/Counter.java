@@ -10,6 +10,8 @@ import io.paddock.client.ReadBatchResult;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.RecipeFuture;
+import io.paddock.client.recipes.support.Znodes;
 import io.paddock.client.support.RecipeSupport;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;

@@ -1,5 +1,6 @@
 package io.paddock.client.recipes;
 
+import io.paddock.client.recipes.support.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

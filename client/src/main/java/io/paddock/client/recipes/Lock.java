@@ -2,6 +2,13 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
+import io.paddock.client.recipes.claims.Claim;
+import io.paddock.client.recipes.claims.MultiClaim;
+import io.paddock.client.recipes.claims.Place;
+import io.paddock.client.recipes.claims.ReentrantClaims;
+import io.paddock.client.recipes.support.Notifier;
+import io.paddock.client.recipes.support.RecipeFuture;
+import io.paddock.client.recipes.support.Znodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -209,8 +216,8 @@ public final class Lock {
 
         private Held(Claim claim) {
             this.claim = claim;
-            this.lost = new RecipeFuture<>(claim.client);
-            claim.then(claim.lost(), reason -> new Notifier(claim.client).postLoss(() -> lost.complete(null)));
+            this.lost = new RecipeFuture<>(claim.client());
+            claim.then(claim.lost(), reason -> new Notifier(claim.client()).postLoss(() -> lost.complete(null)));
         }
 
         /**
@@ -251,13 +258,13 @@ public final class Lock {
          * second release has no effect.
          */
         public CompletableFuture<Void> releaseAsync() {
-            return RecipeFuture.forCaller(claim.client, claim.leave());
+            return RecipeFuture.forCaller(claim.client(), claim.leave());
         }
 
         /** Calls {@link #releaseAsync} and waits for it, except in a callback and when interrupted. */
         @Override
         public void close() {
-            RecipeFuture.awaitClose(claim.client, claim.leave());
+            RecipeFuture.awaitClose(claim.client(), claim.leave());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
+import io.paddock.client.recipes.support.Listeners;
 import io.paddock.common.Stat;
 import java.util.List;
 import java.util.Objects;

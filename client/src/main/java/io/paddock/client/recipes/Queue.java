@@ -8,6 +8,8 @@ import io.paddock.client.SessionState;
 import io.paddock.client.Transaction;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.RecipeFuture;
+import io.paddock.client.recipes.support.Znodes;
 import io.paddock.client.support.RecipeSupport;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;

@@ -10,6 +10,8 @@ import io.paddock.client.compound.Paths;
 import io.paddock.client.compound.RequestWindow;
 import io.paddock.client.compound.Retry;
 import io.paddock.client.compound.Steps;
+import io.paddock.client.recipes.support.Sequence;
+import io.paddock.client.recipes.support.Znodes;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import java.util.UUID;

@@ -1,6 +1,8 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.recipes.claims.Place;
+import io.paddock.client.recipes.support.Znodes;
 
 /**
  * A lock that readers share and writers do not, fair in both directions: who comes later waits for a writer that waits

@@ -1,6 +1,8 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
+import io.paddock.client.recipes.claims.LeaseClaim;
+import io.paddock.client.recipes.support.Znodes;
 
 /**
  * A semaphore between processes: at most a fixed number of leases are held at a time. Waiters get their leases in the order of their

@@ -4,6 +4,9 @@ import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.compound.Creates;
 import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.RecipeFuture;
+import io.paddock.client.recipes.support.Sequence;
+import io.paddock.client.recipes.support.Znodes;
 import io.paddock.common.ErrorCode;
 import java.util.concurrent.CompletableFuture;
 

@@ -2,6 +2,9 @@ package io.paddock.client.recipes;
 
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
+import io.paddock.client.recipes.support.ImmutableTreeMap;
+import io.paddock.client.recipes.support.Listeners;
+import io.paddock.client.recipes.support.Znodes;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package io.paddock.client.recipes;
 
 import io.paddock.client.NodeData;
+import io.paddock.client.recipes.support.ImmutableTreeMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.paddock.client.session;
 
+import io.paddock.client.session.callback.CallbackQueue;
+import io.paddock.client.session.codec.ReplyReader;
 import io.paddock.client.watch.WatchTable;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;

@@ -2,6 +2,8 @@ package io.paddock.client.session;
 
 import io.paddock.client.ChildPage;
 import io.paddock.client.RefusedException;
+import io.paddock.client.session.codec.Replies;
+import io.paddock.client.session.codec.ReplyReader;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;

@@ -1,5 +1,6 @@
 package io.paddock.client.session;
 
+import io.paddock.client.session.callback.CallbackQueue;
 import io.paddock.client.transport.ClientLoop;
 import io.paddock.client.transport.SharedLoop;
 import java.util.concurrent.CompletableFuture;

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * A client of a {@link FakeService} whose requests are answered at once, on the thread that asks, except where a test has
  * planned something else. Guarded by itself.
  */
-final class FakeClient {
+public final class FakeClient {
 
     /** What becomes of a request. */
     enum Fate {
@@ -127,7 +127,7 @@ final class FakeClient {
         this.session = service.newSession();
     }
 
-    Client client() {
+    public Client client() {
         return client;
     }
 

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * A tree of znodes in memory for {@link FakeClient}s, with the rules that recipes rely on: ephemeral owners, versions,
  * sequence numbers, transactions. Access is refused where a test says so. Guarded by itself.
  */
-final class FakeService {
+public final class FakeService {
 
     private TreeMap<String, Node> nodes = new TreeMap<>();
     private final List<FakeClient> clients = new ArrayList<>();
@@ -55,7 +55,7 @@ final class FakeService {
         }
     }
 
-    FakeService() {
+    public FakeService() {
         nodes.put("/", new Node(null, 0, 0, 0, 0, 0));
     }
 
@@ -66,7 +66,7 @@ final class FakeService {
         return service;
     }
 
-    synchronized FakeClient open() {
+    public synchronized FakeClient open() {
         FakeClient client = new FakeClient(this);
         clients.add(client);
         return client;
@@ -90,12 +90,12 @@ final class FakeService {
     }
 
     /** Sets the sequence number of the znode's next child. */
-    synchronized void setCounter(String path, int next) {
+    public synchronized void setCounter(String path, int next) {
         Node node = nodes.get(path);
         nodes.put(path, new Node(node.data(), node.czxid(), node.mzxid(), node.version(), node.owner(), next));
     }
 
-    synchronized List<String> names(String path) {
+    public synchronized List<String> names(String path) {
         return nodes.containsKey(path) ? children(path).names() : List.of();
     }
 

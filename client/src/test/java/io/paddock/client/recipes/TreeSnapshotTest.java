@@ -3,6 +3,7 @@ package io.paddock.client.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.NodeData;
+import io.paddock.client.recipes.support.ImmutableTreeMap;
 import io.paddock.common.Stat;
 import org.junit.jupiter.api.Test;
 

@@ -10,6 +10,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
 import io.paddock.client.recipes.FakeClient.Fate;
+import io.paddock.client.recipes.support.RecipeFuture;
 import io.paddock.common.protocol.AddWatchMode;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

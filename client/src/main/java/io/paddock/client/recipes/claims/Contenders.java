@@ -1,0 +1,74 @@
+package io.paddock.client.recipes.claims;
+
+import io.paddock.client.Client;
+import io.paddock.client.NodeData;
+import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.RecipeFuture;
+import io.paddock.client.recipes.support.Sequence;
+import io.paddock.client.recipes.support.Znodes;
+import io.paddock.common.ErrorCode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/** Reads the znodes of a lock's holders and of an election's candidates. As in Curator, a candidate's name is the UTF-8 data of its znode. */
+public final class Contenders {
+
+    private Contenders() {}
+
+    public static CompletableFuture<Optional<String>> leader(Client client, String path, Place.Kind kind) {
+        return RecipeFuture.call(
+                client,
+                () -> read(Znodes.steps(client), path, kind::holders)
+                        .thenApply(first -> first.stream().findFirst().map(NodeData::text)));
+    }
+
+    public static CompletableFuture<List<String>> candidates(Client client, String path, Place.Kind kind) {
+        return RecipeFuture.call(
+                client,
+                () -> read(
+                                Znodes.steps(client),
+                                path,
+                                names -> names.stream()
+                                        .filter(kind::conflictsWith)
+                                        .toList())
+                        .thenApply(all -> all.stream().map(NodeData::text).toList()));
+    }
+
+    /**
+     * Reads some of the sequential children. A child that is deleted meanwhile is omitted. If all of them are, others may have taken their place, so
+     * the read starts again.
+     *
+     * @param choice gets the names in the order of their numbers
+     */
+    static CompletableFuture<List<NodeData>> read(Client client, String parent, UnaryOperator<List<String>> choice) {
+        return Retry.read(client, () -> Znodes.children(client, parent)).thenCompose(children -> {
+            List<String> names = choice.apply(children.names().stream()
+                    .filter(name -> Sequence.number(name) >= 0)
+                    .sorted(Comparator.comparingLong(Sequence::number))
+                    .toList());
+            return concat(names.stream()
+                            .map(name -> readIfPresent(client, Znodes.join(parent, name)))
+                            .toList())
+                    .thenCompose(found -> found.isEmpty() && !names.isEmpty()
+                            ? read(client, parent, choice)
+                            : CompletableFuture.completedFuture(found));
+        });
+    }
+
+    static CompletableFuture<List<NodeData>> concat(List<CompletableFuture<List<NodeData>>> parts) {
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done ->
+                        parts.stream().flatMap(part -> part.join().stream()).toList());
+    }
+
+    private static CompletableFuture<List<NodeData>> readIfPresent(Client client, String znode) {
+        return Retry.read(client, () -> client.getData(znode))
+                .thenApply(data -> List.of(data))
+                .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.NO_NODE)
+                        ? CompletableFuture.completedFuture(List.of())
+                        : CompletableFuture.failedFuture(failure));
+    }
+}

@@ -1,0 +1,150 @@
+package io.paddock.client.recipes.claims;
+
+import io.paddock.client.Client;
+import io.paddock.client.NodeData;
+import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.Wakeup;
+import io.paddock.client.recipes.support.Znodes;
+import io.paddock.common.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A claim on leases of a semaphore, by the protocol of Curator's {@code InterProcessSemaphoreV2}:
+ *
+ * <ol>
+ *   <li>Acquire the lock {@code <path>/locks}.
+ *   <li>Create one znode for each lease under {@code <path>/leases}.
+ *   <li>Wait until that parent has no more children than the limit.
+ *   <li>Release the lock.
+ * </ol>
+ *
+ * <p>Step 3 alone enforces the limit, because each holder has counted its own leases and those of all earlier holders. The lock orders
+ * the waiters, and lets only one of them watch the leases.
+ *
+ * <p>Thread-safe.
+ */
+public final class LeaseClaim extends Claim {
+
+    private final String parent;
+    private final int count;
+    private final int leasesMax;
+    private final Request request;
+    private final Place lock;
+
+    /** Grows under this object's monitor, and never after the claim is left. */
+    private final List<ZnodeClaim> leases = new CopyOnWriteArrayList<>();
+
+    /** The watcher on the leases; null before step 3. Written by callbacks, read by the thread that leaves. */
+    private volatile Wakeup wakeup;
+
+    private LeaseClaim(Client client, String path, int count, int leasesMax, Request request) {
+        super(client);
+        this.parent = Znodes.join(path, "leases");
+        this.count = count;
+        this.leasesMax = leasesMax;
+        this.request = request;
+        this.lock = Place.ofLock(client, Znodes.join(path, "locks"), Place.Kind.LOCK, request);
+    }
+
+    public static Source source(Client client, String path, int count, int leasesMax) {
+        return new Source() {
+            @Override
+            public Claim start(Request request) {
+                return LeaseClaim.start(client, path, count, leasesMax, request);
+            }
+
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return Contenders.read(
+                        client,
+                        Znodes.join(path, "leases"),
+                        names -> names.subList(0, Math.min(names.size(), leasesMax)));
+            }
+        };
+    }
+
+    private static Claim start(Client client, String path, int count, int leasesMax, Request request) {
+        LeaseClaim claim = new LeaseClaim(client, path, count, leasesMax, request);
+        claim.dependOn(claim.lock);
+        claim.then(claim.lock.granted(), done -> claim.createLeases());
+        return claim;
+    }
+
+    private void createLeases() {
+        synchronized (this) {
+            if (isLeft()) {
+                return;
+            }
+            for (int i = 0; i < count; i++) {
+                leases.add(new ZnodeClaim(client, parent, "lease-", request.bytes()));
+            }
+        }
+        for (ZnodeClaim lease : leases) {
+            dependOn(lease);
+            lease.start();
+        }
+        then(
+                CompletableFuture.allOf(leases.stream().map(Claim::granted).toArray(CompletableFuture<?>[]::new)),
+                done -> list());
+    }
+
+    private void list() {
+        if (granted().isDone()) {
+            return;
+        }
+        Wakeup next = new Wakeup(client, this::list, parent);
+        wakeup = next;
+        then(lock.read(() -> client.getChildren(parent, next)).exceptionallyCompose(this::explain), children -> {
+            if (isLeft() || decide(Set.copyOf(children.names()))) {
+                next.forget();
+            }
+        });
+    }
+
+    /** If the parent is missing, so are the leases. */
+    private <T> CompletableFuture<T> explain(Throwable failure) {
+        return CompletableFuture.failedFuture(Retry.is(failure, ErrorCode.NO_NODE) ? lock.gone() : failure);
+    }
+
+    /** Returns false if the claim has to wait for another change. */
+    private boolean decide(Set<String> names) {
+        if (!leases.stream().allMatch(lease -> names.contains(lease.znode().name()))) {
+            fail(lock.gone());
+        } else if (names.size() <= leasesMax) {
+            lock.leaveInBackground();
+            grant();
+        } else if (!request.waits().getAsBoolean()) {
+            fail(new CancellationException());
+        }
+        return granted().isDone();
+    }
+
+    @Override
+    public List<Long> tokens() {
+        return leases.get(0).tokens();
+    }
+
+    @Override
+    boolean isInSession() {
+        return leases.get(0).isInSession();
+    }
+
+    @Override
+    CompletableFuture<Void> release() {
+        List<Claim> parts;
+        synchronized (this) {
+            parts = new ArrayList<>(leases);
+        }
+        Wakeup last = wakeup;
+        if (last != null) {
+            last.forget();
+        }
+        parts.add(lock);
+        return leaveAll(parts);
+    }
+}

@@ -1,0 +1,223 @@
+package io.paddock.client.recipes.claims;
+
+import io.paddock.client.Client;
+import io.paddock.client.NodeData;
+import io.paddock.client.compound.Retry;
+import io.paddock.client.recipes.support.Sequence;
+import io.paddock.client.recipes.support.Wakeup;
+import io.paddock.client.recipes.support.Znodes;
+import io.paddock.common.ErrorCode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+
+/**
+ * A place in a queue of ephemeral sequential znodes. It is granted when no conflicting znode has a lower number. A waiter watches only
+ * the nearest conflicting znode, so the requests for a hand-over do not depend on the number of waiters.
+ *
+ * <p>A waiter lists the queue again after each wake-up and never reuses an earlier list. A Curator writer that downgrades its lock adds
+ * a read znode with the number of its write znode, so a new znode can appear ahead of a waiter.
+ *
+ * <p>Thread-safe.
+ */
+public final class Place extends ZnodeClaim {
+
+    /** The znode of kazoo's {@code ReadLock}. */
+    private static final Pattern KAZOO_READER = Pattern.compile("[0-9a-f]{32}__rlock__[0-9]{10}");
+
+    private final Kind kind;
+    private final BooleanSupplier waits;
+
+    /** The children just after the first attempt to create the znode. Empty if they were not listed; never fails; null once used. */
+    private CompletableFuture<List<String>> earlyList;
+
+    /** The watcher on the znode ahead; null before the first wait. Written by callbacks, read by the thread that leaves. */
+    private volatile Wakeup wakeup;
+
+    /** The labels in the znodes' names are Curator's. */
+    public enum Kind {
+        LOCK("lock-"),
+        LATCH("latch-"),
+        READ("__READ__"),
+        WRITE("__WRIT__");
+
+        private static final Kind[] ALL = values();
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
+
+        /**
+         * Whether this kind has to wait for that child if the child is older. A sequential child of unknown form counts as an exclusive contender,
+         * because it may be the lock of another library, such as go-zookeeper or kazoo.
+         */
+        boolean conflictsWith(String name) {
+            if (Sequence.number(name) < 0) {
+                return false;
+            }
+            Kind other = of(name);
+            if (other == null) {
+                return this != READ || !KAZOO_READER.matcher(name).matches();
+            }
+            return switch (this) {
+                case LOCK, LATCH -> other == this;
+                case READ -> other == WRITE;
+                case WRITE -> other == READ || other == WRITE;
+            };
+        }
+
+        /** Returns the contenders of this kind that wait for no other. The names are in the order of their numbers. */
+        List<String> holders(List<String> names) {
+            return switch (this) {
+                case LOCK, LATCH ->
+                    names.stream().filter(this::conflictsWith).limit(1).toList();
+                case READ ->
+                    names.stream()
+                            .filter(WRITE::conflictsWith)
+                            .takeWhile(name -> !conflictsWith(name))
+                            .toList();
+                case WRITE ->
+                    names.stream()
+                            .filter(this::conflictsWith)
+                            .limit(1)
+                            .filter(READ::conflictsWith)
+                            .toList();
+            };
+        }
+
+        /** Returns null for a name that neither Paddock nor Curator gives. */
+        private static Kind of(String name) {
+            int start = name.startsWith("_c_") ? Sequence.MARK_LENGTH : 0;
+            for (Kind kind : ALL) {
+                if (name.length() == start + kind.label.length() + Sequence.DIGITS
+                        && name.startsWith(kind.label, start)) {
+                    return kind;
+                }
+            }
+            return null;
+        }
+    }
+
+    private Place(Client client, String parent, Kind kind, byte[] data, BooleanSupplier waits, boolean listsEarly) {
+        super(client, parent, kind.label, data);
+        this.kind = kind;
+        this.waits = waits;
+        // The create is in flight, so an invalid path must not throw here. The next listing reports it.
+        this.earlyList = listsEarly
+                ? CompletableFuture.completedFuture(parent)
+                        .thenCompose(client::getChildren)
+                        .handle((children, failure) -> failure == null ? children.names() : List.of())
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Joins the queue of a lock. The first listing is sent right behind the create, so a free lock takes one round trip. */
+    static Place ofLock(Client client, String parent, Kind kind, Request request) {
+        Place place = new Place(client, parent, kind, request.bytes(), request.waits(), true);
+        place.start();
+        return place;
+    }
+
+    /**
+     * Joins the queue of an election. The first listing follows the watch on the znode. Otherwise a candidate that may not read its own
+     * znode would be elected and deposed in a loop.
+     */
+    public static Place ofCandidate(Client client, String parent, Kind kind, String name) {
+        Place place = new Place(client, parent, kind, name.getBytes(StandardCharsets.UTF_8), () -> true, false);
+        place.start();
+        return place;
+    }
+
+    public static Source source(Client client, String parent, Kind kind) {
+        return new Source() {
+            @Override
+            public Claim start(Request request) {
+                return ofLock(client, parent, kind, request);
+            }
+
+            @Override
+            public CompletableFuture<List<NodeData>> holders() {
+                return Contenders.read(client, parent, kind::holders);
+            }
+        };
+    }
+
+    @Override
+    void onCreated() {
+        if (Sequence.hasOverflowed(znode().name(), Sequence.MARK_LENGTH + kind.label.length())) {
+            throw Sequence.overflow(parent); // Each new znode would seem to be the first.
+        }
+        CompletableFuture<List<String>> early = earlyList;
+        earlyList = null; // A long queue must not keep one list for each waiter.
+        then(read(() -> early), names -> {
+            if (names.contains(znode().name())) {
+                onListed(names);
+            } else {
+                list();
+            }
+        });
+    }
+
+    @Override
+    CompletableFuture<Void> release() {
+        Wakeup last = wakeup;
+        if (last != null) {
+            last.forget();
+        }
+        return super.release();
+    }
+
+    private void list() {
+        if (!granted().isDone()) {
+            then(read(() -> Znodes.children(client, parent)), children -> onListed(children.names()));
+        }
+    }
+
+    private void onListed(List<String> names) {
+        String own = znode().name();
+        if (!names.contains(own)) {
+            throw gone();
+        }
+        long ownNumber = Sequence.number(own);
+        long nearestNumber = -1;
+        String nearest = null;
+        for (String name : names) {
+            long number = Sequence.number(name);
+            if (number < ownNumber && number > nearestNumber && kind.conflictsWith(name)) {
+                nearestNumber = number;
+                nearest = name;
+            }
+        }
+        if (nearest == null) {
+            grant();
+        } else if (waits.getAsBoolean()) {
+            waitFor(Znodes.join(parent, nearest));
+        } else {
+            fail(new CancellationException());
+        }
+    }
+
+    /** Uses getData because, unlike exists, it leaves no watch behind if the znode is gone. */
+    private void waitFor(String path) {
+        Wakeup next = new Wakeup(client, this::list, path);
+        wakeup = next;
+        read(() -> client.getData(path, next))
+                .thenRun(() -> {
+                    if (isLeft()) {
+                        next.forget();
+                    }
+                })
+                .exceptionally(failure -> {
+                    if (Retry.is(failure, ErrorCode.NO_NODE)) {
+                        list();
+                    } else {
+                        fail(failure);
+                    }
+                    return null;
+                });
+    }
+}

@@ -1,0 +1,64 @@
+package io.paddock.client.recipes.support;
+
+import io.paddock.client.Client;
+import io.paddock.client.compound.Timers;
+import io.paddock.client.support.RecipeSupport;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Runs the notifications of one recipe object in order, one at a time, in the client's callback queue. News of a loss does not wait there for long:
+ * if other callbacks hold it up, another thread delivers it.
+ *
+ * <p>Thread-safe.
+ */
+public final class Notifier {
+
+    /** How long the application's callbacks can delay news of a loss, or a grant for which a thread waits. */
+    static final long DELAY_MS_MAX = 100;
+
+    private final RecipeSupport support;
+
+    /** Guarded by this, like the field below. */
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    private boolean running;
+
+    public Notifier(Client client) {
+        this.support = RecipeSupport.of(client);
+    }
+
+    public void post(Runnable notification) {
+        synchronized (this) {
+            waiting.add(notification);
+        }
+        support.callBack(this::run);
+    }
+
+    public void postLoss(Runnable notification) {
+        synchronized (this) {
+            // A timer that outlived its notification would run later ones off the application's executor.
+            Runnable cancelTimer = Timers.after(DELAY_MS_MAX, this::run);
+            waiting.add(cancelTimer);
+            waiting.add(notification);
+        }
+        support.callBack(this::run);
+    }
+
+    private void run() {
+        synchronized (this) {
+            if (running) {
+                return;
+            }
+            running = true;
+        }
+        for (Runnable next = next(); next != null; next = next()) {
+            Listeners.tell(next);
+        }
+    }
+
+    private synchronized Runnable next() {
+        running = !waiting.isEmpty();
+        return waiting.poll();
+    }
+}
