@@ -19,7 +19,6 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.WatchType;
-import io.paddock.common.protocol.WriteTracking;
 import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
@@ -365,8 +364,8 @@ final class Session {
 
     void writeConnectRequest(WireOutput out) {
         ConnectRequest request = identity.connectRequest(watches.lastZxid());
-        if (options.writesTracked() && !identity.isTakenOver()) {
-            WriteTracking.writeAsking(request, out);
+        if (options.writesTracked()) {
+            ledger().writeConnectRequest(request, out);
         } else {
             request.write(out);
         }

@@ -31,8 +31,6 @@ final class SessionIdentity {
     /** Only a session of a server that takes writes is known to the others. */
     private boolean resumable;
 
-    private boolean takenOver;
-
     SessionIdentity(ClientOptions options) {
         this.timeoutAskedMs = (int) options.sessionTimeout().toMillis();
         this.readOnlyAllowed = options.readOnlyAllowed();
@@ -44,7 +42,6 @@ final class SessionIdentity {
             password = resumed.password();
             lastZxid = resumed.lastZxid();
             resumable = true;
-            takenOver = true;
         }
     }
 
@@ -73,11 +70,6 @@ final class SessionIdentity {
     /** True if another server may know the session too. */
     boolean isResumable() {
         return resumable;
-    }
-
-    /** Whether another client has created the session. That client may still use the xids of tracked writes. */
-    boolean isTakenOver() {
-        return takenOver;
     }
 
     void onZxid(long zxid) {
@@ -115,7 +107,6 @@ final class SessionIdentity {
     void forget() {
         info = null;
         resumable = false;
-        takenOver = false;
         id = 0;
         password = new byte[SessionPassword.BYTES];
         timeoutMs = timeoutAskedMs;

@@ -1,9 +1,12 @@
 package io.paddock.common.tracking;
 
 import io.paddock.common.OpCode;
+import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.protocol.WriteStatus;
+import io.paddock.common.protocol.WriteTracking;
+import io.paddock.common.wire.WireOutput;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,6 +51,8 @@ public final class WriteLedger<W> {
 
     /** See {@link #onDiscarded}. */
     private boolean discarded;
+    /** False while the client continues a session that another client has created. */
+    private boolean createdSession;
 
     /**
      * Both consumers get writes that were not executed and never will be, oldest first. They must not call this ledger.
@@ -58,6 +63,16 @@ public final class WriteLedger<W> {
     public WriteLedger(Consumer<W> sendAgain, Consumer<W> skip) {
         this.sendAgain = sendAgain;
         this.skip = skip;
+    }
+
+    /** Writes the connect request. Only the creator of a session asks for tracking, because two clients would use the same xids. */
+    public void writeConnectRequest(ConnectRequest request, WireOutput out) {
+        createdSession |= request.sessionId() == 0;
+        if (createdSession) {
+            WriteTracking.writeAsking(request, out);
+        } else {
+            request.write(out);
+        }
     }
 
     /** The server of a new connection has offered tracking, with this zxid. */
