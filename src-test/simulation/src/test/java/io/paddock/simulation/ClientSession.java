@@ -3,6 +3,7 @@ package io.paddock.simulation;
 import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
+import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
@@ -17,7 +18,9 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.simulation.CommittedHistory.Event;
 import io.paddock.simulation.CommittedHistory.Write;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -31,9 +34,11 @@ final class ClientSession {
 
     /**
      * @param write null for a read, a ping or a sync
+     * @param caller the identities of the connection when this request was sent
      * @param floor the highest zxid of a write that any client had a response to when this request was sent
      */
-    private record Request(int xid, ClientRequest body, Write write, long floor, Consumer<Response> callback) {
+    private record Request(
+            int xid, ClientRequest body, Write write, Caller caller, long floor, Consumer<Response> callback) {
         @Override
         public String toString() {
             return body.op() + " " + xid;
@@ -50,6 +55,9 @@ final class ClientSession {
     private final ResponseChecker responses;
     private final SessionTrust trust;
     private final ArrayDeque<Request> unanswered = new ArrayDeque<>();
+
+    /** In the form {@code user:password}. Each new connection sends them again. */
+    private final List<String> credentials = new ArrayList<>();
 
     private long id;
     private byte[] password = new byte[16];
@@ -69,6 +77,9 @@ final class ClientSession {
     private SimSocket socket;
 
     private boolean established;
+    /** The identities with which the server checks the next request. */
+    private Caller caller;
+
     private Write lastWrite;
     /** The {@link #requests} of the earlier connections, until the first response on this connection; otherwise 0. */
     private int requestsBeforeReconnect;
@@ -113,12 +124,31 @@ final class ClientSession {
     }
 
     /** The client asks after each reconnect what became of its writes, as Paddock's client does. */
-    void trackWrites() {
+    TrackedWrites trackWrites() {
         tracked = new TrackedWrites(this, world.workload(), responses);
+        return tracked;
     }
 
     List<TrackedWrites.Fate> fatesOfLostWrites() {
         return tracked.fates();
+    }
+
+    /** Authenticates the connection, and every later one, by the digest scheme. */
+    void addCredentials(String userAndPassword) {
+        credentials.add(userAndPassword);
+        if (tracked != null) {
+            tracked.ledger().onCredentialsAdded();
+        }
+        authenticate(userAndPassword);
+    }
+
+    private void authenticate(String userAndPassword) {
+        caller = caller.with(userAndPassword);
+        send(new Auth(0, "digest", userAndPassword.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    Caller caller() {
+        return caller;
     }
 
     /** A client that tracks its writes must track all of them, or a repeated write could follow a later one. */
@@ -147,18 +177,20 @@ final class ClientSession {
     void connect(SimPeer peer, int loop) {
         world.trace().line(peer.sid(), () -> this + " connects to event loop " + loop);
         socket = new SimSocket(world, luck.fork(), peer, this);
+        caller = new Caller(identities);
         peer.process().clientPort().accept(socket, loop, identities);
         WireOutput out = new WireOutput();
         ConnectRequest request = new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false);
         if (tracked == null) {
             request.write(out);
         } else {
-            WriteTracking.writeAsking(request, out);
+            tracked.ledger().writeConnectRequest(request, out);
         }
         socket.write(out.toByteArray());
         requestsBeforeReconnect = requests;
         lastXid = restartsXids ? 0 : lastXid;
         SetWatches setWatches = watches.onReconnect(luck.chance(0.5));
+        credentials.forEach(this::authenticate);
         if (setWatches != null) {
             send(setWatches);
         }
@@ -209,6 +241,7 @@ final class ClientSession {
         boolean isTracked = tracked != null && tracked.isOffered() && GetWriteResult.canTrack(body);
         int xid = switch (body.op()) {
             case PING -> RequestHeader.PING_XID;
+            case AUTH -> RequestHeader.AUTH_XID;
             case SET_WATCHES2 -> RequestHeader.SET_WATCHES_XID;
             default -> {
                 requests++;
@@ -225,7 +258,7 @@ final class ClientSession {
         if (isTracked) {
             tracked.onSent(body, write, callback);
         }
-        Request request = new Request(xid, body, write, world.workload().highestAnswered(), callback);
+        Request request = new Request(xid, body, write, caller, world.workload().highestAnswered(), callback);
         unanswered.add(request);
         world.trace().line(socket.peer().sid(), () -> this + " sends " + request + " " + body.path());
         WireOutput out = new WireOutput().int32(xid).int32(body.op().code());
@@ -240,6 +273,8 @@ final class ClientSession {
             onConnectResponse(ConnectResponse.read(in));
             if (established && tracked != null) {
                 tracked.onConnected(WriteTracking.readOffer(in));
+            } else if (in.remaining() > 0) {
+                throw new Broken("C12", this + " gets a longer connect response than it has asked for");
             }
             return;
         }
@@ -252,7 +287,7 @@ final class ClientSession {
         if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
             WatcherEvent event = WatcherEvent.read(in);
             onEvent(new Event(header.zxid(), event.type(), event.path()));
-        } else if (header.xid() == WriteTracking.CLOSING_XID) {
+        } else if (header.xid() == WriteTracking.CLOSING_XID && tracked != null) {
             unanswered.stream().filter(each -> each.write != null).forEach(each -> each.write.onReportedNotExecuted());
             tracked.ledger().onDiscarded();
         } else {
@@ -296,7 +331,10 @@ final class ClientSession {
             tracked.ledger().onResponse(request.xid, op, zxid);
         }
         Response response = new Response(zxid, header.err(), header.err() == 0 ? ServerReply.read(op, in) : null);
-        if (request.write != null && response.isRefusalWithoutTxn()) {
+        if (op == OpCode.AUTH) {
+            onAuthenticated(request, response);
+            return;
+        } else if (request.write != null && response.isRefusalWithoutTxn()) {
             request.write.onRefusedWithoutTxn();
             request.callback.accept(response);
             return;
@@ -320,6 +358,12 @@ final class ClientSession {
             watches.onResponse(request.body, response);
         }
         request.callback.accept(response);
+    }
+
+    private void onAuthenticated(Request request, Response response) {
+        if (response.err() != 0 || response.zxid() != 0) {
+            throw new Broken("C4", this + " authenticates as " + request.caller + " and gets " + response);
+        }
     }
 
     private void checkAgainstOwnWrites(Request read, long zxid) {

@@ -19,6 +19,7 @@ import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.threads.TreeGate;
 import io.paddock.server.serving.ServingPeriod;
@@ -31,7 +32,6 @@ import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.notify.ClientStateOptions;
-import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.session.pipeline.ResponseLimits;
 import io.paddock.server.session.pipeline.ServingMode;
@@ -105,7 +105,7 @@ final class SimClientPort implements ServingPeriods.Host {
             Term access = period.forNextLoop(batch -> submit(loop, batch, period.number()));
             ShardServices services = new ShardServices(
                     new AccessRules(AuthOptions.DEFAULT),
-                    new NoAuthentication(),
+                    new SimAuthenticator(),
                     new Clock(),
                     new Meter(),
                     new Limits(loop),
@@ -122,7 +122,7 @@ final class SimClientPort implements ServingPeriods.Host {
                 SESSION_TIMEOUT_MS_MIN,
                 SESSION_TIMEOUT_MS_MAX,
                 period.isReadOnly() ? ServingMode.READ_ONLY : writable,
-                /* localSessions= */ false,
+                world.workload().sessionScope() != SessionScope.GLOBAL,
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
                 () -> peer.process().space().allowsOnlyDeletes(),
@@ -288,23 +288,6 @@ final class SimClientPort implements ServingPeriods.Host {
         @Override
         public void requestWaits() {
             world.workload().reached(RarePath.THROTTLE_WAIT);
-        }
-    }
-
-    private static final class NoAuthentication implements Authenticator {
-        @Override
-        public Verdict authenticate(String scheme, byte[] auth, List<AuthId> identities) {
-            return new Verdict(false, false, identities);
-        }
-
-        @Override
-        public boolean maySendRequests(List<AuthId> identities) {
-            return true;
-        }
-
-        @Override
-        public String userName(AuthId identity) {
-            return identity.id();
         }
     }
 

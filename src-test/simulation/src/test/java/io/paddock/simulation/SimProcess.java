@@ -44,6 +44,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -161,7 +162,9 @@ final class SimProcess implements PeerWorld {
                 peer.space().options());
         int tickMs = (int) world.zabOptions().tickMs();
         AccessRules acls = new AccessRules(AuthOptions.DEFAULT);
-        ReplicaOptions options = new ReplicaOptions(sid, tickMs, 5_000, 1_000_000, 0, true);
+        ZabOptions zab = peer.zabOptions();
+        ReplicaOptions options = new ReplicaOptions(
+                sid, tickMs, 5_000, 1_000_000, 0, true, world.workload().sessionScope(), zab.keepConnections());
         Beginning beginning = new Beginning(
                         clock.localMs(),
                         clock.wallMs(),
@@ -178,7 +181,7 @@ final class SimProcess implements PeerWorld {
                         acls,
                         prepare,
                         options,
-                        new Self(sid, members, peer.zabOptions(), history)
+                        new Self(sid, members, zab, history)
                                 .with(
                                         world.variant().observers(),
                                         world.variant().oracle(sid)),

@@ -11,17 +11,33 @@ import static io.paddock.simulation.TrackedWrites.Fate.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
+import io.paddock.common.Zxid;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.RemoveRecursive;
+import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
+import io.paddock.common.protocol.TrackedXid;
+import io.paddock.common.protocol.WriteStatus;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.PacketType;
 import io.paddock.simulation.TrackedWrites.Fate;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -201,7 +217,7 @@ class TrackedWriteScenarioTest {
         clients.settle();
         first.disconnect();
         ClientSession client = clients.twinOf(first, 30_000);
-        client.trackWrites();
+        client.trackWrites().actAsCreator();
         clients.reconnect(client, 1);
         loseRequests(client, set(A));
         recoverAt(2, client, SENT_AGAIN);
@@ -242,6 +258,7 @@ class TrackedWriteScenarioTest {
         loop.hold(false);
         stage.await("the connection is closed", () -> client.socket() == null);
         assertThat(client.fatesOfLostWrites()).containsExactly(UNKNOWN);
+        assertThat(stage.peer(2).replica().tail().results().bytes()).isZero();
     }
 
     @Test
@@ -255,6 +272,227 @@ class TrackedWriteScenarioTest {
         loseRequests(client, set(A));
         assertThat(clients.replaceLeader(1, 2).sid()).isEqualTo(2);
         recoverAt(1, client, UNKNOWN);
+    }
+
+    /** Sent again, the create would give the new user access to its znode. */
+    @Test
+    void aWriteIsNotSentAgainWithAddedCredentials() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        client.addCredentials("ann:1");
+        clients.settle();
+        client.socket().stall(DELAY_MS);
+        List<Acl> creator = List.of(new Acl(Acl.ALL, new AuthId("auth", "")));
+        client.send(new Create(OpCode.CREATE, A.child("private"), new byte[1], creator, 0, 0));
+        client.addCredentials("bob:2");
+        loseRequests(client, set(A));
+        recoverAt(2, client, SKIPPED, SENT_AGAIN);
+    }
+
+    /** Even for a session that has become global. */
+    @Test
+    void localSessionsTurnTrackingOff() {
+        Stage local = ClientStage.stage(3, 0, Variant.USUAL);
+        local.simulation().world().workload().useSessionScope(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        start(local);
+        ClientSession client = trackingClientAt(1);
+        client.send(new Create(OpCode.CREATE, A.child("lock"), new byte[1], Acl.OPEN, 1, 0));
+        loseRequests(client, set(A));
+        recoverAt(2, client);
+    }
+
+    @Test
+    void aServerThatKeepsNoConnectionsOffersNoTracking() {
+        Stage alone = ClientStage.stage(1, 0, Variant.USUAL).withoutMarkers();
+        alone.peer(1).runStandalone();
+        start(alone);
+        ClientSession client = trackingClientAt(1);
+        loseResponses(client, set(A));
+        recoverAt(1, client);
+    }
+
+    /** If the second client tracked its writes, its first write would have the xid of the lost one. */
+    @Test
+    void aSecondClientOfASessionDoesNotTrackItsWrites() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        loseRequests(client, set(A));
+        ClientSession second = clients.twinOf(client, 30_000);
+        second.trackWrites();
+        clients.reconnect(second, 3);
+        second.send(set(B));
+        clients.settle();
+        second.disconnect();
+        recoverAt(2, client, SENT_AGAIN);
+    }
+
+    @Test
+    void aClientThatHasNotAskedGetsNoOfferNoReportAndNoLastFrame() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = clients.connect(1);
+        List<Response> responses = new ArrayList<>();
+        client.send(
+                new GetWriteResult(
+                        TrackedXid.of(0, 0),
+                        OpCode.SET_DATA,
+                        stage.peer(1).tree().lastZxid()),
+                responses::add);
+        clients.settle();
+        assertThat(((ServerReply.WriteResultReply) responses.get(0).body()).status())
+                .isEqualTo(WriteStatus.UNKNOWN);
+        stop(1, client);
+    }
+
+    /** The transaction has one part for each deleted znode, and the response one result for each operation. */
+    @Test
+    void aMultiWithKeepersOperationsIsNotTracked() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        client.send(createRequest(ExtensionRequests.SUBTREE));
+        client.send(createRequest(ExtensionRequests.SUBTREE.child("a")));
+        clients.settle();
+        loseResponses(client, new Multi(List.of(new RemoveRecursive(ExtensionRequests.SUBTREE, -1))));
+        recoverAt(2, client);
+    }
+
+    @Test
+    void aResultAboveTheShareIsNotKept() {
+        start(withSmallRecords());
+        ClientSession client = trackingClientAt(1);
+        loseResponses(client, new Multi(Collections.nCopies(10, set(A))));
+        recoverAt(2, client, UNKNOWN);
+    }
+
+    /** Both clients have seen a zxid after the snapshot: one in the response to a ping, the other in its offer. */
+    @Test
+    void aClientNamesTheNewestZxidOfItsConnection() {
+        start(withShortHistoryInMemory());
+        ClientSession pinging = trackingClientAt(1);
+        clients.cutOff(2);
+        catchUpBySnapshot();
+        pinging.send(new Ping());
+        loseRequests(pinging, set(A));
+        clients.reconnect(pinging, 2);
+        ClientSession recent = trackingClientAt(1);
+        loseRequests(recent, set(B));
+        recoverAt(2, recent, SENT_AGAIN);
+        assertThat(pinging.fatesOfLostWrites()).containsExactly(SENT_AGAIN);
+    }
+
+    @Test
+    void aLastFrameConcernsOnlyItsOwnConnection() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        stop(1, client);
+        clients.reconnect(client, 2);
+        loseResponses(client, set(A));
+        recoverAt(3, client, RECOVERED);
+    }
+
+    /** On a snapshot that already has the child, the setData would return a stat that counts the child. */
+    @Test
+    void resultsThatWereReplayedOnAFuzzySnapshotAreUnknown() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        long label = settledZxid();
+        loseResponses(client, set(A), createRequest(A.child("later")));
+        stage.peer(2).kill("to get a fuzzy snapshot");
+        stage.peer(2).storage().find(fuzzyTreeOfServer1(label));
+        stage.boot(1, 2);
+        clients.awaitAllServing();
+        recoverAt(2, client, UNKNOWN, UNKNOWN);
+    }
+
+    /** The log of server 2 ends at the label of its snapshot, so the writes come from the leader. */
+    @Test
+    void resultsAreUnknownUntilTheLogHasPassedAFuzzySnapshot() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        long label = settledZxid();
+        stage.peer(2).kill("to get a fuzzy snapshot");
+        loseResponses(client, set(A), createRequest(A.child("later")));
+        stage.peer(2).storage().find(fuzzyTreeOfServer1(label));
+        clients.world().witness().node(label).digest = null; // The snapshot is not the tree of its label.
+        stage.boot(1, 2);
+        clients.awaitAllServing();
+        recoverAt(2, client, UNKNOWN, UNKNOWN);
+    }
+
+    /** A ZooKeeper leader sends a snapshot that already shows the transactions which follow it. */
+    @Test
+    void resultsAreUnknownAfterAFuzzySnapshotFromTheLeader() throws IOException {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        long label = settledZxid();
+        stage.peer(2).kill("to miss the writes");
+        client.socket().stopReading(DELAY_MS);
+        List<CommittedHistory.Write> writes = List.of(
+                client.send(set(A), response -> {}), client.send(createRequest(A.child("later")), response -> {}));
+        stage.pass(200);
+        client.abandon();
+        clients.settle();
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        try (TreeCapture capture = fuzzyTreeOfServer1(label).capture()) {
+            SnapshotWriter.streamToLearner(capture, snapshot);
+        }
+        stage.peer(3).kill("to be replaced by ZooKeeper");
+
+        Stranger leader = leadAsStranger();
+        leader.sendSnapshot(
+                label,
+                new SimSnapshot(
+                        snapshot.toByteArray(), clients.world().witness().node(label)));
+        for (CommittedHistory.Write write : writes) {
+            leader.send(
+                    PacketType.PROPOSAL,
+                    write.committed().zxid(),
+                    write.committed().encode());
+            leader.send(PacketType.COMMIT, write.committed().zxid());
+        }
+        leader.send(PacketType.NEW_LEADER, Zxid.of(2, 0), new byte[0]);
+        stage.await("ACK", () -> leader.last(PacketType.ACK) != null);
+        leader.send(PacketType.UP_TO_DATE, -1);
+        stage.await("server 2 serves", stage.peer(2)::serves);
+
+        stage.withdraw(1);
+        stage.withdraw(3);
+        stage.boot(1, 3);
+        stage.await("server 2 has left its leader", () -> !stage.peer(2).serves());
+        clients.awaitAllServing();
+        recoverAt(2, client, UNKNOWN, UNKNOWN);
+    }
+
+    /** All servers are down. Strangers replace 1 and 3, and server 2 starts and accepts epoch 2 from the one that is returned. */
+    private Stranger leadAsStranger() {
+        GhostNode history = clients.world().witness().committed();
+        Stranger leader = stage.stranger(3);
+        for (Stranger stranger : List.of(leader, stage.stranger(1))) {
+            stranger.has(history, 1);
+            stranger.follows(3, history.zxid, 2);
+        }
+        stage.boot(2);
+        stage.await("FOLLOWERINFO", () -> leader.last(PacketType.FOLLOWER_INFO) != null);
+        leader.asksFor(2);
+        stage.await("ACKEPOCH", () -> leader.last(PacketType.ACK_EPOCH) != null);
+        return leader;
+    }
+
+    private long settledZxid() {
+        clients.settle();
+        return stage.peer(3).tree().lastZxid();
+    }
+
+    /** Kills server 1, and returns its tree under an older zxid. */
+    private Tree fuzzyTreeOfServer1(long label) {
+        Tree tree = stage.peer(1).tree();
+        stage.peer(1).kill("to give up its tree");
+        tree.lastZxid(label);
+        return tree;
+    }
+
+    private void stop(long sid, ClientSession client) {
+        stage.peer(sid).process().clientPort().loop(0).closeGradually();
+        stage.await("the connection is closed", () -> client.socket() == null);
     }
 
     private void start(Stage newStage) {

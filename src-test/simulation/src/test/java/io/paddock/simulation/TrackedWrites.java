@@ -2,12 +2,14 @@ package io.paddock.simulation;
 
 import io.paddock.common.ErrorCode;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.ServerReply.WriteResultReply;
 import io.paddock.common.protocol.WriteStatus;
 import io.paddock.common.tracking.WriteLedger;
 import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
 import io.paddock.simulation.CommittedHistory.Write;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -29,7 +31,7 @@ final class TrackedWrites {
         UNKNOWN
     }
 
-    private record Sent(ClientRequest body, Write write, Consumer<Response> callback) {}
+    private record Sent(ClientRequest body, Write write, Caller caller, Consumer<Response> callback) {}
 
     /** As in the client library: a request above the server's limit closes every connection. */
     private static final int LOSSES_MAX = 3;
@@ -58,6 +60,11 @@ final class TrackedWrites {
         return ledger;
     }
 
+    /** Makes the ledger ask for tracking although another client has created the session. */
+    void actAsCreator() {
+        ledger.writeConnectRequest(new ConnectRequest(0, 0, 0, 0, new byte[16], true, false), new WireOutput());
+    }
+
     /** Whether the server of the current connection has offered tracking. */
     boolean isOffered() {
         return offered;
@@ -69,7 +76,7 @@ final class TrackedWrites {
 
     void onSent(ClientRequest body, Write write, Consumer<Response> callback) {
         attempts.add(write);
-        ledger.onSent(new Sent(body, write, callback), body.op());
+        ledger.onSent(new Sent(body, write, session.caller(), callback), body.op());
     }
 
     void onConnected(OptionalLong offer) {
@@ -128,6 +135,9 @@ final class TrackedWrites {
                 if (later.wasExecuted()) {
                     throw new Broken("C12", session + " repeats " + sent.body.op() + " after a later write");
                 }
+            }
+            if (!sent.caller.equals(session.caller())) {
+                throw new Broken("C12", session + " repeats " + sent.body.op() + " with other credentials");
             }
             sent.write.onRepeated(session.send(sent.body, sent.callback));
             fates.add(Fate.SENT_AGAIN);

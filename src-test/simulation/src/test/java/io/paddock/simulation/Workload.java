@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.common.Zxid;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.testsupport.history.History;
 import io.paddock.testsupport.history.Operation;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Workload {
     /** Null in a scenario whose {@link Probe}s call the replicas directly: then servers have no client port. */
     private ClientBudgets budgets;
 
+    private SessionScope sessionScope = SessionScope.GLOBAL;
     private boolean disturbed;
 
     /**
@@ -53,6 +55,15 @@ final class Workload {
     /** Servers that start from now on have a client port with these budgets. */
     void useClientPorts(ClientBudgets limits) {
         budgets = limits;
+    }
+
+    /** Sets the kind of new sessions on all servers. Call it before they start. */
+    void useSessionScope(SessionScope scope) {
+        sessionScope = scope;
+    }
+
+    SessionScope sessionScope() {
+        return sessionScope;
     }
 
     /** Null if servers have no client port. */
