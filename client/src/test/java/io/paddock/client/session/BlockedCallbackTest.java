@@ -78,12 +78,10 @@ class BlockedCallbackTest {
         client = Client.builder(server.connectString())
                 .callbackExecutor(Runnable::run)
                 .open();
-        watchAndBlock(3_000);
-        Client steps = RecipeSupport.of(client).steps();
-        while (steps.state() == SessionState.CONNECTED) {
-            Thread.sleep(10);
-        }
-        assertThat(steps.state()).isEqualTo(SessionState.CONNECTING);
+        int timeoutMs = 3_000;
+        watchAndBlock(timeoutMs);
+        connection.awaitSessionTimeout(timeoutMs);
+        assertThat(RecipeSupport.of(client).steps().state()).isEqualTo(SessionState.CONNECTING);
     }
 
     private void watchAndBlock(int timeoutMs) throws Exception {

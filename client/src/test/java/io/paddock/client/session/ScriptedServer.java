@@ -97,6 +97,17 @@ final class ScriptedServer implements AutoCloseable {
             throw new SocketTimeoutException("nothing but pings came");
         }
 
+        /** Returns when a server could expire the session: the client has sent nothing for the timeout. Responds to no request. */
+        void awaitSessionTimeout(int timeoutMs) throws IOException {
+            socket.setSoTimeout(timeoutMs);
+            try {
+                in.transferTo(OutputStream.nullOutputStream());
+                throw new AssertionError("The client closed the connection before the session timed out");
+            } catch (SocketTimeoutException expected) {
+                socket.setSoTimeout(LIMIT_MS);
+            }
+        }
+
         void reply(int xid, long zxid, ErrorCode error, Consumer<WireOutput> body) throws IOException {
             byte[] bytes = replyBytes(xid, zxid, error, body);
             out.write(bytes);
