@@ -7,7 +7,8 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for what another process or thread will do, by asking again until a deadline: never by a blind sleep. */
 public final class Eventually {
 
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration PAUSE_MIN = Duration.ofMillis(10);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(50);
 
     private Eventually() {}
 
@@ -27,7 +28,8 @@ public final class Eventually {
 
     /** Repeats the question until it neither fails nor throws, and gives its answer. */
     public static <T> T eventually(Duration within, Callable<T> question) {
-        long deadline = System.nanoTime() + within.toNanos();
+        long start = System.nanoTime();
+        long deadline = start + within.toNanos();
         while (true) {
             try {
                 return question.call();
@@ -36,7 +38,9 @@ public final class Eventually {
                     throw new AssertionError("not within " + within.toMillis() + " ms: " + notYet.getMessage(), notYet);
                 }
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            // Each attempt takes CPU time from the process that the test waits for, so a long wait asks less often.
+            long tenthOfWait = (System.nanoTime() - start) / 10;
+            LockSupport.parkNanos(Math.min(PAUSE_MAX.toNanos(), Math.max(PAUSE_MIN.toNanos(), tenthOfWait)));
         }
     }
 }

@@ -17,8 +17,15 @@ import java.util.Random;
  */
 public final class FreePorts {
 
-    private static final int PORT_MIN = 11_000;
-    private static final int PORT_MAX = 31_000;
+    /** Test JVMs that run at the same time use different ranges, because the port of a stopped server looks free. */
+    private static final int RANGES = 4;
+
+    private static final int RANGE_SIZE = 5_000;
+    private static final int PORT_MIN = 11_000
+            + RANGE_SIZE
+                    * (int) (Long.getLong(
+                                    "paddock.fork", ProcessHandle.current().pid())
+                            % RANGES);
     private static final int REMEMBERED = 2_000;
 
     /** The latest ones: their servers may not have bound them yet. Guarded by the class. */
@@ -35,7 +42,7 @@ public final class FreePorts {
         Random random = new Random();
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
-            int port = PORT_MIN + random.nextInt(PORT_MAX - PORT_MIN);
+            int port = PORT_MIN + random.nextInt(RANGE_SIZE);
             if (!GIVEN.contains(port) && isFree(port)) {
                 ports.add(port);
                 GIVEN.add(port);

@@ -149,6 +149,8 @@ public final class ServerSetup {
         List<String> command = new ArrayList<>(wrapper);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(QUICK);
+        command.addAll(ClassArchives.ofServer(installation));
+        command.add(ClassArchives.COMPILE_LESS);
         command.add("-Dslf4j.provider=io.paddock.client.cli.NoLog");
         command.addAll(List.of("-cp", installation.classPathArgument(), "io.paddock.server.doctor.DoctorMain"));
         command.add(configuration(port).toString());
@@ -192,6 +194,7 @@ public final class ServerSetup {
         if (jvmArguments.contains(
                 "-XX:TieredStopAtLevel=1")) { // It lives for seconds; benchmarks choose for themselves.
             command.addAll(ClassArchives.ofServer(installation));
+            command.add(ClassArchives.COMPILE_LESS);
             if (config.containsKey("server.2")) {
                 command.add("-Dpaddock.leaderSilenceMs=4000"); // A busy machine stops a process for more than a second.
             }

@@ -43,7 +43,8 @@ class ClassArchiveTest {
         // Without an archive of its own a Java cannot make another.
         assumeTrue(Files.exists(Path.of(System.getProperty("java.home"), "lib/server/classes.jsa")));
         // Java 17 archives no class of a jar whose path has a blank.
-        paddock = Installed.below(folder, "paddock");
+        paddock = Installed.copyBelow(folder, "paddock");
+        paddock.ignoreNice();
         server = paddock.configured("one", "admin.console.enabled=false");
         lib = paddock.home().resolve("lib");
         // Left by whoever has started a server of this build, as the benchmarks do.

@@ -26,7 +26,7 @@ class CloneBuildTest {
 
     @BeforeEach
     void cloneOf() throws IOException {
-        paddock = Installed.below(folder);
+        paddock = Installed.copyBelow(folder);
         Path home = paddock.home();
         Files.move(home.resolve("lib"), home.resolve("built"));
         Files.createFile(home.resolve("pom.xml"));

@@ -2,6 +2,7 @@ package io.paddock.tests.tools.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.Eventually;
@@ -32,6 +33,11 @@ class ContainerTest extends WithOneServer {
 
     private final Map<String, String> environment = new LinkedHashMap<>();
     private Path conf;
+
+    @Override
+    protected Installed newInstallation() throws IOException {
+        return Installed.copyBelow(folder);
+    }
 
     @BeforeEach
     void giveVolumes() throws IOException {

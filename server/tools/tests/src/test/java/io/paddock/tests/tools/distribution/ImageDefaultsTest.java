@@ -3,6 +3,7 @@ package io.paddock.tests.tools.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.paddock.tests.tools.scripts.Installed;
 import io.paddock.tests.tools.scripts.Outcome;
 import io.paddock.tests.tools.scripts.WithOneServer;
 import io.paddock.testsupport.Installation;
@@ -24,6 +25,11 @@ class ImageDefaultsTest extends WithOneServer {
     private final Map<String, String> environment = new HashMap<>();
     private Path conf;
     private Path data;
+
+    @Override
+    protected Installed newInstallation() throws IOException {
+        return Installed.copyBelow(folder);
+    }
 
     @BeforeEach
     void mountVolumes() throws IOException {

@@ -30,7 +30,7 @@ class NewMachineTest {
 
     @BeforeEach
     void install() throws IOException {
-        paddock = Installed.below(folder);
+        paddock = Installed.copyBelow(folder);
         server = paddock.configured("one");
         logs = paddock.base().resolve("new logs");
     }

@@ -33,7 +33,7 @@ class ReadmeTest {
 
     @BeforeEach
     void install() throws IOException {
-        paddock = Installed.below(folder);
+        paddock = Installed.copyBelow(folder);
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +22,17 @@ public final class Installed implements AutoCloseable {
     /** The file in which an installation lists the configurations that it has run with. */
     public static final String CONFIG_RECORD = "paddock.configured";
 
+    private static final String NAME = "paddock here";
     private static final int LIMIT_S = 120;
 
     private final Path base;
     private final Path home;
+    private final Path javaHome;
     private final Map<String, String> environment = new LinkedHashMap<>();
 
-    private Installed(Path base, Path home) {
+    private Installed(Path base, Path home, Path javaHome) {
         this.base = base;
+        this.javaHome = javaHome;
         this.home = home;
         environment.put("ZK_SERVER_HEAP", "64");
         environment.put("ZK_CLIENT_HEAP", "32");
@@ -40,16 +44,39 @@ public final class Installed implements AutoCloseable {
         environment.put("LC_ALL", "C");
     }
 
+    /** An installation whose programs start quickly. Its jars are links to those of the build, so a test must not write to them. */
     public static Installed below(Path folder) throws IOException {
-        return below(folder, "paddock here");
+        return below(folder, NAME);
     }
 
     public static Installed below(Path folder, String name) throws IOException {
         Path base = folder.toRealPath();
-        Path home = base.resolve(name);
-        copy(Installation.repository().resolve("server/target/paddock"), home);
+        return new Installed(base, install(base.resolve(name), true), FastJavaHome.create(base.resolve(".jdk")));
+    }
+
+    /** An exact copy that runs on the plain JDK, for tests of the jars, the CDS archive or the choice of Java. */
+    public static Installed copyBelow(Path folder) throws IOException {
+        return copyBelow(folder, NAME);
+    }
+
+    public static Installed copyBelow(Path folder, String name) throws IOException {
+        Path base = folder.toRealPath();
+        return new Installed(base, install(base.resolve(name), false), Path.of(System.getProperty("java.home")));
+    }
+
+    /** The JVM accepts a CDS archive only for the files that it was recorded with, or for links to them. */
+    private static Path install(Path home, boolean linkJars) throws IOException {
+        copy(Installation.repository().resolve("server/target/paddock"), home, linkJars);
         Files.deleteIfExists(home.resolve(CONFIG_RECORD)); // The build may have been used for benchmarks.
-        return new Installed(base, home);
+        return home;
+    }
+
+    /** The scripts record a CDS archive with {@code nice -n 19}, which takes minutes while other tests keep the cores busy. */
+    public void ignoreNice() throws IOException {
+        Path nice = Files.createDirectories(base.resolve(".path")).resolve("nice");
+        Files.writeString(nice, "#!/bin/sh\n[ \"$1\" = -n ] && shift 2 && exec \"$@\"\n");
+        Files.setPosixFilePermissions(nice, PosixFilePermissions.fromString("rwxr-xr-x"));
+        environment.put("PATH", nice.getParent() + ":" + System.getenv("PATH"));
     }
 
     /** The folder with {@code bin}, {@code conf} and {@code lib}. */
@@ -136,7 +163,7 @@ public final class Installed implements AutoCloseable {
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         Map<String, String> variablesOfProcess = builder.environment();
         variablesOfProcess.keySet().removeIf(name -> name.matches("ZOO.*|ZK_.*|JMX.*|.*JVMFLAGS|CLASSPATH"));
-        variablesOfProcess.put("JAVA_HOME", System.getProperty("java.home"));
+        variablesOfProcess.put("JAVA_HOME", javaHome.toString());
         variablesOfProcess.putAll(environment);
         variables.forEach((name, value) -> {
             if (value.isEmpty()) {
@@ -177,9 +204,15 @@ public final class Installed implements AutoCloseable {
                         });
             }
         }
+        // JUnit would log a warning for each link that leads out of its temporary directory.
+        try (Stream<Path> files = Files.walk(base)) {
+            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+                Files.delete(link);
+            }
+        }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private static void copy(Path from, Path to, boolean linkJars) throws IOException {
         List<Path> entries;
         try (Stream<Path> walk = Files.walk(from)) {
             entries = walk.toList();
@@ -188,6 +221,8 @@ public final class Installed implements AutoCloseable {
             Path copy = to.resolve(from.relativize(entry).toString());
             if (Files.isDirectory(entry)) {
                 Files.createDirectories(copy);
+            } else if (linkJars && entry.toString().endsWith(".jar")) {
+                Files.createSymbolicLink(copy, entry);
             } else {
                 Files.copy(entry, copy, StandardCopyOption.COPY_ATTRIBUTES);
             }

@@ -19,6 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Scripts of users that source {@code zkEnv.sh}, or look into {@code lib}, as they do with ZooKeeper's. */
 class OwnScriptsTest extends WithOneServer {
 
+    @Override
+    protected Installed newInstallation() throws IOException {
+        return Installed.copyBelow(folder);
+    }
+
     @Test
     void theyFindWhatZooKeepersSets() throws IOException {
         Outcome own = own(Map.of("ZK_SERVER_HEAP", "", "ZK_CLIENT_HEAP", "", "SERVER_JVMFLAGS", "-Dmine=1"), """

@@ -26,6 +26,11 @@ class ScriptEnvironmentTest extends WithOneServer {
 
     private static final String VERSION = "Apache ZooKeeper, version 3.9.5 2026-02-11 20:18 UTC\n";
 
+    @Override
+    protected Installed newInstallation() throws IOException {
+        return Installed.copyBelow(folder);
+    }
+
     @Test
     void theVersionIsTheOneThatApachesProgramPrints() throws Exception {
         Process apache = new ProcessBuilder(

@@ -18,9 +18,13 @@ public abstract class WithOneServer {
 
     @BeforeEach
     public void install() throws IOException {
-        paddock = Installed.below(folder);
+        paddock = newInstallation();
         // Otherwise the output of a start would depend on whether port 8080 is free.
         server = paddock.configured("one", "admin.console.enabled=false");
+    }
+
+    protected Installed newInstallation() throws IOException {
+        return Installed.below(folder);
     }
 
     @AfterEach

@@ -159,6 +159,8 @@ class ZkCliScriptTest {
 
     @Test
     void theFirstCallLeavesAnArchiveOfClassesForTheNext() throws IOException {
+        paddock = Installed.copyBelow(folder, "copy");
+        paddock.ignoreNice();
         Map<String, String> archive = Map.of("ZOO_CLASS_ARCHIVE", "on");
         Path lib = paddock.home().resolve("lib");
         Path script = paddock.script("zkCli.sh");
