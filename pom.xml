@@ -40,6 +40,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-25T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- The slow tests have this tag. The profiles "long" and "named-tests" run them. -->
+    <excludedGroups>long</excludedGroups>
+    <!-- Two test JVMs at a time: most tests use one core, or wait. -->
+    <forkCount>2</forkCount>
+
     <netty.version>4.2.18.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
@@ -394,6 +399,54 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- A test that -Dtest names runs, whatever its tier. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <!-- In a clone, the formatter looks only at files that differ from the upstream branch. The long tier checks all files. -->
+    <profile>
+      <id>format-changed-files</id>
+      <activation>
+        <property>
+          <name>!long</name>
+        </property>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git/refs/remotes/origin/HEAD</exists>
+        </file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>com.diffplug.spotless</groupId>
+              <artifactId>spotless-maven-plugin</artifactId>
+              <configuration>
+                <ratchetFrom>origin/HEAD</ratchetFrom>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- In a profile, so that the first start does not download them. -->
     <profile>
       <id>tests</id>

@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>io.paddock.tests.cluster</module.name>
-    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member ends while what it lacks is on its way to it, and comes again. */
+@Tag("long")
 class BrokenSyncTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

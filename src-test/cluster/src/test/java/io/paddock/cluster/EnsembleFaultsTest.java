@@ -17,10 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to servers of an ensemble, and what their clients notice. */
+@Tag("long")
 class EnsembleFaultsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

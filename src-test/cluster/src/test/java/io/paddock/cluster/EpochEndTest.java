@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The numbers of an epoch are used up, again and again, while clients write. */
+@Tag("long")
 class EpochEndTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -11,10 +11,12 @@ import io.paddock.testsupport.TestEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tree that takes more than half of the heap. */
+@Tag("long")
 class FullHeapTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Ensembles in which groups decide, each by the weight of its members: two servers of six can be enough, and four of them too
  * few. What Apache's servers do among themselves, mixed ones have to do as well.
  */
+@Tag("long")
 class GroupsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Server 1 has the weight 10 beside two servers with the weight 1, and comes back with an empty disk. */
+@Tag("long")
 class HeavyVoterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -31,10 +31,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeper's extensions beside a server that does not know them: ZooKeeper, or the earlier release of {@code src-test/cluster/mixed-releases}. */
+@Tag("long")
 class KeeperEnsembleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

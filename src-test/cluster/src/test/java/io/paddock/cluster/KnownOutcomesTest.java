@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Ten {@link OrderedWriter}s lose their own server again and again. No outcome is unknown, and no write is lost, doubled or reordered. {@code
  * -Dfaults=50} sets the number of kills and stops. After every ten of them, a server also hangs until its clients have left.
  */
+@Tag("long")
 class KnownOutcomesTest {
 
     private static final int FAULTS = Integer.getInteger("faults", 3);

@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader, a follower and an observer whose {@code jute.maxbuffer} is more than their heap can hold. */
+@Tag("long")
 class LargeRequestsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Members that are told of each other by names which the name service does not know yet, or knows otherwise later. The service
  * is a file, which the virtual machine reads at each question.
  */
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "run with -Dlong")
+@Tag("long")
 class LateNamesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

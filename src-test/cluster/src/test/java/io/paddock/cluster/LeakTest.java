@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One client leaks until three servers refuse it. The ensemble must survive that, a wiped follower, a new leader and the cleanup. The system
  * properties {@code heaps} (in MB) and {@code leaks} select the cases, each as a list with commas.
  */
+@Tag("long")
 class LeakTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

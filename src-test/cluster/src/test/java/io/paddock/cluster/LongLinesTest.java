@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members so far apart that followers of ours commit before their leader, with a client at each that notes all it is told. */
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "run with -Dlong")
+@Tag("long")
 class LongLinesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

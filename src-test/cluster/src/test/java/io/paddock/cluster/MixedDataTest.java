@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server of one kind comes back with more, or with less, than a quorum of the other kind has. */
+@Tag("long")
 class MixedDataTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

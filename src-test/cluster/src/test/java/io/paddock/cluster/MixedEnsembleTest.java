@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class MixedEnsembleTest {
     /** The last one of each list begins with the first and leads; the others join. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"apache paddock paddock", "paddock apache apache", "paddock apache paddock", "apache paddock apache"})
+    @Tag("long")
     void everybodyShowsTheSame(String kinds) throws Exception {
         Installation[] members = List.of(kinds.split(" ")).stream()
                 .map(MixedEnsembleTest::installation)
@@ -57,6 +59,7 @@ class MixedEnsembleTest {
      */
     @ParameterizedTest(name = "{0}")
     @CsvSource({"paddock apache paddock", "apache paddock apache"})
+    @Tag("long")
     void aConfigurationWithANumberIsTheSameForAll(String kinds) throws Exception {
         List<Installation> members = List.of(kinds.split(" ")).stream()
                 .map(MixedEnsembleTest::installation)

@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data that an ensemble of release 3.4 has written, which knows no {@code /zookeeper/config}. */
+@Tag("long")
 class OldDataTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

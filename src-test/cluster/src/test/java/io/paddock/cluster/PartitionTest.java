@@ -8,6 +8,7 @@ import io.paddock.testsupport.network.NamespaceNetwork;
 import io.paddock.testsupport.network.Namespaces;
 import io.paddock.testsupport.network.ProxiedNetwork;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class PartitionTest {
     }
 
     @Test
+    @Tag("long")
     void partitionsOfNetworkNamespacesLoseNothingAndShowNothingStale() throws Exception {
         Namespaces namespaces = Namespaces.tried();
         assumeTrue(namespaces.areAllowed(), namespaces.obstacle());

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaders that hang or are stopped. How long it takes is measured by the benchmark of ensembles; here it only happens. */
+@Tag("long")
 class RecoveryTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

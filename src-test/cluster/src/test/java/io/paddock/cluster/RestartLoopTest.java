@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Drounds=N} makes it longer, {@code -Dseed=S} draws the same lots, and {@code -Dkinds="paddock apache paddock"} takes
  * servers of both kinds.
  */
+@Tag("long")
 class RestartLoopTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

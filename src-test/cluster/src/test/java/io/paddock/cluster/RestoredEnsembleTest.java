@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble that nobody can repair any more comes back from a backup. */
+@Tag("long")
 class RestoredEnsembleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A client's connection ends while its write is on the way. It comes back to its session and looks whether it was done, as recipes for
  * locks do: what it does not see then must never be done.
  */
+@Tag("long")
 class ReturningClientsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators have learnt to do to the files of a quiet ensemble, which has been restarted once since it was given {@code /first}. */
+@Tag("long")
 class RunbooksTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

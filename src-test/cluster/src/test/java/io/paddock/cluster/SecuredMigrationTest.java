@@ -18,10 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble of Apache's whose members encrypt and log in to each other, with the same files before, during and after. */
+@Tag("long")
 class SecuredMigrationTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers that are started one by one, each long after the one before. {@code -Dorders=6} tries all orders. */
+@Tag("long")
 class StartOrderTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

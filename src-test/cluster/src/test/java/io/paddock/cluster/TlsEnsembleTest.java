@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Encryption among servers, of both kinds. */
+@Tag("long")
 class TlsEnsembleTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

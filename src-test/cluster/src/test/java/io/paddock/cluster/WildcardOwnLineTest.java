@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Quorum TLS and reconfig, where each server's own line says 0.0.0.0 and each certificate names only its own host. */
 @EnabledOnOs(OS.LINUX) // Other systems have only one loopback address.
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "run with -Dlong")
+@Tag("long")
 class WildcardOwnLineTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

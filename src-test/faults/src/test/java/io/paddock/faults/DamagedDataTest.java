@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * message what is damaged, where, and what to do, and changes nothing. What exactly a reader finds in each directory is
  * compared in the server's own tests.
  */
+@Tag("long")
 class DamagedDataTest {
 
     private static final int UNEXPECTED_ERROR = 1;

@@ -24,10 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers in this process on small disks. {@link DiskFillTest} does the same with processes and real file systems. */
+@Tag("long")
 class DiskReserveTest {
 
     private static final long MB = 1 << 20;

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flags that were made for Apache's server, which keeps all requests in its heap. */
+@Tag("long")
 class LittleDirectMemoryTest {
     private static final int WRITERS = 100;
 

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator may get wrong at a start: one message, the documented exit code, nothing touched. */
+@Tag("long")
 class MisuseTest {
 
     private static final int UNEXPECTED_ERROR = 1;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients that ask for more than they take (hazard H47): what waits for them in the server is bounded, whatever they ask
  * for, and others are served. The server has a heap of 128 MB.
  */
+@Tag("long")
 class SlowReaderTest {
 
     private static final int BIG = 1_000_000;

@@ -16,11 +16,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of a server that is killed amid large batches: on ext4 and XFS they have passed the cache, and the log may end within a record. */
+@Tag("long")
 class BusyDataDirectoryTest {
     private static final int ZNODES = 500;
     private static final int DATA_BYTES = 1000;

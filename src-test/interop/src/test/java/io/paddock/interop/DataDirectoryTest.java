@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * One data directory, taken in turns by our server and Apache's. After each change of hands every znode must look the
  * same to a client: data, ACL and the whole Stat; sessions must be there to be resumed; and sequence numbers go on.
  */
+@Tag("long")
 class DataDirectoryTest {
 
     private static final String SUPER = "super:secret";

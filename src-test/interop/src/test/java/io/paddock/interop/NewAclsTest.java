@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apache's server writes its table of ACLs before it walks over a tree that goes on changing: it meets lists that are not in that table. */
+@Tag("long")
 class NewAclsTest {
     private static final int ZNODES = 12_000;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
     /** How long seeds are run on each thread, in s. {@code -Dseconds=...} for longer runs. */
-    private static final long SECONDS = Long.getLong("seconds", 60);
+    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 60 : 15);
 
     private static final int THREADS = 2;
 

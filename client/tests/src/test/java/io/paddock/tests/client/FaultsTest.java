@@ -28,9 +28,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections that break, stall, or lie. Every failure is told within a time that the session timeout bounds. */
+@Tag("long")
 class FaultsTest extends ClientSuite {
 
     private static final int ANY = Client.ANY_VERSION;

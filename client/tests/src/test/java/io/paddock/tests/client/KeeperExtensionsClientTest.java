@@ -31,12 +31,14 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client uses Keeper's extensions where they are announced, and only there. */
 @Timeout(120)
+@Tag("long")
 class KeeperExtensionsClientTest {
 
     private static TestServer server;

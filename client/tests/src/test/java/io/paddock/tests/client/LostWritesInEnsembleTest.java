@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lost writes whose results only some servers of an ensemble know. */
+@Tag("long")
 class LostWritesInEnsembleTest {
 
     private static final int CLIENTS = 10;

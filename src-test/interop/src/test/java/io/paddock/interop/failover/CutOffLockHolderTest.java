@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server that is cut off from the quorum still answers its clients' pings. It must disconnect a lock holder before the quorum expires the
  * holder's session. The network drops the traffic without closing a connection.
  */
+@Tag("long")
 class CutOffLockHolderTest {
 
     /** Short, so that the session's deadline ends the hold before the server gives up on finding a quorum. */

@@ -11,11 +11,13 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leader changes in an ensemble with a ZooKeeper server. Of servers with the same data, the one with the highest ID wins an election. */
+@Tag("long")
 class MixedLeaderChangeTest {
 
     private static final Installation PADDOCK = Installation.paddock();

@@ -14,11 +14,13 @@ import java.util.List;
 import org.apache.zookeeper.KeeperException.APIErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Paddock leader enforces its space limit with a ZooKeeper follower. */
+@Tag("long")
 class MixedSpaceLimitTest {
 
     private static final byte[] LARGE = new byte[100_000];

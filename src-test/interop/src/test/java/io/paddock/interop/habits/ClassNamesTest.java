@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.client.FourLetterWordMain;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Classes of ZooKeeper that manuals, unit files and scripts run with {@code java -cp "lib/*"}. */
+@Tag("long")
 class ClassNamesTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who keeps copies, or counts on the files that ZooKeeper keeps, finds them after a start of this server. */
+@Tag("long")
 class KeptHistoryTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

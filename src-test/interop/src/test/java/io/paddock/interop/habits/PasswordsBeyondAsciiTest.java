@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes belong to users by a hash of what they say, and which hash that is depends on the charset of the server: of its
  * locale before Java 18. Whoever owned a node before it changed hands owns it afterwards.
  */
+@Tag("long")
 class PasswordsBeyondAsciiTest {
 
     private static final String UTF_8 = "C.UTF-8";

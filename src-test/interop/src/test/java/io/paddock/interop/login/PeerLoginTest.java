@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers of ours and of Apache's that log in to each other: quorum protocol, section 4.8. */
 @Timeout(180)
+@Tag("long")
 class PeerLoginTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -48,12 +48,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The recipes when a connection is cut, or a session ends, at every step: at each request of the scenario in turn, before
  * it reaches the server and after it did. A scenario is run once more for each step, until it ends without reaching it.
  */
+@Tag("long")
 class RecipeFaultsTest extends ClientSuite {
 
     private static final int STEPS_MAX = 60;

@@ -48,9 +48,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The recipes keep their promises whatever the application's own code does: block, throw, give up, or call twice. */
+@Tag("long")
 class RecipePromisesTest extends ClientSuite {
 
     private static final Duration SHORT_SESSION = Duration.ofSeconds(2);

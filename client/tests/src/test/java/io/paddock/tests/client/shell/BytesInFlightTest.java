@@ -21,12 +21,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shell and the client against a ZooKeeper whose data takes half of its heap. It exits if it has to copy the data. */
 @Timeout(120)
+@Tag("long")
 class BytesInFlightTest {
 
     private static final long IN_FLIGHT_BYTES_MAX = 1 << 20;

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Specification, cli 6, and the keys that end things. */
+@Tag("long")
 class ConnectionLifeTest {
 
     private static final String EVENT = "\nWATCHER::\n\nWatchedEvent state:";

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an import leaves on a server. The shell's unit tests cover the forms of a file. */
 @Timeout(120)
+@Tag("long")
 class ImportTest {
 
     private static final String HEADER = "{\"export\":1,\"root\":\"/app\"}\n";

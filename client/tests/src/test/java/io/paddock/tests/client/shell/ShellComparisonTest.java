@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The same lines typed into both shells give the same output, the same errors and the same exit code. Each shell has a server
  * of its own, both new, so that even zxids agree.
  */
+@Tag("long")
 class ShellComparisonTest {
 
     private static final String LINES = """

@@ -14,10 +14,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person sees whose terminal other people's data could wreck, in a conversation and after a single command. */
+@Tag("long")
 class TerminalTest {
 
     private static final String MORE = "--more-- (space: next page, enter: next line, a: all, q: quit)";

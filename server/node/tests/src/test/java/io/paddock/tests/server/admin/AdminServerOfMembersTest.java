@@ -16,10 +16,12 @@ import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What HTTP commands say about an ensemble, asked of our member and of one of Apache's in the same ensemble. */
+@Tag("long")
 class AdminServerOfMembersTest {
 
     private static final List<Installation> MEMBERS =

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The four-letter words of the members of an ensemble beside those of Apache's: three voters and an observer of each, with
  * a session on every one of them.
  */
+@Tag("long")
 class EnsembleWordsTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -31,10 +31,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code /livez}, {@code /readyz} and {@code /metrics} through the life of real servers. */
+@Tag("long")
 class HealthEndpointsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -18,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A mistake in the SASL setup is logged and lets no client in, but the server starts (operations, section 6). */
+@Tag("long")
 class LoginSetupTest {
 
     private static final String PROVIDER = "org.apache.zookeeper.server.auth.SASLAuthenticationProvider";

@@ -19,12 +19,14 @@ import java.util.stream.LongStream;
 import javax.management.Attribute;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The MBeans of a leader, a follower and an observer, beside those of Apache's in the same role. */
+@Tag("long")
 class MemberBeansTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -10,10 +10,12 @@ import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client sends more than the server's memory holds, and waits for no answer in between. */
+@Tag("long")
 class BulkImportTest {
 
     private static final int WRITES = 400;

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One transaction with megabytes of events for each of its watchers. */
+@Tag("long")
 class EventFloodTest {
 
     private static final String LONG = "/" + "x".repeat(10_000);

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits that are off by default, as a client and a monitor see them. Apache's server passes the first ones too. */
+@Tag("long")
 class LimitsTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ssl.sslProvider=OPENSSL}, with the library that the distribution has for Linux. */
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class NativeEngineTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -11,10 +11,12 @@ import io.paddock.testsupport.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server whose TLS settings cannot work starts, as ZooKeeper does. Its TLS port refuses everybody until they work. */
+@Tag("long")
 class UnusableTlsTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);

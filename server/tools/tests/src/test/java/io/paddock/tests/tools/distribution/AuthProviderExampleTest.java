@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the manual's commands that build, install and use the example provider. Only the client port differs. */
+@Tag("long")
 class AuthProviderExampleTest extends WithOneServer {
 
     @Test

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of loaded classes: made behind the first start, read by the next, and never a reason for a word. */
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "run with -Dlong")
+@Tag("long")
 class ClassArchiveTest {
 
     private static final String FLAG = " -XX:SharedArchiveFile=";

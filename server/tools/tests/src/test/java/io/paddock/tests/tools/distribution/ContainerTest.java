@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The steps of the image: what is done when it is built, and the life of a container, without an engine for containers. The
  * configuration is that of ZooKeeper's official image.
  */
+@Tag("long")
 class ContainerTest extends WithOneServer {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -35,12 +35,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The doctor on a connect string. */
+@Tag("long")
 class EnsembleDoctorTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The doctor compares the data of running servers, and knows which voters their quorum needs. */
+@Tag("long")
 class RunningDataTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -10,9 +10,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A start that fails says so, with the reason, and leaves nothing that claims a server. */
+@Tag("long")
 class FailedStartTest extends WithOneServer {
 
     private static final String FAILED = "Starting zookeeper ... FAILED TO START\n";

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares each script's {@code --help} with its parser. The script must accept every option in its help. It must reject every
  * other option, and the candidates for those come from the parser's source.
  */
+@Tag("long")
 class HelpTest extends WithOneServer {
 
     private static final String CLI = "client/cli/src/main/java/io/paddock/client/cli/";

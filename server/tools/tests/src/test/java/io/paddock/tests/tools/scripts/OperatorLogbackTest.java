@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scripts with a {@code logback.xml} that an operator wrote for ZooKeeper. */
+@Tag("long")
 class OperatorLogbackTest extends WithOneServer {
 
     /** Logback prints its status because of the unused appender, and again because of {@code debug}. */

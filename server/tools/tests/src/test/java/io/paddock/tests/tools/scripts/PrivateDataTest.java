@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Only the owner can read the directories that the scripts create for znode data. */
+@Tag("long")
 class PrivateDataTest extends WithOneServer {
 
     private static final String PRIVATE = "rwx------";

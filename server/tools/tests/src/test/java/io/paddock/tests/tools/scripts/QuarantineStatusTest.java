@@ -13,9 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator who reads that a server has no data may start an empty ensemble. So {@code status} must name a quarantine. */
+@Tag("long")
 class QuarantineStatusTest extends WithOneServer {
 
     @Test

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code zkMember.sh} where clients have to log in, and each member has a certificate for its own host. */
+@Tag("long")
 class SecuredMemberScriptTest {
 
     private static final String LOGINS = """

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tools for logs and snapshots beside Apache's: the same words for the same files, and more where those end in a trace. */
+@Tag("long")
 class ToolkitScriptsTest {
 
     private static final String TXN_LOG_TOOLKIT = "org.apache.zookeeper.server.persistence.TxnLogToolkit";

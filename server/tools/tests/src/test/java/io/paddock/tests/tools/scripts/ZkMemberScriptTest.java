@@ -18,12 +18,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A machine joins an ensemble by one command, and leaves it by another. */
-@EnabledIfSystemProperty(named = "long", matches = "true", disabledReason = "run with -Dlong")
+@Tag("long")
 class ZkMemberScriptTest {
 
     @TempDir
