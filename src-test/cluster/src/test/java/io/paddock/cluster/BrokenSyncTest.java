@@ -55,9 +55,8 @@ class BrokenSyncTest {
         System.out.println("broken off: -Dseed=" + seed + ", -Drounds=" + ROUNDS);
         Random random = new Random(seed);
         boolean whole = what.equals("a snapshot");
-        List<Installation> members = List.of(KINDS.split(" ")).stream()
-                .map(MixedEnsembleTest::installation)
-                .toList();
+        List<Installation> members =
+                List.of(KINDS.split(" ")).stream().map(Installation::named).toList();
         try (ProxiedNetwork network = new ProxiedNetwork();
                 TestEnsemble ensemble = TestEnsemble.in(network, directory, members, setup -> {
                     setup.config("tickTime", "250").config("maxSessionTimeout", "40000");
@@ -96,7 +95,7 @@ class BrokenSyncTest {
                 }
                 ensemble.start(LIMIT);
                 scribe.awaitMore(20, LIMIT);
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
             Quiet.expectQuietLogs(ensemble);
         }

@@ -6,6 +6,7 @@ import io.paddock.client.Children;
 import io.paddock.client.Client;
 import io.paddock.client.NodeData;
 import io.paddock.testsupport.TestEnsemble;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -64,6 +65,20 @@ final class Contents {
             }
         }
         return below;
+    }
+
+    /** Each server shows all that was acknowledged, and the same as the others, and found no digest that differs. */
+    static void expectEqual(TestEnsemble ensemble, List<String> acknowledged) throws InterruptedException, IOException {
+        Map<String, String> first = of(ensemble, 1);
+        expectAll(acknowledged, first.keySet());
+        for (long sid : ensemble.sids()) {
+            assertThat(difference(first, of(ensemble, sid)))
+                    .as("how server %d differs from server 1", sid)
+                    .isEmpty();
+            assertThat(ensemble.server(sid).ask("mntr"))
+                    .as("digests that server %d compared with those of its leader", sid)
+                    .containsPattern("zk_digest_mismatches_count\\s+0\\n");
+        }
     }
 
     /** A line for each znode that is not the same. */

@@ -62,7 +62,7 @@ class EnsembleFaultsTest {
                 ensemble.start(LIMIT);
             }
             scribe.awaitMore(20, LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
     }
 
@@ -89,7 +89,7 @@ class EnsembleFaultsTest {
             }
             List<String> all = one.finish();
             all.addAll(two.finish());
-            MixedEnsembleTest.expectEqual(ensemble, all);
+            Contents.expectEqual(ensemble, all);
         }
     }
 

@@ -28,7 +28,7 @@ class FiveServersTest {
     @CsvSource("paddock apache paddock apache paddock, apache paddock")
     void twoVotersMayGoAndObserversSeeEverything(String voters, String observers) throws Exception {
         List<Installation> members = Stream.of((voters + " " + observers).split(" "))
-                .map(MixedEnsembleTest::installation)
+                .map(Installation::named)
                 .toList();
         try (TestEnsemble ensemble = TestEnsemble.of(directory, members, 2, ServerSetup::beginsWithAQuorum)) {
             for (long first : List.of(1L, 2L, 5L)) {
@@ -58,7 +58,7 @@ class FiveServersTest {
                 watched.awaitMore(30, LIMIT);
                 List<String> acknowledged = scribe.finish();
                 acknowledged.addAll(watched.finish());
-                MixedEnsembleTest.expectEqual(ensemble, acknowledged);
+                Contents.expectEqual(ensemble, acknowledged);
             }
         }
     }

@@ -67,7 +67,7 @@ class GroupsTest {
 
     private void members(String kinds, int observers, Consumer<ServerSetup> groups) throws IOException {
         List<Installation> members =
-                Stream.of(kinds.split(" ")).map(MixedEnsembleTest::installation).toList();
+                Stream.of(kinds.split(" ")).map(Installation::named).toList();
         ensemble = TestEnsemble.of(directory, members, observers, setup -> {
             setup.config("tickTime", "250").config("maxSessionTimeout", "40000").shortLived();
             groups.accept(setup);
@@ -104,7 +104,7 @@ class GroupsTest {
             expectWrites(scribe);
             only(1, 2, 3, 4, 5, 6);
             expectWrites(scribe);
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
         Quiet.expectQuietLogs(ensemble);
     }

@@ -99,7 +99,7 @@ class KeeperEnsembleTest {
     }
 
     private static void expectModel(TestEnsemble ensemble, KeeperWorkload workload) throws Exception {
-        MixedEnsembleTest.expectEqual(ensemble, workload.paths());
+        Contents.expectEqual(ensemble, workload.paths());
         assertThat(Contents.of(ensemble, 3).keySet())
                 .filteredOn(path -> path.matches("/\\d.*"))
                 .hasSameSizeAs(workload.paths());

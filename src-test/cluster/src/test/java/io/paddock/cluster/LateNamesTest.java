@@ -67,9 +67,8 @@ class LateNamesTest {
     }
 
     private void members(String kinds, UnaryOperator<ServerSetup> more) throws IOException {
-        List<Installation> members = List.of(kinds.split(" ")).stream()
-                .map(MixedEnsembleTest::installation)
-                .toList();
+        List<Installation> members =
+                List.of(kinds.split(" ")).stream().map(Installation::named).toList();
         ensemble = TestEnsemble.in(
                 BY_NAME,
                 directory,
@@ -135,7 +134,7 @@ class LateNamesTest {
             ensemble.server(late).begin();
             ensemble.awaitServing(late, LIMIT);
             scribe.awaitMore(20, LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
         Quiet.expectQuietLogs(ensemble);
     }

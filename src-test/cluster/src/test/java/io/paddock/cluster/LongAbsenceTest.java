@@ -35,7 +35,7 @@ class LongAbsenceTest {
     @ParameterizedTest
     @ValueSource(strings = {"paddock", "apache"})
     void itIsSentTheLogAcrossTheEndOfAnEpochWhileClientsWrite(String kind) throws Exception {
-        try (TestEnsemble ensemble = ensemble(MixedEnsembleTest.installation(kind))) {
+        try (TestEnsemble ensemble = ensemble(Installation.named(kind))) {
             leaveTheFirstBehind(ensemble);
             ensemble.server(2).kill(); // The third has the higher number, and leads again.
             ensemble.server(2).begin();
@@ -48,14 +48,14 @@ class LongAbsenceTest {
                 scribe.awaitMore(20, LIMIT);
                 ensemble.start(LIMIT);
                 scribe.awaitMore(20, LIMIT);
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
             assertThat(ensemble.server(leader).log()).containsPattern(FROM_THE_LOG + ", up to 0x[2-9]0000");
             assertThat(snapshotsSent(ensemble, leader)).isEqualTo(snapshots);
 
             ensemble.server(1).kill();
             ensemble.start(LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, List.of("/missed0", "/later0"));
+            Contents.expectEqual(ensemble, List.of("/missed0", "/later0"));
         }
     }
 
@@ -71,7 +71,7 @@ class LongAbsenceTest {
                 }
             }
             ensemble.start(LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, List.of("/missed0"));
+            Contents.expectEqual(ensemble, List.of("/missed0"));
             assertThat(ensemble.server(3).log())
                     .contains("the log lacks transaction")
                     .doesNotContain(FROM_THE_LOG);
@@ -101,7 +101,7 @@ class LongAbsenceTest {
     private static void leaveTheFirstBehind(TestEnsemble ensemble) throws Exception {
         ensemble.startLedByTheThird(LIMIT);
         write(ensemble, "/large", 100, 100_000);
-        MixedEnsembleTest.expectEqual(ensemble, List.of("/large99"));
+        Contents.expectEqual(ensemble, List.of("/large99"));
         ensemble.server(1).stop();
         write(ensemble, "/missed", KEPT + 100, 10);
     }

@@ -65,7 +65,7 @@ class LongLinesTest {
                     theLeaderIsCutOff(ensemble, network, scribe);
                 }
                 witnesses.finish();
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
                 witnesses.expectOneCopy();
             }
         }

@@ -71,7 +71,7 @@ class MixedDataTest {
                 ensemble.start(LIMIT);
                 assertThat(client.blocking().exists(ORPHAN)).isEmpty();
             }
-            MixedEnsembleTest.expectEqual(ensemble, List.of("/before", "/after"));
+            Contents.expectEqual(ensemble, List.of("/before", "/after"));
         }
     }
 
@@ -90,14 +90,14 @@ class MixedDataTest {
                 ensemble.server(2).kill();
                 scribe.awaitMore(50, LIMIT);
                 ensemble.start(LIMIT);
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
         }
     }
 
     private TestEnsemble ensemble(String... kinds) throws IOException {
         return TestEnsemble.of(
-                directory, Stream.of(kinds).map(MixedEnsembleTest::installation).toArray(Installation[]::new));
+                directory, Stream.of(kinds).map(Installation::named).toArray(Installation[]::new));
     }
 
     private static boolean logHolds(Path server, String path) throws IOException {

@@ -6,11 +6,9 @@ import io.paddock.client.Client;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,9 +28,8 @@ class MixedEnsembleTest {
     @CsvSource({"apache paddock paddock", "paddock apache apache", "paddock apache paddock", "apache paddock apache"})
     @Tag("long")
     void everybodyShowsTheSame(String kinds) throws Exception {
-        Installation[] members = List.of(kinds.split(" ")).stream()
-                .map(MixedEnsembleTest::installation)
-                .toArray(Installation[]::new);
+        Installation[] members =
+                List.of(kinds.split(" ")).stream().map(Installation::named).toArray(Installation[]::new);
         try (TestEnsemble ensemble = TestEnsemble.of(directory, List.of(members), 0, ServerSetup::beginsWithAQuorum)) {
             ensemble.server(1).begin();
             ensemble.server(3).begin();
@@ -48,7 +45,7 @@ class MixedEnsembleTest {
                     ensemble.start(LIMIT);
                     scribe.awaitMore(20, LIMIT);
                 }
-                expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
         }
     }
@@ -61,9 +58,8 @@ class MixedEnsembleTest {
     @CsvSource({"paddock apache paddock", "apache paddock apache"})
     @Tag("long")
     void aConfigurationWithANumberIsTheSameForAll(String kinds) throws Exception {
-        List<Installation> members = List.of(kinds.split(" ")).stream()
-                .map(MixedEnsembleTest::installation)
-                .toList();
+        List<Installation> members =
+                List.of(kinds.split(" ")).stream().map(Installation::named).toList();
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,
                 members,
@@ -85,24 +81,6 @@ class MixedEnsembleTest {
         }
     }
 
-    static Installation installation(String kind) {
-        return kind.equals("apache") ? Installation.apache() : Installation.paddock();
-    }
-
-    /** Each server shows all that was acknowledged, and the same as the others, and found no digest that differs. */
-    static void expectEqual(TestEnsemble ensemble, List<String> acknowledged) throws InterruptedException, IOException {
-        Map<String, String> first = Contents.of(ensemble, 1);
-        Contents.expectAll(acknowledged, first.keySet());
-        for (long sid : ensemble.sids()) {
-            assertThat(Contents.difference(first, Contents.of(ensemble, sid)))
-                    .as("how server %d differs from server 1", sid)
-                    .isEmpty();
-            assertThat(ensemble.server(sid).ask("mntr"))
-                    .as("digests that server %d compared with those of its leader", sid)
-                    .containsPattern("zk_digest_mismatches_count\\s+0\\n");
-        }
-    }
-
     @Test
     void aClusterMovesToPaddockAndBackOneServerAtATime() throws Exception {
         Installation apache = Installation.apache();
@@ -120,7 +98,7 @@ class MixedEnsembleTest {
                         scribe.awaitMore(20, LIMIT);
                     }
                 }
-                expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
         }
     }

@@ -72,7 +72,7 @@ class MixedReleasesTest {
                 for (PipelinedLoad load : loads) {
                     acknowledged.putAll(load.finish());
                 }
-                MixedEnsembleTest.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
+                Contents.expectEqual(ensemble, List.copyOf(acknowledged.keySet()));
                 Map<String, String> shown = Contents.of(ensemble, 1);
                 acknowledged.forEach(
                         (path, data) -> assertThat(shown.get(path)).as(path).endsWith(data));
@@ -101,7 +101,7 @@ class MixedReleasesTest {
                 client.delete("/first", 0).join();
                 client.create(second).join();
             }
-            MixedEnsembleTest.expectEqual(ensemble, List.of("/second"));
+            Contents.expectEqual(ensemble, List.of("/second"));
             assertThat(synchronizations(ensemble)).isEqualTo(before);
         }
     }

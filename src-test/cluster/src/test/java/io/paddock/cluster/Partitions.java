@@ -81,7 +81,7 @@ final class Partitions {
             aFollowerIsCutOff(scribe);
             aFollowerHearsNothing(scribe);
             witnesses.finish();
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
             witnesses.expectOneCopy();
         }
     }

@@ -61,7 +61,7 @@ class RecoveryTest {
             ensemble.server(leader).goOn();
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(leader)).isEqualTo("follower"));
             scribe.awaitMore(20, LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
     }
 
@@ -76,7 +76,7 @@ class RecoveryTest {
             ensemble.server(3).goOn();
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(3)).isEqualTo("follower"));
             scribe.awaitMore(20, LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
     }
 
@@ -91,7 +91,7 @@ class RecoveryTest {
                 scribe.awaitMore(20, LIMIT);
                 ensemble.start(LIMIT);
             }
-            MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+            Contents.expectEqual(ensemble, scribe.finish());
         }
     }
 }

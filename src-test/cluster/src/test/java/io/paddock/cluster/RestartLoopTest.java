@@ -40,7 +40,7 @@ class RestartLoopTest {
         System.out.println("restarts: -Dseed=" + seed + ", -Drounds=" + ROUNDS);
         Random random = new Random(seed);
         List<Installation> members =
-                Stream.of(KINDS.split(" ")).map(MixedEnsembleTest::installation).toList();
+                Stream.of(KINDS.split(" ")).map(Installation::named).toList();
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,
                 members,
@@ -68,7 +68,7 @@ class RestartLoopTest {
                 }
                 ensemble.start(LIMIT);
                 scribe.awaitMore(20, LIMIT);
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
             Quiet.expectQuietLogs(ensemble);
         }

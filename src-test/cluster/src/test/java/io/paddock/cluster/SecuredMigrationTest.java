@@ -81,7 +81,7 @@ class SecuredMigrationTest {
                         scribe.awaitMore(20, LIMIT);
                     }
                 }
-                MixedEnsembleTest.expectEqual(ensemble, scribe.finish());
+                Contents.expectEqual(ensemble, scribe.finish());
             }
         }
     }

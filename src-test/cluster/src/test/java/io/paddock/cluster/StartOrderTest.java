@@ -65,7 +65,7 @@ class StartOrderTest {
                 }
             }
             ensemble.start(LIMIT);
-            MixedEnsembleTest.expectEqual(ensemble, acknowledged);
+            Contents.expectEqual(ensemble, acknowledged);
             Quiet.expectQuietLogs(ensemble);
         }
     }

@@ -48,10 +48,15 @@ public record Installation(String name, List<Path> classPath) {
 
     /** What tests mean by "the server": Paddock, or with {@code -Dserver=apache} the reference, to test the tests. */
     public static Installation underTest() {
-        return switch (System.getProperty("server", "paddock")) {
+        return named(System.getProperty("server", "paddock"));
+    }
+
+    /** Returns the server for {@code paddock} or {@code apache}. */
+    public static Installation named(String kind) {
+        return switch (kind) {
             case "paddock" -> paddock();
             case "apache" -> apache();
-            default -> throw new IllegalArgumentException("-Dserver is neither paddock nor apache");
+            default -> throw new IllegalArgumentException("The server '" + kind + "' is neither paddock nor apache");
         };
     }
 
