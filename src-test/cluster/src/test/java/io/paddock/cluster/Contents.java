@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** All that a server shows, with every Stat, when it has caught up. */
-final class Contents {
+public final class Contents {
 
     /** Each server writes it for itself, at its own time, from its own file. */
     private static final String CONFIGURATION = "/zookeeper/config";
@@ -28,7 +28,7 @@ final class Contents {
 
     private Contents() {}
 
-    static Map<String, String> of(TestEnsemble ensemble, long sid) throws InterruptedException {
+    public static Map<String, String> of(TestEnsemble ensemble, long sid) throws InterruptedException {
         Map<String, String> all = new TreeMap<>();
         try (Client client = Client.open(ensemble.server(sid).connectString())) {
             client.blocking().sync("/");
@@ -68,7 +68,8 @@ final class Contents {
     }
 
     /** Each server shows all that was acknowledged, and the same as the others, and found no digest that differs. */
-    static void expectEqual(TestEnsemble ensemble, List<String> acknowledged) throws InterruptedException, IOException {
+    public static void expectEqual(TestEnsemble ensemble, List<String> acknowledged)
+            throws InterruptedException, IOException {
         Map<String, String> first = of(ensemble, 1);
         expectAll(acknowledged, first.keySet());
         for (long sid : ensemble.sids()) {
@@ -82,7 +83,7 @@ final class Contents {
     }
 
     /** A line for each znode that is not the same. */
-    static List<String> difference(Map<String, String> one, Map<String, String> other) {
+    public static List<String> difference(Map<String, String> one, Map<String, String> other) {
         TreeSet<String> paths = new TreeSet<>(one.keySet());
         paths.addAll(other.keySet());
         return paths.stream()
@@ -92,7 +93,7 @@ final class Contents {
     }
 
     /** AssertJ compares each with each, which takes minutes for what a client writes while another waits. */
-    static void expectAll(List<String> acknowledged, Collection<String> shown) {
+    public static void expectAll(List<String> acknowledged, Collection<String> shown) {
         Set<String> lost = new TreeSet<>(acknowledged);
         shown.forEach(lost::remove);
         assertThat(lost).as("acknowledged, and not shown").isEmpty();

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** What must not happen, looked for as long as it could. */
-final class Quiet {
+public final class Quiet {
 
     private static final long BETWEEN_LOOKS_MS = 50;
 
     private Quiet() {}
 
     /** Nobody serves at any time in this span. */
-    static void expectNoService(TestEnsemble ensemble, Duration span) {
+    public static void expectNoService(TestEnsemble ensemble, Duration span) {
         long end = System.nanoTime() + span.toNanos();
         while (System.nanoTime() - end < 0) {
             for (long sid : ensemble.sids()) {
@@ -27,7 +27,7 @@ final class Quiet {
     }
 
     /** No server of ours has met anything that it was not made for, in all its lives. */
-    static void expectQuietLogs(TestEnsemble ensemble) throws IOException {
+    public static void expectQuietLogs(TestEnsemble ensemble) throws IOException {
         for (long sid : ensemble.sids()) {
             if (ensemble.server(sid).installation().isPaddock()) {
                 assertThat(ensemble.server(sid).log())

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * A client that writes as long as the test lets it, one znode after the other, and remembers what was acknowledged and the
  * longest time that it had to wait. Its session is to survive. Owned by the test; writes on a thread of its own.
  */
-final class Scribe implements AutoCloseable {
+public final class Scribe implements AutoCloseable {
 
     /** Outlives an elected leader of Apache's that nobody follows: it waits initLimit, 20 s by default, before others may try. */
     private static final Duration SESSION = Duration.ofSeconds(40);
@@ -36,7 +36,7 @@ final class Scribe implements AutoCloseable {
     private volatile long longestWaitNanos;
 
     /** @param prefix of its znodes, different from that of others */
-    Scribe(String connectString, String prefix) throws InterruptedException {
+    public Scribe(String connectString, String prefix) throws InterruptedException {
         this.prefix = prefix;
         this.client = Client.builder(connectString)
                 .sessionTimeout(SESSION)
@@ -92,12 +92,12 @@ final class Scribe implements AutoCloseable {
         }
     }
 
-    int count() {
+    public int count() {
         return acknowledged.size();
     }
 
     /** Returns when so many more were acknowledged. */
-    void awaitMore(int more, Duration limit) throws InterruptedException {
+    public void awaitMore(int more, Duration limit) throws InterruptedException {
         int wanted = count() + more;
         long deadline = System.nanoTime() + limit.toNanos();
         while (count() < wanted) {
@@ -113,7 +113,7 @@ final class Scribe implements AutoCloseable {
     }
 
     /** Writes no more. What was acknowledged, and the ephemeral of a session that lives. */
-    List<String> finish() throws InterruptedException {
+    public List<String> finish() throws InterruptedException {
         stopping = true;
         thread.join();
         if (failure.get() != null) {

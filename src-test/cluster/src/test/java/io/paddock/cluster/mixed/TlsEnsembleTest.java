@@ -1,10 +1,11 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.paddock.cluster.Scribe;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.testsupport.Eventually;

@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.membership;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,8 +1,9 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.Contents;
 import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;

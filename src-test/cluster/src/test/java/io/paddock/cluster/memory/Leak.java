@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.memory;
 
 import io.paddock.testsupport.AclEntry;
 import io.paddock.testsupport.Op;

@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.Reconfiguration;
+import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;

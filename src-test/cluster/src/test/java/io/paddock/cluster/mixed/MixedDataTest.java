@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.SessionState;
+import io.paddock.cluster.Contents;
+import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import io.paddock.client.Client;
 import io.paddock.client.recipes.Balancer;

@@ -1,10 +1,12 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
 import io.paddock.client.Reconfiguration;
 import io.paddock.client.WatchEvent;
+import io.paddock.cluster.Contents;
+import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;

@@ -1,4 +1,4 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static io.paddock.testsupport.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.client.Client;
 import io.paddock.client.NewNode;
 import io.paddock.client.RefusedException;
+import io.paddock.cluster.Contents;
 import io.paddock.common.ErrorCode;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;

@@ -1,7 +1,10 @@
-package io.paddock.cluster;
+package io.paddock.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.Contents;
+import io.paddock.cluster.Quiet;
+import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;

@@ -1,8 +1,10 @@
-package io.paddock.cluster;
+package io.paddock.cluster.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
+import io.paddock.cluster.Contents;
+import io.paddock.cluster.Scribe;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;

@@ -1,0 +1,2 @@
+/** Ensembles whose clients demand more memory than the servers have. */
+package io.paddock.cluster.memory;
