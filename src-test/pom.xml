@@ -13,8 +13,8 @@
   <description>The parent of the test modules that need the packaged server.</description>
 
   <properties>
-    <!-- These tests wait for servers more than they compute. FreePorts reads the number of the fork. -->
-    <argLine>-XX:TieredStopAtLevel=1 -Dpaddock.fork=${surefire.forkNumber}</argLine>
+    <!-- These tests wait for servers more than they compute. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>

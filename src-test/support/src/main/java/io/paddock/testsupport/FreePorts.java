@@ -1,6 +1,7 @@
 package io.paddock.testsupport;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -17,16 +18,16 @@ import java.util.Random;
  */
 public final class FreePorts {
 
-    /** Test JVMs that run at the same time use different ranges, because the port of a stopped server looks free. */
-    private static final int RANGES = 4;
+    private static final int PORT_MIN = 11_000;
+    private static final int RANGES = 10;
+    private static final int RANGE_SIZE = 2_000;
+    private static final int REMEMBERED = 1_000;
 
-    private static final int RANGE_SIZE = 5_000;
-    private static final int PORT_MIN = 11_000
-            + RANGE_SIZE
-                    * (int) (Long.getLong(
-                                    "paddock.fork", ProcessHandle.current().pid())
-                            % RANGES);
-    private static final int REMEMBERED = 2_000;
+    /**
+     * Each JVM takes its ports from a range of its own, because the port of a stopped server looks free to other JVMs. This socket marks the range as
+     * taken: it is bound to the range's first port until the JVM exits.
+     */
+    private static final ServerSocket RANGE_CLAIM = claimRange();
 
     /** The latest ones: their servers may not have bound them yet. Guarded by the class. */
     private static final ArrayDeque<Integer> GIVEN = new ArrayDeque<>();
@@ -42,7 +43,7 @@ public final class FreePorts {
         Random random = new Random();
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < count) {
-            int port = PORT_MIN + random.nextInt(RANGE_SIZE);
+            int port = RANGE_CLAIM.getLocalPort() + random.nextInt(1, RANGE_SIZE);
             if (!GIVEN.contains(port) && isFree(port)) {
                 ports.add(port);
                 GIVEN.add(port);
@@ -52,6 +53,19 @@ public final class FreePorts {
             GIVEN.remove();
         }
         return ports;
+    }
+
+    private static ServerSocket claimRange() {
+        IOException failure = null;
+        for (int range = 0; range < RANGES; range++) {
+            try {
+                return new ServerSocket(PORT_MIN + range * RANGE_SIZE, 1, InetAddress.getLoopbackAddress());
+            } catch (IOException taken) {
+                failure = taken;
+            }
+        }
+        throw new UncheckedIOException(
+                "All " + RANGES + " port ranges are taken. Run fewer test JVMs at a time.", failure);
     }
 
     private static boolean isFree(int port) {
