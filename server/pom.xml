@@ -67,6 +67,8 @@
               <outputFormat>json</outputFormat>
               <outputName>sbom.cdx</outputName>
               <skipAttach>true</skipAttach>
+              <!-- The distribution is not deployed to a Maven repository, but needs the file. -->
+              <skipNotDeployed>false</skipNotDeployed>
             </configuration>
           </execution>
         </executions>
