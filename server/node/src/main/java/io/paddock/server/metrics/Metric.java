@@ -204,6 +204,8 @@ public enum Metric {
     LEADER_CHANGE_CONNECTIONS_CLOSED(Kind.COUNTER_BY_KEY),
     /** How long a batch waited for more transactions before its fsync. Batches that did not wait are not counted. */
     GROUP_COMMIT_DELAY_US(Kind.SUMMARY),
+    /** How long the log waited for a purge or a snapshot before the disk level would get worse. */
+    DISK_RECLAIM_DELAY_MS(Kind.SUMMARY),
     SERVER_DRAINED(Kind.ROLE_GAUGE),
     SERVER_READY(Kind.ROLE_GAUGE),
     /** By reason: stop, drain or shed. */

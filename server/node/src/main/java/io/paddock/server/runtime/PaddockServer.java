@@ -149,6 +149,7 @@ public final class PaddockServer {
         database.start();
         replicaThread.start(runMode.replica(), database.logThread()::append, () -> {
             reports.afterStep();
+            database.onApplied();
             clients.periods().onApplied();
         });
     }

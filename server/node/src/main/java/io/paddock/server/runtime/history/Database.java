@@ -22,7 +22,10 @@ import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
-import io.paddock.server.storage.space.TreeSize;
+import io.paddock.server.storage.space.DiskPolicy;
+import io.paddock.server.storage.space.DiskSpace;
+import io.paddock.server.storage.space.FullDiskStart;
+import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
@@ -56,8 +59,7 @@ public final class Database {
 
     private DirectoryLock lock;
     private DiskSpace space;
-    private DiskMonitor monitor;
-    private SpaceReclaimer reclaimer;
+    private DiskWatcher watcher;
     private StorageListener listener;
     private LogThread logThread;
     private SnapshotThread snapshotThread;
@@ -79,7 +81,8 @@ public final class Database {
     /** Throws what the storage room says about a directory or a database that cannot be used. */
     public RecoveredState load() throws IOException {
         createDirectories();
-        space = new DiskSpace(config, disk, directories);
+        boolean compresses = config.storage().compression() != StorageConfig.Compression.NONE;
+        space = new DiskSpace(disk, directories, config.limits().space().diskReserveBytes(), compresses);
         space.releaseForSmallFiles();
         FullDiskStart fullDisk = new FullDiskStart(disk, directories, space);
         SnapshotWriter snapshots = new SnapshotWriter(disk, directories.snapshots(), StorageSettings.snapshots(config));
@@ -94,8 +97,7 @@ public final class Database {
         } catch (StorageFailure e) {
             throw new StorageFailure(e.getMessage() + fullDisk.adviceIfFull(), e.getCause());
         }
-        space.onRecovered(TreeSize.of(recovered.tree()), directories.snapshots());
-        fullDisk.freeSpace(snapshots, retention, purges(), config.ensemble() != null);
+        fullDisk.onRecovered(recovered.tree(), snapshots, retention, purges(), config.ensemble() != null);
         return recovered;
     }
 
@@ -145,7 +147,10 @@ public final class Database {
                 replicaThread::onLogSynced,
                 onFailure,
                 counters);
-        watchDisk(replicaThread);
+        int retain = purges() ? config.purge().retainSnapshots() : 0;
+        watcher = new DiskWatcher(
+                new DiskWatcher.Parts(space, listener, logThread, snapshotThread, replicaThread, changes, counters),
+                effects -> new DiskPolicy(space, retain, config.sessions().tickMs(), schedule::isAgreed, effects));
     }
 
     private SnapshotSchedule newSchedule() {
@@ -160,26 +165,14 @@ public final class Database {
                 snapshotThread::tryRequest);
     }
 
-    private void watchDisk(ReplicaThread replicaThread) {
-        reclaimer = new SpaceReclaimer(new SpaceReclaimer.Parts(
-                space,
-                retention,
-                purges() ? config.purge().retainSnapshots() : 0,
-                snapshotThread,
-                schedule,
-                replicaThread,
-                listener::isClosed,
-                () -> logThread.runLater(log -> log)));
-        // Well below the time after which a leader with a slow disk resigns.
-        long waitMsMax = Math.min(1_000, config.sessions().tickMs());
-        monitor =
-                new DiskMonitor(space, reclaimer, replicaThread, changes, new DiskMessages(space, purges()), waitMsMax);
-        logThread.watchBy(monitor::betweenBatches);
+    /** The replica thread calls this after it has applied transactions. */
+    public void onApplied() {
+        watcher.onApplied();
     }
 
     /** For the one owner that receives from a leader. */
     public LearnerSpace newLearnerSpace() {
-        return new LearnerSpace(space, monitor, reclaimer);
+        return new LearnerSpace(space, watcher.policy(), watcher::post);
     }
 
     private TxnLog openLog(long lastZxid) {
@@ -240,8 +233,7 @@ public final class Database {
     }
 
     public void start() {
-        space.prepareReserveFiles();
-        monitor.start();
+        watcher.start();
         logThread.start();
         PurgeConfig purge = config.purge();
         if (purges()) {
@@ -283,7 +275,7 @@ public final class Database {
 
     /** As of the last check. Any thread; does not wait for the disk. */
     public DiskUsage diskUsage() {
-        return monitor.usage();
+        return watcher.policy().usage();
     }
 
     public DataDirs directories() {
@@ -304,7 +296,6 @@ public final class Database {
     public void stop() throws InterruptedException {
         boolean quiet = logThread == null || logThread.stop();
         quiet &= snapshotThread == null || snapshotThread.stop();
-        quiet &= reclaimer == null || reclaimer.stop();
         if (lock != null && quiet) {
             lock.close();
         } else if (lock != null) {

@@ -33,12 +33,12 @@ public final class LogThread implements Runnable {
         TxnLog run(TxnLog log) throws IOException;
     }
 
-    /** Runs between two batches, and once a second when the log is idle. */
+    /** Runs between two batches, and whenever the idle log wakes. */
     @FunctionalInterface
     interface Watcher {
 
-        /** Takes a fully fsynced log, and the value of {@link #appendedBytes}. */
-        void betweenBatches(TxnLog log, long appendedBytes, boolean afterTask);
+        /** Takes a fully fsynced log, and the value of {@link #appendedBytes}. Returns how long the log may sleep, in ns. */
+        long betweenBatches(TxnLog log, long appendedBytes, boolean afterTask) throws InterruptedException;
     }
 
     /** Holds each {@link Submission} and {@link Task}, in order. */
@@ -60,7 +60,7 @@ public final class LogThread implements Runnable {
     /** The length of all records that this thread has appended. */
     private long appendedBytes;
 
-    private Watcher watcher = (current, bytes, afterTask) -> {};
+    private Watcher watcher = (current, bytes, afterTask) -> IDLE_NANOS;
 
     /** Only this thread may write to {@code counters}. */
     public LogThread(
@@ -118,12 +118,12 @@ public final class LogThread implements Runnable {
                 runBatch();
             }
             log.close();
-        } catch (RuntimeException | Error cause) {
+        } catch (InterruptedException | RuntimeException | Error cause) {
             onFailure.failed(thread.getName(), cause);
         }
     }
 
-    private void runBatch() {
+    private void runBatch() throws InterruptedException {
         long startNanos = System.nanoTime();
         long oldestNanos = startNanos;
         delayNanos = 0;
@@ -142,11 +142,9 @@ public final class LogThread implements Runnable {
         if (entry instanceof Task task) {
             runTask(task);
         }
-        if (!stopping) {
-            watcher.betweenBatches(log, appendedBytes, entry instanceof Task);
-        }
+        long idleNanos = stopping ? 0 : watcher.betweenBatches(log, appendedBytes, entry instanceof Task);
         if (!stopping && mailbox.isEmpty()) {
-            mailbox.await(IDLE_NANOS);
+            mailbox.await(idleNanos);
         }
     }
 

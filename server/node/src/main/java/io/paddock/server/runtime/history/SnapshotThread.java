@@ -8,6 +8,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.space.DiskEvent;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -238,16 +239,12 @@ public final class SnapshotThread {
                 return;
             }
         }
-        purgeLater();
+        runLater(PURGE_AGAIN_MS, this::purge); // The history was truncated or replaced meanwhile.
     }
 
-    /** Purges now, as {@link Retention#removableForSpace} says. The result is whether a file was removed. Any thread. */
-    CompletableFuture<Boolean> purgeForSpace(int snapshots, LongPredicate isClosed) {
-        try {
-            return CompletableFuture.supplyAsync(() -> tryPurgeForSpace(snapshots, isClosed), executor);
-        } catch (RejectedExecutionException stopped) {
-            return CompletableFuture.failedFuture(stopped);
-        }
+    /** Purges as {@link Retention#removableForSpace} says, or not at all if {@code snapshots} is 0. Call it on this thread. */
+    DiskEvent purgeForSpace(int snapshots, LongPredicate isClosed) throws IOException {
+        return new DiskEvent.Purged(snapshots > 0 && tryPurgeForSpace(snapshots, isClosed), retention.inventory());
     }
 
     private boolean tryPurgeForSpace(int snapshots, LongPredicate isClosed) {
@@ -280,11 +277,11 @@ public final class SnapshotThread {
         return true;
     }
 
-    /** The history was cut or replaced meanwhile. */
-    @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
-    private void purgeLater() {
+    /** Runs the task on this thread, unless the thread stops first. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The tasks handle their failures.
+    void runLater(long delayMs, Runnable task) {
         try {
-            executor.schedule(this::purge, PURGE_AGAIN_MS, TimeUnit.MILLISECONDS);
+            executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException stopped) {
             // The next start purges.
         }

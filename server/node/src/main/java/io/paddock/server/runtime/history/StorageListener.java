@@ -2,23 +2,20 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
-import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.recovery.DirectoryLock;
+import io.paddock.server.storage.space.DiskSpace;
+import io.paddock.server.storage.space.LogSpace;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tells the operator what the transaction log does. On the log thread. */
-final class StorageListener implements TxnLogListener {
+final class StorageListener extends LogSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageListener.class);
 
     private final Counters counters;
     private final DirectoryLock lock;
-    private final DiskSpace space;
-
-    /** The zxid in the name of the log that may be open, or -1. Written by the log thread before it creates the file. */
-    private volatile long openLog = -1;
 
     /** Written by the log thread, read by any. */
     private volatile long slowForces;
@@ -28,35 +25,15 @@ final class StorageListener implements TxnLogListener {
      * @param lock which keeps in mind what logs this server has begun
      */
     StorageListener(Counters counters, DirectoryLock lock, DiskSpace space) {
-        this.space = space;
+        super(space);
         this.counters = counters;
         this.lock = lock;
     }
 
     @Override
     public void creating(long zxid) {
-        openLog = zxid;
+        super.creating(zxid);
         lock.beforeLog(zxid);
-    }
-
-    @Override
-    public void ended() {
-        openLog = -1;
-    }
-
-    /** Any thread. */
-    boolean isClosed(long logZxid) {
-        return logZxid != openLog;
-    }
-
-    @Override
-    public void extending(long bytes) {
-        space.log().reserveFile().releaseFor(bytes);
-    }
-
-    @Override
-    public boolean mayPreallocate(long bytes) {
-        return !space.isEnforced() || space.log().reserveFile().availableBytes() >= 3 * bytes;
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.HistoryChanges;
 import io.paddock.server.runtime.history.HistoryKeeper;
-import io.paddock.server.runtime.history.LearnerSpace;
+import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;

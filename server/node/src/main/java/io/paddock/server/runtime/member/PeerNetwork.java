@@ -5,7 +5,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.PeerPort;
 import io.paddock.server.replica.Replica;
-import io.paddock.server.runtime.history.LearnerSpace;
+import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.EnsembleRole;

@@ -99,11 +99,11 @@ public final class Retention {
         return removableForSpace(1, zxid -> false);
     }
 
-    /** The sizes of the newest snapshot and of the logs that it needs. */
-    public record Needed(long snapshotBytes, long logBytes) {}
+    /** The number of snapshots, usable or not, and the sizes of the newest snapshot and of the logs that it needs. */
+    public record Inventory(int snapshots, long snapshotBytes, long logBytes) {}
 
-    /** Verifies nothing. Any thread. */
-    public Needed neededBytes() throws IOException {
+    /** Verifies nothing. */
+    public Inventory inventory() throws IOException {
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
         long firstLog =
                 snapshots.isEmpty() ? 0 : firstLogNeeded(snapshots.get(0).zxid());
@@ -111,12 +111,10 @@ public final class Retention {
         for (LogFile log : LogFile.list(disk, logDirectory)) {
             logBytes += log.zxid() < firstLog ? 0 : disk.size(log.path());
         }
-        return new Needed(snapshots.isEmpty() ? 0 : disk.size(snapshots.get(0).path()), logBytes);
-    }
-
-    /** Usable or not. Any thread. */
-    public int snapshotCount() throws IOException {
-        return SnapshotFile.list(disk, snapDirectory).size();
+        return new Inventory(
+                snapshots.size(),
+                snapshots.isEmpty() ? 0 : disk.size(snapshots.get(0).path()),
+                logBytes);
     }
 
     private List<Path> removable(int keep, LongPredicate isClosed) throws IOException {

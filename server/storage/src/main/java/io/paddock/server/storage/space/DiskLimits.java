@@ -44,7 +44,7 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
      * @param freeBytes compared with the reserve
      * @param logBytes the part of it that the log can use; compared with the floor
      */
-    public DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
+    DiskLevel level(DiskLevel current, long freeBytes, long logBytes) {
         long spare = marginBytes / 2;
         if (floorBytes > 0 && logBytes < floorBytes + (current == DiskLevel.DELETES_ONLY ? spare : 0)) {
             return DiskLevel.DELETES_ONLY;
@@ -53,12 +53,12 @@ public record DiskLimits(long marginBytes, long floorBytes, long reserveBytes, l
         return isShort ? DiskLevel.NO_GROWTH : DiskLevel.NORMAL;
     }
 
-    public boolean isLow(boolean wasLow, long freeBytes) {
+    boolean isLow(boolean wasLow, long freeBytes) {
         return freeBytes < warnBytes + (wasLow ? marginBytes / 2 : 0);
     }
 
     /** Whether writes are refused, or soon will be. */
-    public boolean isCritical(long freeBytes) {
+    boolean isCritical(long freeBytes) {
         return freeBytes < reserveBytes + marginBytes;
     }
 }

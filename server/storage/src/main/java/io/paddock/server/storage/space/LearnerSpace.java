@@ -1,7 +1,6 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.space;
 
 import io.paddock.server.space.DiskLevel;
-import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
@@ -9,10 +8,7 @@ import io.paddock.server.storage.transfer.SnapshotIntake;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 
 /**
  * Keeps a follower or observer from accepting more than its disk holds. The ensemble goes on while a quorum has space, and a failed write would
@@ -24,33 +20,30 @@ public final class LearnerSpace {
 
     public static final String REASON = "this server's disk has no space for more transactions";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LearnerSpace.class);
-    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     private final DiskSpace space;
-    private final DiskMonitor monitor;
-    private final SpaceReclaimer reclaimer;
-    private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
+    private final DiskPolicy policy;
+    private final Consumer<DiskEvent> events;
 
-    /** Counts as {@link LogThread#appendedBytes} does, and is ahead of it by what is queued. */
+    /** Counts as the argument of {@link DiskPolicy#step} does, and is ahead of it by what is queued. */
     private long appendedBytes;
 
     /** Received and not yet given to the log, as during a truncation. */
     private long heldBytes;
 
-    LearnerSpace(DiskSpace space, DiskMonitor monitor, SpaceReclaimer reclaimer) {
+    /** Any thread may call {@code events}, which delivers to the policy. */
+    public LearnerSpace(DiskSpace space, DiskPolicy policy, Consumer<DiskEvent> events) {
         this.space = space;
-        this.monitor = monitor;
-        this.reclaimer = reclaimer;
+        this.policy = policy;
+        this.events = events;
     }
 
     /** Returns false if the log has no space for a transaction that the leader has sent. */
     public boolean tryAccept(int payloadBytes) {
         heldBytes += payloadBytes + LogFormat.FRAME_BYTES;
-        if (appendedBytes + heldBytes <= monitor.logLimitBytes()) {
+        if (appendedBytes + heldBytes <= policy.logLimitBytes()) {
             return true;
         }
-        onRefused(space.log(), "transactions");
+        events.accept(new DiskEvent.Refused(space.log(), "transactions"));
         return false;
     }
 
@@ -82,28 +75,13 @@ public final class LearnerSpace {
         return (stream, hashSeed, zxid, recordBytesMax) -> {
             Limited limited = new Limited(stream, spools);
             // A draft only saves time, and would fill the disk at each attempt.
-            boolean skipsDraft = !spools && monitor.usage().level() != DiskLevel.NORMAL;
+            boolean skipsDraft = !spools && policy.usage().level() != DiskLevel.NORMAL;
             ReceivedSnapshot received =
                     (skipsDraft ? SnapshotIntake.IN_MEMORY : intake).read(limited, hashSeed, zxid, recordBytesMax);
             // The file may still have to be written.
             space.data().reserveFile().releaseFor(space.fileBytesOf(limited.bytes));
             return received;
         };
-    }
-
-    private void onRefused(DiskSpace.FileSystem full, String what) {
-        reclaimer.onStarved();
-        long next = nextWarningNanos.get();
-        long now = System.nanoTime();
-        if (now - next >= 0 && nextWarningNanos.compareAndSet(next, now + WARNING_INTERVAL_NANOS)) {
-            LOG.warn(
-                    "No disk space for the leader's {}: the file system of {} has {} free. This server stays out of the"
-                            + " quorum, and rejoins by itself when the data fits. Delete znodes, free disk space or"
-                            + " enlarge the disk",
-                    what,
-                    full.directory(),
-                    SizeText.of(full.reserveFile().freeBytes()));
-        }
     }
 
     /** Does not close the stream. */
@@ -135,7 +113,7 @@ public final class LearnerSpace {
         private void count(int more) throws IOException {
             bytes += more;
             if ((spools ? bytes : space.fileBytesOf(bytes)) > limitBytes) {
-                onRefused(space.data(), "snapshot");
+                events.accept(new DiskEvent.Refused(space.data(), "snapshot"));
                 throw new IOException("this server's disk has no space for it");
             }
             if (spools) {

@@ -1,6 +1,5 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.space;
 
-import io.paddock.server.runtime.history.DiskSpace.FileSystem;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
@@ -9,6 +8,8 @@ import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.space.DiskSpace.FileSystem;
+import io.paddock.server.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes sure that a server which starts can log a session and some deletes, or tells the operator how to get there. */
-final class FullDiskStart {
+public final class FullDiskStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskStart.class);
 
@@ -24,7 +25,7 @@ final class FullDiskStart {
     private final DataDirs directories;
     private final DiskSpace space;
 
-    FullDiskStart(Disk disk, DataDirs directories, DiskSpace space) {
+    public FullDiskStart(Disk disk, DataDirs directories, DiskSpace space) {
         this.disk = disk;
         this.directories = directories;
         this.space = space;
@@ -35,8 +36,10 @@ final class FullDiskStart {
      *
      * @param inEnsemble whether the server also writes epoch files
      */
-    void freeSpace(SnapshotWriter snapshots, Retention retention, boolean purges, boolean inEnsemble)
+    public void onRecovered(
+            Tree tree, SnapshotWriter snapshots, Retention retention, boolean purges, boolean inEnsemble)
             throws IOException {
+        space.onRecovered(TreeSize.of(tree), directories.snapshots());
         if (!space.isEnforced() || space.fileSystems().stream().noneMatch(space::isCritical)) {
             return;
         }
@@ -62,7 +65,7 @@ final class FullDiskStart {
     }
 
     /** Returns the text to append to the error of a failed start. It is empty if no disk is full. */
-    String adviceIfFull() {
+    public String adviceIfFull() {
         return space.fileSystems().stream()
                 .filter(FullDiskStart::isFull)
                 .findFirst()

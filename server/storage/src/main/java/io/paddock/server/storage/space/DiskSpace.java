@@ -1,16 +1,11 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.space;
 
-import io.paddock.server.config.ServerConfig;
-import io.paddock.server.config.StorageConfig;
-import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotGuard;
-import io.paddock.server.storage.space.DiskLimits;
-import io.paddock.server.storage.space.TreeSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +15,7 @@ import java.util.List;
  *
  * <p>Any thread may use it. Each volatile field has one writer at a time.
  */
-final class DiskSpace implements SnapshotGuard {
+public final class DiskSpace implements SnapshotGuard {
 
     /** A start or an epoch change needs this much, with some hundred sessions to spare. */
     static final long MINIMUM_BYTES = 32 << 10;
@@ -32,7 +27,7 @@ final class DiskSpace implements SnapshotGuard {
     private static final long PLENTY_BYTES = 1 << 30;
 
     /** One file system, seen through a data directory. */
-    record FileSystem(Path directory, ReserveFile reserveFile) {}
+    public record FileSystem(Path directory, ReserveFile reserveFile) {}
 
     private final Disk disk;
     private final long configuredBytes;
@@ -57,17 +52,17 @@ final class DiskSpace implements SnapshotGuard {
     private long uncompressedBytes;
     private long abortBelowBytes;
 
-    /** The directories must exist. */
-    DiskSpace(ServerConfig config, Disk disk, DataDirs directories) {
+    /** The directories must exist. {@code configuredBytes} is the value of diskReserveBytes. */
+    public DiskSpace(Disk disk, DataDirs directories, long configuredBytes, boolean compresses) {
         this.disk = disk;
-        this.configuredBytes = config.limits().space().diskReserveBytes();
-        this.compresses = config.storage().compression() != StorageConfig.Compression.NONE;
+        this.configuredBytes = configuredBytes;
+        this.compresses = compresses;
         this.compressionRatio = compresses ? 0.25 : 1;
         this.log = new FileSystem(directories.logs(), new ReserveFile(disk, directories.logs()));
         this.data = disk.isSameFileSystem(directories.snapshots(), directories.logs())
                 ? log
                 : new FileSystem(directories.snapshots(), new ReserveFile(disk, directories.snapshots()));
-        this.enforced = configuredBytes != SpaceConfig.OFF && totalBytes(data) > 0 && totalBytes(log) > 0;
+        this.enforced = configuredBytes != DiskLimits.NO_RESERVE && totalBytes(data) > 0 && totalBytes(log) > 0;
     }
 
     /** False if the reserve is disabled, or if a file system does not report its size. */
@@ -110,7 +105,7 @@ final class DiskSpace implements SnapshotGuard {
         }
     }
 
-    void onTreeSize(TreeSize size) {
+    public void onTreeSize(TreeSize size) {
         tree = size;
     }
 
@@ -130,7 +125,7 @@ final class DiskSpace implements SnapshotGuard {
             snapshot += Math.max(0, snapshot - newestSnapshotBytes);
         }
         return DiskLimits.of(
-                enforced ? configuredBytes : SpaceConfig.OFF,
+                enforced ? configuredBytes : DiskLimits.NO_RESERVE,
                 totalBytes(fileSystem),
                 snapshot,
                 fileSystem.equals(log) ? tree.deleteBytes() : 0);
@@ -161,21 +156,26 @@ final class DiskSpace implements SnapshotGuard {
     }
 
     /** Makes space for the lock file, an epoch file or the like. */
-    void releaseForSmallFiles() {
+    public void releaseForSmallFiles() {
         fileSystems().forEach(fileSystem -> fileSystem.reserveFile.releaseFor(MINIMUM_BYTES));
     }
 
     /** Returns the size to which the reserve file should grow now. The result is 0 while the space is needed for other things. */
-    long reserveFileTarget(FileSystem fileSystem, DiskLimits limits, long freeBytes) {
+    private long reserveFileTarget(FileSystem fileSystem, long freeBytes) {
+        DiskLimits limits = limits(fileSystem);
         long spare = freeBytes - limits.reserveBytes();
         long target = spare < PLENTY_BYTES ? limits.marginBytes() : Math.min(limits.marginBytes(), SMALL_FILE_BYTES);
         return enforced && spare + fileSystem.reserveFile.bytes() >= target + limits.marginBytes() ? target : 0;
     }
 
-    void growReserveFiles(long bytesMax) {
+    boolean lacksReserveFile(FileSystem fileSystem, long freeBytes) {
+        return fileSystem.reserveFile.bytes() < reserveFileTarget(fileSystem, freeBytes);
+    }
+
+    public void growReserveFiles(long bytesMax) {
         for (FileSystem fileSystem : fileSystems()) {
             ReserveFile file = fileSystem.reserveFile;
-            file.growTo(Math.min(bytesMax, reserveFileTarget(fileSystem, limits(fileSystem), file.freeBytes())));
+            file.growTo(Math.min(bytesMax, reserveFileTarget(fileSystem, file.freeBytes())));
         }
     }
 

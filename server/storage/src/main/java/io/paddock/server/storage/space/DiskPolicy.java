@@ -1,0 +1,214 @@
+package io.paddock.server.storage.space;
+
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.DiskUsage;
+import io.paddock.server.space.DiskUsage.Volume;
+import io.paddock.server.space.SizeText;
+import io.paddock.server.storage.space.DiskSpace.FileSystem;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures the free disk space, gives the replica its level, and logs the changes.
+ *
+ * <p>A timer alone could not keep up with a client that fills a small disk in a fraction of a second. So the policy measures between two batches of
+ * the log, whenever the log has taken a part of the remaining space, and the leader keeps fewer writes in flight as the space shrinks.
+ *
+ * <p>Backpressure is better than an error. So before the level gets worse, the policy holds the log while {@link SpaceReclaimer} frees space.
+ *
+ * <p>Owned by the log thread, except where a method says otherwise.
+ */
+public final class DiskPolicy {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskPolicy.class);
+
+    private static final long IDLE_MS = 1_000;
+    private static final long HOLD_MS_MAX = 1_000;
+    private static final long LOW_WARNING_INTERVAL_MS = 3_600_000;
+    private static final long REFUSAL_WARNING_INTERVAL_MS = 60_000;
+    private static final long STRIDE_BYTES_MIN = 32 << 10;
+    private static final long STRIDE_BYTES_MAX = 4 << 20;
+
+    /** The first run may have made its decision before the last batches. */
+    private static final int RUNS_PER_HOLD = 2;
+
+    private final DiskSpace space;
+    private final DiskEffects effects;
+    private final SpaceReclaimer reclaimer;
+    private final long holdMsMax;
+    private final String remedy;
+
+    private volatile DiskUsage usage = DiskUsage.UNKNOWN;
+    private volatile long logLimitBytes = Long.MAX_VALUE;
+
+    private long checkedMs;
+    private long nextCheckBytes;
+
+    /** The runs of the reclaimer that the present hold has asked for; 0 without a hold. */
+    private int heldRuns;
+
+    private long holdEndMs;
+    private long nextLowWarningMs = Long.MIN_VALUE;
+    private long nextRefusalWarningMs = Long.MIN_VALUE;
+
+    /**
+     * Creates the policy.
+     *
+     * @param retain {@code autopurge.snapRetainCount}, or 0 if purging is not allowed
+     * @param tickMs bounds a hold, well below the time after which a leader with a slow disk resigns
+     * @param serves whether the tree holds only committed transactions, so that a snapshot may be taken
+     */
+    public DiskPolicy(DiskSpace space, int retain, long tickMs, BooleanSupplier serves, DiskEffects effects) {
+        this.space = space;
+        this.effects = effects;
+        this.reclaimer = new SpaceReclaimer(space, retain, serves, effects);
+        this.holdMsMax = Math.min(HOLD_MS_MAX, tickMs);
+        this.remedy = retain > 0
+                ? "Delete znodes, free disk space or enlarge the disk"
+                : "Autopurge is off, so run bin/zkCleanup.sh --keep-one. If that is not enough, delete znodes and run"
+                        + " it again, or enlarge the disk";
+    }
+
+    /** As of the last check. Any thread. */
+    public DiskUsage usage() {
+        return usage;
+    }
+
+    /** The value of {@code appendedBytes} at which a learner must stop. Any thread. */
+    long logLimitBytes() {
+        return logLimitBytes;
+    }
+
+    /** Call before the log thread and the replica thread start, so that the level applies to the first request. */
+    public void start(long nowMs) {
+        space.prepareReserveFiles();
+        publish(measure(), 0, nowMs);
+    }
+
+    /** Call between two batches, and then call {@link #step}. */
+    public void onEvent(DiskEvent event, long nowMs) {
+        if (event instanceof DiskEvent.Refused refused && nowMs >= nextRefusalWarningMs) {
+            nextRefusalWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;
+            LOG.warn(
+                    "No disk space for the leader's {}: the file system of {} has {} free. This server stays out of the"
+                            + " quorum, and rejoins by itself when the data fits. Delete znodes, free disk space or"
+                            + " enlarge the disk",
+                    refused.what(),
+                    refused.full().directory(),
+                    SizeText.of(refused.full().reserveFile().freeBytes()));
+        }
+        reclaimer.onEvent(event, nowMs);
+    }
+
+    /**
+     * Call after each batch, task and event of the log thread, and at {@link #nextStepMs}. The log must be fully fsynced.
+     *
+     * @param appendedBytes the length of all records that this process has logged
+     * @param filesChanged whether a task may have written or removed files since the last step
+     */
+    public void step(long nowMs, long appendedBytes, boolean filesChanged) {
+        reclaimer.step(nowMs, appendedBytes);
+        if (!holdsLog() && !filesChanged && appendedBytes < nextCheckBytes && nowMs - checkedMs < IDLE_MS / 2) {
+            return;
+        }
+        while (!holdsLog() || !reclaimer.isRunning() || nowMs >= holdEndMs) {
+            DiskUsage measured = measure();
+            if (heldRuns == RUNS_PER_HOLD || !measured.level().isWorseThan(usage.level())) {
+                heldRuns = 0;
+                publish(measured, appendedBytes, nowMs);
+                reclaimer.onChecked(measured, nowMs);
+                return;
+            }
+            if (heldRuns++ == 0) {
+                holdEndMs = nowMs + holdMsMax;
+            }
+            reclaimer.request(nowMs);
+        }
+    }
+
+    /** While this is true, the log thread writes nothing. It only delivers events and calls {@link #step}. */
+    public boolean holdsLog() {
+        return heldRuns > 0;
+    }
+
+    public long nextStepMs() {
+        return Math.min(holdsLog() ? holdEndMs : checkedMs + IDLE_MS, reclaimer.nextStepMs());
+    }
+
+    private DiskUsage measure() {
+        Volume log = measure(space.log(), usage.log());
+        return new DiskUsage(space.isShared() ? log : measure(space.data(), usage.data()), log);
+    }
+
+    private Volume measure(FileSystem fileSystem, Volume before) {
+        long totalBytes = space.totalBytes(fileSystem);
+        // Read before and after, because a snapshot and a purge may run meanwhile.
+        long borrowed = space.borrowedBytes(fileSystem);
+        long freeBytes = fileSystem.reserveFile().freeBytes();
+        borrowed = Math.max(borrowed, space.borrowedBytes(fileSystem));
+        if (totalBytes == 0 || freeBytes > totalBytes) {
+            return Volume.UNKNOWN;
+        }
+        DiskLimits limits = space.limits(fileSystem);
+        DiskLevel level =
+                limits.level(before.level(), freeBytes + borrowed, freeBytes - space.promisedBytes(fileSystem));
+        if (borrowed > 0 && before.level().isWorseThan(level)) {
+            level = before.level(); // Only the end of the purge shows what was gained.
+        }
+        boolean low = level != DiskLevel.NORMAL || limits.isLow(before.low(), freeBytes + borrowed);
+        return new Volume(freeBytes, totalBytes, limits.reserveBytes(), low, level);
+    }
+
+    private void publish(DiskUsage measured, long appendedBytes, long nowMs) {
+        logChange(space.log(), usage.log(), measured.log(), nowMs);
+        if (!space.isShared()) {
+            logChange(space.data(), usage.data(), measured.data(), nowMs);
+        }
+        usage = measured;
+        checkedMs = nowMs;
+        if (!space.isEnforced() || measured.log().totalBytes() == 0) {
+            nextCheckBytes = Long.MAX_VALUE;
+            logLimitBytes = Long.MAX_VALUE;
+            effects.publish(measured.level(), Long.MAX_VALUE);
+            return;
+        }
+        DiskLimits limits = space.limits(space.log());
+        long freeBytes = measured.log().freeBytes() - space.promisedBytes(space.log());
+        long availableBytes = freeBytes + space.log().reserveFile().bytes();
+        long aboveReserve = Math.min(
+                freeBytes - limits.reserveBytes(),
+                measured.data().freeBytes() - measured.data().reserveBytes());
+        nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
+        logLimitBytes = appendedBytes + availableBytes - space.rejoinBytes();
+        long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - limits.floorBytes());
+        // Published after every check, because a restore replaces the replica.
+        effects.publish(measured.level(), Math.max(STRIDE_BYTES_MIN, spareBytes / 8));
+    }
+
+    private void logChange(FileSystem fileSystem, Volume before, Volume now, long nowMs) {
+        if (now.level() != before.level() && now.level() == DiskLevel.NORMAL) {
+            LOG.info("Disk space has recovered: {}. This server has space for all writes again", text(fileSystem, now));
+        } else if (now.level() != before.level()) {
+            LOG.warn(
+                    "Disk level {}: {}. {}, unless a quorum of other servers has space. {}",
+                    now.level(),
+                    text(fileSystem, now),
+                    now.level() == DiskLevel.NO_GROWTH
+                            ? "Writes that grow the data tree fail"
+                            : "All writes except deletes fail",
+                    remedy);
+        } else if (now.low() && !before.low() && nowMs >= nextLowWarningMs) {
+            nextLowWarningMs = nowMs + LOW_WARNING_INTERVAL_MS;
+            LOG.warn("Disk space is low: {}. {}", text(fileSystem, now), remedy);
+        }
+    }
+
+    private static String text(FileSystem fileSystem, Volume volume) {
+        String reserve = volume.reserveBytes() == 0
+                ? ""
+                : ", and the reserve (diskReserveBytes) is " + SizeText.of(volume.reserveBytes());
+        return "the file system of " + fileSystem.directory() + " has " + SizeText.of(volume.freeBytes()) + " of "
+                + SizeText.of(volume.totalBytes()) + " free" + reserve;
+    }
+}

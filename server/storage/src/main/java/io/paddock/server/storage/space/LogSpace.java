@@ -1,0 +1,41 @@
+package io.paddock.server.storage.space;
+
+import io.paddock.server.storage.log.TxnLogListener;
+
+/** Gives the log the space of the reserve file, and knows which log file a purge must leave. Owned by the log thread. */
+public class LogSpace implements TxnLogListener {
+
+    private final DiskSpace space;
+
+    /** The zxid in the name of the log that may be open, or -1. Written before the file is created, read by the purge. */
+    private volatile long openLog = -1;
+
+    public LogSpace(DiskSpace space) {
+        this.space = space;
+    }
+
+    @Override
+    public void creating(long zxid) {
+        openLog = zxid;
+    }
+
+    @Override
+    public void ended() {
+        openLog = -1;
+    }
+
+    /** Whether the log file with that zxid in its name will never be written again. Any thread. */
+    public boolean isClosed(long logZxid) {
+        return logZxid != openLog;
+    }
+
+    @Override
+    public void extending(long bytes) {
+        space.log().reserveFile().releaseFor(bytes);
+    }
+
+    @Override
+    public boolean mayPreallocate(long bytes) {
+        return !space.isEnforced() || space.log().reserveFile().availableBytes() >= 3 * bytes;
+    }
+}

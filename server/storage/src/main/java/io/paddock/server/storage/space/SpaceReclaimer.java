@@ -1,0 +1,259 @@
+package io.paddock.server.storage.space;
+
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.DiskUsage;
+import io.paddock.server.storage.recovery.Retention.Inventory;
+import io.paddock.server.storage.space.DiskEvent.Result;
+import io.paddock.server.storage.space.DiskSpace.FileSystem;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees disk space when it is low. A run purges, and then compacts if that gains enough: it ends the log file, takes a snapshot and purges again.
+ * Where purging is not allowed it only takes the snapshot, so that {@code zkCleanup.sh} has something to remove.
+ *
+ * <p>It keeps fewer snapshots than {@code autopurge.snapRetainCount} only while writes are about to be refused, and after the deletes that end
+ * such a shortage.
+ *
+ * <p>Owned by its {@link DiskPolicy}.
+ */
+final class SpaceReclaimer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
+
+    private static final long INTERVAL_MS = 1_000;
+    private static final long RETRY_MS = 10_000;
+    private static final long WARNING_INTERVAL_MS = 600_000;
+    private static final long COMMIT_WAIT_MS = 200;
+
+    /** More than a new log file preallocates, so that compactions without a purge do not cause each other. */
+    private static final long UNPURGED_GAIN_MIN = 512 << 10;
+
+    /** The steps of a run, in order. Each waits for the result of one effect. */
+    private enum Phase {
+        IDLE,
+        PURGE,
+        /** The ended log file can go only if the snapshot holds its last transaction, which may not be committed yet. */
+        COMMIT,
+        SNAPSHOT,
+        SECOND_PURGE,
+        RESERVE_FILES
+    }
+
+    private final DiskSpace space;
+    private final int retain;
+    private final BooleanSupplier serves;
+    private final DiskEffects effects;
+
+    private Phase phase = Phase.IDLE;
+    private long appendedBytes;
+
+    /** Whether this server could not take what its leader sent. */
+    private boolean starved;
+
+    /** The snapshot size when growth was last refused, or at the last compaction since then. */
+    private long shortageSnapshotBytes;
+
+    // As of the start of the last run.
+    private long requestedMs = Long.MIN_VALUE;
+    private long requestedBytes;
+    private long requestedSnapshotBytes;
+    private boolean hadToFree;
+
+    // The present purge.
+    private int keep;
+    private boolean keepsOne;
+
+    // The last compaction.
+    private long compactedAtBytes = -1;
+    private long compactedSnapshotBytes;
+    private long commitDeadlineMs;
+
+    private long nextCompactionMs = Long.MIN_VALUE;
+    private long nextWarningMs = Long.MIN_VALUE;
+
+    SpaceReclaimer(DiskSpace space, int retain, BooleanSupplier serves, DiskEffects effects) {
+        this.space = space;
+        this.retain = retain;
+        this.serves = serves;
+        this.effects = effects;
+    }
+
+    boolean isRunning() {
+        return phase != Phase.IDLE;
+    }
+
+    long nextStepMs() {
+        return phase == Phase.COMMIT ? commitDeadlineMs : Long.MAX_VALUE;
+    }
+
+    void step(long nowMs, long nowAppendedBytes) {
+        appendedBytes = nowAppendedBytes;
+        if (nowMs >= nextStepMs()) {
+            takeSnapshot();
+        }
+    }
+
+    void onEvent(DiskEvent event, long nowMs) {
+        if (event instanceof DiskEvent.Refused) {
+            starved = true;
+        } else if (event instanceof DiskEvent.Purged purged) {
+            onPurged(purged, nowMs);
+        } else if (event == Result.LOG_APPLIED && phase == Phase.COMMIT) {
+            takeSnapshot();
+        } else if (event == Result.SNAPSHOT_WRITTEN) {
+            purge(Phase.SECOND_PURGE, retain);
+        } else if (event == Result.RESERVE_FILES_GROWN) {
+            phase = Phase.IDLE;
+        } else if (event == Result.FAILED) {
+            space.endCompaction();
+            nextCompactionMs = nowMs + RETRY_MS;
+            phase = Phase.IDLE;
+        }
+    }
+
+    /** Starts a run if there may be work for one. */
+    void onChecked(DiskUsage usage, long nowMs) {
+        if (!space.isEnforced()) {
+            return;
+        }
+        if (usage.level() != DiskLevel.NORMAL) {
+            shortageSnapshotBytes = Math.max(shortageSnapshotBytes, space.snapshotBytes());
+        }
+        boolean wanted = usage.data().low()
+                || usage.log().low()
+                || starved
+                || hasShrunk()
+                || space.lacksReserveFile(space.log(), usage.log().freeBytes())
+                || space.lacksReserveFile(space.data(), usage.data().freeBytes());
+        if (wanted && isDue(usage.log(), nowMs)) {
+            request(nowMs);
+        }
+    }
+
+    private boolean isDue(DiskUsage.Volume log, long nowMs) {
+        long grownBytes = appendedBytes - requestedBytes;
+        boolean changed = grownBytes > 0 || space.snapshotBytes() != requestedSnapshotBytes;
+        return grownBytes >= Math.max(marginBytes() / 4, (log.freeBytes() - log.reserveBytes()) / 8)
+                || nowMs >= requestedMs + (changed ? INTERVAL_MS : RETRY_MS);
+    }
+
+    /** Starts a run, unless one is in progress. */
+    void request(long nowMs) {
+        if (isRunning()) {
+            return;
+        }
+        requestedMs = nowMs;
+        requestedBytes = appendedBytes;
+        requestedSnapshotBytes = space.snapshotBytes();
+        hadToFree = mustFree();
+        keepsOne = hasShrunk();
+        if (hadToFree || (retain > 0 && isLow())) {
+            purge(Phase.PURGE, retain);
+        } else {
+            growReserveFiles();
+        }
+    }
+
+    private void purge(Phase next, int snapshots) {
+        phase = next;
+        keep = snapshots;
+        effects.purge(keep);
+    }
+
+    private void onPurged(DiskEvent.Purged purged, long nowMs) {
+        if (keep < retain && purged.removedFiles() && nowMs >= nextWarningMs) {
+            nextWarningMs = nowMs + WARNING_INTERVAL_MS;
+            LOG.warn(
+                    "Purged all but {} verified snapshot(s) to free disk space, although autopurge.snapRetainCount is"
+                            + " {}. Enlarge the disk to keep more",
+                    keep,
+                    retain);
+        }
+        int kept = keep < retain ? keep : Math.min(retain, purged.files().snapshots());
+        if (kept > 1 && (keepsOne || mustFree())) {
+            purge(phase, kept / 2); // Each purge reads snapshots, so there are few steps.
+        } else if (phase == Phase.PURGE && isCompactionWorthwhile(purged.files(), nowMs)) {
+            phase = Phase.COMMIT;
+            keepsOne = hasShrunk();
+            compactedAtBytes = appendedBytes;
+            commitDeadlineMs = nowMs + COMMIT_WAIT_MS;
+            effects.endLogFile();
+        } else {
+            onReclaimed(purged.files());
+        }
+    }
+
+    private void takeSnapshot() {
+        phase = Phase.SNAPSHOT;
+        compactedSnapshotBytes = space.snapshotBytes();
+        if (retain > 0) {
+            space.beginCompaction();
+        }
+        effects.takeSnapshot();
+    }
+
+    private void onReclaimed(Inventory files) {
+        if (phase == Phase.SECOND_PURGE) {
+            space.endCompaction();
+            shortageSnapshotBytes = keepsOne ? compactedSnapshotBytes : shortageSnapshotBytes;
+        } else if (hadToFree && hasShrunk() && gainBytes(files) < marginBytes() / 2) {
+            shortageSnapshotBytes = space.snapshotBytes();
+        }
+        starved = false;
+        growReserveFiles();
+    }
+
+    private void growReserveFiles() {
+        phase = Phase.IDLE;
+        if (space.fileSystems().stream().anyMatch(each -> space.lacksReserveFile(each, freeBytes(each)))) {
+            phase = Phase.RESERVE_FILES;
+            effects.growReserveFiles();
+        }
+    }
+
+    private boolean isCompactionWorthwhile(Inventory files, long nowMs) {
+        boolean purges = retain > 0;
+        if ((compactedAtBytes == appendedBytes && !hasShrunk()) || nowMs < nextCompactionMs || !serves.getAsBoolean()) {
+            return false;
+        }
+        long worthBytes;
+        if (mustFree()) {
+            worthBytes = Math.max(marginBytes() / 2, purges ? 0 : Math.max(UNPURGED_GAIN_MIN, space.snapshotBytes()));
+        } else if (purges && isLow()) {
+            worthBytes = Math.max(Math.max(marginBytes(), space.snapshotBytes()), freeBytes(space.log()) / 4);
+        } else {
+            return false;
+        }
+        return gainBytes(files) >= worthBytes && space.snapshotFits(purges);
+    }
+
+    /** What a snapshot of the present tree would save, compared with the files that recovery reads now. */
+    private long gainBytes(Inventory files) {
+        long gain = files.snapshotBytes() + files.logBytes() - space.snapshotBytes();
+        return !space.isShared() && space.isCritical(space.log()) ? Math.max(gain, files.logBytes()) : gain;
+    }
+
+    private boolean mustFree() {
+        return starved || hasShrunk() || space.fileSystems().stream().anyMatch(space::isCritical);
+    }
+
+    private boolean isLow() {
+        return space.fileSystems().stream().anyMatch(each -> space.limits(each).isLow(true, freeBytes(each)));
+    }
+
+    /** Whether the tree has halved since a shortage. The files of the large tree would otherwise stay until the next shortage. */
+    private boolean hasShrunk() {
+        long snapshotBytes = space.snapshotBytes();
+        return shortageSnapshotBytes - snapshotBytes >= Math.max(snapshotBytes, marginBytes() / 2);
+    }
+
+    private long marginBytes() {
+        return space.limits(space.log()).marginBytes();
+    }
+
+    private static long freeBytes(FileSystem fileSystem) {
+        return fileSystem.reserveFile().freeBytes();
+    }
+}
