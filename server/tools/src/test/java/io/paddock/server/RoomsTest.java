@@ -69,7 +69,7 @@ class RoomsTest {
     private static final Map<String, Set<String>> EDGES = arrows("""
             config     -> ensemble
             metrics    -> config
-            storage    -> flow, space, tree, txn, zab
+            storage    -> ensemble, flow, space, tree, txn, zab
             buffers    -> flow, storage
             auth       -> access, config, metrics
             tls        -> metrics
@@ -112,8 +112,8 @@ class RoomsTest {
             storage.log      -> storage, storage.io
             storage.snapshot -> storage, storage.io, tree, flow
             storage.recovery -> storage, storage.io, storage.log, storage.snapshot, tree, txn
-            storage.transfer -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, tree, zab, zab.wire, zab.peer, zab.history
-            storage.space    -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, storage.transfer, tree, space, zab.history, zab.wire
+            storage.transfer -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, tree, ensemble, zab, zab.wire, zab.peer, zab.history
+            storage.space    -> storage, storage.io, storage.log, storage.snapshot, storage.recovery, storage.transfer, tree, space, zab.history
             """);
 
     private static final Map<String, Set<String>> SHELL_ROOMS = arrows("""

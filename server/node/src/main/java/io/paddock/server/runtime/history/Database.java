@@ -16,8 +16,10 @@ import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.GivenSnapshot;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
@@ -26,6 +28,7 @@ import io.paddock.server.storage.space.DiskPolicy;
 import io.paddock.server.storage.space.DiskSpace;
 import io.paddock.server.storage.space.FullDiskStart;
 import io.paddock.server.storage.space.LearnerSpace;
+import io.paddock.server.storage.transfer.HistoryKeeper;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
@@ -181,8 +184,18 @@ public final class Database {
 
     /** Does to the files what a leader asks for. */
     public HistoryKeeper keeper() {
+        HistoryKeeper.Options options = new HistoryKeeper.Options(
+                config.ensemble().ensemble(),
+                config.serverId(),
+                !purges(),
+                StorageSettings.snapshots(config),
+                this::recoveryOptions);
         return new HistoryKeeper(
-                config, disk, directories, !purges(), this::openLog, logThread, files, space::releaseForSmallFiles);
+                options, disk, directories, this::openLog, logThread::runLater, files, space::releaseForSmallFiles);
+    }
+
+    private RecoveryOptions recoveryOptions() {
+        return StorageSettings.recovery(config, new Random().nextLong());
     }
 
     /** For a snapshot that an operator gives, on the disk of the data. Whoever asks for it removes it. */
@@ -192,7 +205,7 @@ public final class Database {
 
     /** Reads a snapshot that an operator gives. Any thread. */
     public Tree read(Path given) throws IOException {
-        return GivenSnapshot.read(disk, given, StorageSettings.recovery(config, new Random().nextLong()));
+        return GivenSnapshot.read(disk, given, recoveryOptions());
     }
 
     /**

@@ -8,6 +8,7 @@ import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.storage.log.TxnLog;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.space.DiskEffects;
 import io.paddock.server.storage.space.DiskEvent;
 import io.paddock.server.storage.space.DiskEvent.Result;

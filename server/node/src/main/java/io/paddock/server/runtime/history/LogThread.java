@@ -7,6 +7,7 @@ import io.paddock.server.runtime.threads.Mailbox;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.log.GroupCommit;
 import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.zab.wire.Proposal;
@@ -25,14 +26,6 @@ public final class LogThread implements Runnable {
 
     private record Submission(List<Proposal> proposals, long submittedNanos) {}
 
-    /** A change to the data files, which runs between two batches. */
-    @FunctionalInterface
-    interface Task {
-
-        /** Takes a fully fsynced log. Returns it, or its replacement if the task has closed it. */
-        TxnLog run(TxnLog log) throws IOException;
-    }
-
     /** Runs between two batches, and whenever the idle log wakes. */
     @FunctionalInterface
     interface Watcher {
@@ -41,7 +34,7 @@ public final class LogThread implements Runnable {
         long betweenBatches(TxnLog log, long appendedBytes, boolean afterTask) throws InterruptedException;
     }
 
-    /** Holds each {@link Submission} and {@link Task}, in order. */
+    /** Holds each {@link Submission} and {@link LogTask}, in order. */
     private final Mailbox<Object> mailbox = new Mailbox<>();
 
     private final GroupCommit groupCommit = new GroupCommit();
@@ -94,7 +87,7 @@ public final class LogThread implements Runnable {
     }
 
     /** Runs the task after all earlier proposals are fsynced and reported. */
-    void runLater(Task task) {
+    void runLater(LogTask task) {
         mailbox.post(task);
     }
 
@@ -139,10 +132,10 @@ public final class LogThread implements Runnable {
             onSynced.accept(log.forcedZxid());
             rollIfDue();
         }
-        if (entry instanceof Task task) {
+        if (entry instanceof LogTask task) {
             runTask(task);
         }
-        long idleNanos = stopping ? 0 : watcher.betweenBatches(log, appendedBytes, entry instanceof Task);
+        long idleNanos = stopping ? 0 : watcher.betweenBatches(log, appendedBytes, entry instanceof LogTask);
         if (!stopping && mailbox.isEmpty()) {
             mailbox.await(idleNanos);
         }
@@ -197,7 +190,7 @@ public final class LogThread implements Runnable {
         }
     }
 
-    private void runTask(Task task) {
+    private void runTask(LogTask task) {
         try {
             log = task.run(log);
         } catch (IOException e) {

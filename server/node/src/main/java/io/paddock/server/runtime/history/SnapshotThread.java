@@ -6,6 +6,7 @@ import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.HeapBudget;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.space.DiskEvent;

@@ -2,8 +2,7 @@
  * The threads that write this server's files, and their assembly. The formats and the decisions are in {@code storage}.
  *
  * <p>{@link Database} assembles everything, and {@link DatabaseLoader} reads the files at start. {@link LogThread} owns the log, and {@link
- * SnapshotThread} writes snapshots and purges. {@link HistoryKeeper} runs a leader's changes to the files on the log thread, and {@link HistoryChanges}
- * prevents a snapshot of a tree from before such a change. {@link DiskWatcher} connects the disk policy to the threads.
+ * SnapshotThread} writes snapshots and purges. {@link DiskWatcher} connects the disk policy to the threads.
  *
  * <p><b>Uses:</b> {@code threads}, {@code settings}.
  */

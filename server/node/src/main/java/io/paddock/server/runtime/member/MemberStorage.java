@@ -4,8 +4,8 @@ import io.paddock.common.Zxid;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.clients.ClientService;
-import io.paddock.server.runtime.history.HistoryChanges;
-import io.paddock.server.runtime.history.HistoryKeeper;
+import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.transfer.HistoryKeeper;
 import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
@@ -69,13 +69,7 @@ final class MemberStorage {
 
     /** Returns false if the disk has no space for this transaction. A server that was catching up then asks for a snapshot next time. */
     boolean tryAccept(int transactionBytes) {
-        if (history.skipsLog() || diskSpace.tryAccept(transactionBytes)) {
-            return true;
-        }
-        if (!replicaThread.replica().serves()) {
-            history.requestSnapshot();
-        }
-        return false;
+        return diskSpace.tryAccept(transactionBytes, history, replicaThread.replica().serves());
     }
 
     void onTransition(EnsembleRole from, EnsembleRole to) {

@@ -4,9 +4,9 @@ import io.paddock.common.Zxid;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.replica.PeerWorld;
-import io.paddock.server.runtime.history.HistoryKeeper;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.transfer.HistoryKeeper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

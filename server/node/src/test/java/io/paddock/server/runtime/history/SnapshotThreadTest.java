@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;

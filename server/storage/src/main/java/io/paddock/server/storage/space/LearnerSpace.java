@@ -5,6 +5,7 @@ import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.log.LogFormat;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.storage.transfer.SnapshotIntake;
+import io.paddock.server.zab.history.History;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,11 +38,16 @@ public final class LearnerSpace {
         this.events = events;
     }
 
-    /** Returns false if the log has no space for a transaction that the leader has sent. */
-    public boolean tryAccept(int payloadBytes) {
+    /** Returns false if the log has no space for a transaction that the leader has sent. The caller must then drop the connection. */
+    public boolean tryAccept(int payloadBytes, History history, boolean serves) {
+        if (history.skipsLog()) {
+            return true;
+        }
         heldBytes += payloadBytes + LogFormat.FRAME_BYTES;
         if (appendedBytes + heldBytes <= policy.logLimitBytes()) {
             return true;
+        } else if (!serves) {
+            history.requestSnapshot(); // A snapshot can be far smaller than the missing transactions.
         }
         events.accept(new DiskEvent.Refused(space.log(), "transactions"));
         return false;

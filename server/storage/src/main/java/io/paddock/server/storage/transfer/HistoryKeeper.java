@@ -1,34 +1,30 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.transfer;
 
-import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.runtime.settings.StorageSettings;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryFiles;
 import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.Recovery;
-import io.paddock.server.storage.transfer.LogDiff;
-import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.storage.transfer.SnapshotIntake;
-import io.paddock.server.storage.transfer.SnapshotSpool;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.peer.Lack;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * What a leader has this member do to its files, on the log thread and in the order in which it is asked. Each is answered
- * when it is durable; what fails ends the process (hazard H41).
+ * Changes this server's files as a leader requests, on the log thread and in the order of the requests. Each change is reported when it is durable. A
+ * failure ends the process (hazard H41).
  */
 public final class HistoryKeeper {
 
@@ -40,60 +36,71 @@ public final class HistoryKeeper {
      */
     public record Truncated(boolean done, Tree tree) {}
 
-    /** Of what the next start must know. */
+    /**
+     * The configuration.
+     *
+     * @param keepReplaced move the files that a leader replaces into a folder, instead of removing them
+     */
+    public record Options(
+            Ensemble members,
+            long sid,
+            boolean keepReplaced,
+            SnapshotOptions snapshots,
+            Supplier<RecoveryOptions> recovery) {}
+
+    /** Writes a quarantine marker. */
     private interface Declaration {
         void run() throws IOException;
     }
 
-    private final ServerConfig config;
+    private final Options options;
     private final Disk disk;
     private final DataDirs directories;
     private final LongFunction<TxnLog> logs;
     private final HistoryFiles files;
     private final EpochFiles epochs;
     private final Quarantine quarantine;
-    /** Whether this process began in quarantine and has not been given everything yet. What it declares itself stays. */
-    private boolean quarantined;
-    /** Whether there are no data, and no quarantine that says so. */
-    private boolean withoutData;
-    /** Whether it has been given everything, and the epochs are still to come. */
-    private boolean restored;
-
-    private final Random seeds = new Random();
-    private final LogThread logThread;
+    private final Consumer<LogTask> logThread;
     private final Object lock;
     private final Runnable beforeSmallFile;
 
+    /** Whether the quarantine marker must stay until a leader's snapshot is on disk. A marker for wrong data never goes. */
+    private boolean quarantined;
+    /** Whether there is no data, and no marker that says so. */
+    private boolean withoutData;
+    /** Whether the leader's snapshot is on disk, so that the marker goes with the next epochs. */
+    private boolean restored;
+
     /**
-     * @param keepReplaced move what a leader replaces into a folder, instead of removing it
-     * @param logs opens the log that goes on behind a zxid
-     * @param lock held while files are removed or replaced: snapshots are written and purged beside it
+     * Creates the keeper.
+     *
+     * @param logs opens the log that continues after a zxid
+     * @param lock held while files are removed or replaced, because another thread writes snapshots and purges
      * @param beforeSmallFile makes space for an epoch file or a marker on a full disk
      */
     public HistoryKeeper(
-            ServerConfig config,
+            Options options,
             Disk disk,
             DataDirs directories,
-            boolean keepReplaced,
             LongFunction<TxnLog> logs,
-            LogThread logThread,
+            Consumer<LogTask> logThread,
             Object lock,
             Runnable beforeSmallFile) {
         this.beforeSmallFile = beforeSmallFile;
         this.logThread = logThread;
         this.lock = lock;
-        this.config = config;
+        this.options = options;
         this.disk = disk;
         this.directories = directories;
         this.logs = logs;
-        this.files = new HistoryFiles(disk, directories.snapshots(), directories.logs(), keepReplaced);
+        this.files = new HistoryFiles(disk, directories.snapshots(), directories.logs(), options.keepReplaced);
         this.epochs = new EpochFiles(disk, directories.snapshots());
         this.quarantine = new Quarantine(disk, directories.snapshots(), directories.logs());
     }
 
     /** Reads what a leader sends in the place of the history. */
     public SnapshotIntake intake() throws IOException {
-        return SnapshotIntake.drafting(disk, directories.snapshots(), StorageSettings.snapshots(config));
+        return SnapshotIntake.drafting(disk, directories.snapshots(), options.snapshots);
     }
 
     /** The same for a member whose heap does not hold a second tree. */
@@ -138,10 +145,10 @@ public final class HistoryKeeper {
 
     /** The data of this member are not those of its ensemble, and the next start must know that. As {@link #distrust}. */
     public String disown(long leader, String reason) {
-        Ensemble members = config.ensemble().ensemble();
+        Ensemble members = options.members;
         // A leader that is a quorum alone may have started with a new disk. This server may then have the only correct
         // data.
-        if (!members.decidesWithout(config.serverId()) || members.isQuorum(sid -> sid == leader)) {
+        if (!members.decidesWithout(options.sid) || members.isQuorum(sid -> sid == leader)) {
             return declare(
                     () -> quarantine.declareDisputed(reason),
                     "To use the other servers' data, move this server's data aside and restart it. If this"
@@ -168,42 +175,26 @@ public final class HistoryKeeper {
     }
 
     public void truncate(long zxid, boolean reload, Consumer<Truncated> answer) {
-        logThread.runLater(log -> {
+        logThread.accept(log -> {
             log.close();
-            if (!truncate(zxid)) {
-                answer.accept(new Truncated(false, null));
-                return logs.apply(log.lastZxid());
+            Truncated result;
+            synchronized (lock) {
+                boolean done = files.truncate(zxid);
+                result = new Truncated(done, done && reload ? recover() : null);
             }
-            Tree tree = reload ? reload() : null;
-            answer.accept(new Truncated(true, tree));
-            return logs.apply(zxid);
+            answer.accept(result);
+            return logs.apply(result.done ? zxid : log.lastZxid());
         });
     }
 
-    private boolean truncate(long zxid) throws IOException {
-        synchronized (lock) {
-            return files.truncate(zxid);
-        }
-    }
-
-    private Tree reload() throws IOException {
-        synchronized (lock) {
-            return recovered();
-        }
-    }
-
-    private Tree recovered() throws IOException {
-        return new Recovery(
-                        disk,
-                        directories.snapshots(),
-                        directories.logs(),
-                        StorageSettings.recovery(config, seeds.nextLong()))
+    private Tree recover() throws IOException {
+        return new Recovery(disk, directories.snapshots(), directories.logs(), options.recovery.get())
                 .run()
                 .tree();
     }
 
     public void persistEpochs(long accepted, long current, Runnable answer) {
-        logThread.runLater(log -> {
+        logThread.accept(log -> {
             beforeSmallFile.run();
             epochs.write(accepted, current);
             if (restored) {
@@ -223,7 +214,7 @@ public final class HistoryKeeper {
      */
     public void replace(Tree received, Supplier<Path> draft, Runnable moved, long zxid, Runnable answer) {
         TreeCapture capture = received.capture();
-        logThread.runLater(log -> {
+        logThread.accept(log -> {
             log.close();
             replace(capture, draft, moved, zxid);
             answer.run();
@@ -233,7 +224,7 @@ public final class HistoryKeeper {
 
     /** The same with the tree of a spool, which is answered. If it cannot be made, no file has been changed. */
     public void replace(SnapshotSpool spool, Runnable moved, long zxid, Consumer<Tree> answer) {
-        logThread.runLater(log -> {
+        logThread.accept(log -> {
             log.close();
             Tree tree;
             synchronized (lock) { // A snapshot that is being written still has the former tree.
@@ -257,7 +248,7 @@ public final class HistoryKeeper {
         moved.run();
         try (capture) {
             synchronized (lock) {
-                files.replace(capture, drafted, StorageSettings.snapshots(config), moved);
+                files.replace(capture, drafted, options.snapshots, moved);
             }
         }
         restored = quarantined;

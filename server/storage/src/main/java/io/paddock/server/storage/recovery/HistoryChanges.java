@@ -1,4 +1,4 @@
-package io.paddock.server.runtime.history;
+package io.paddock.server.storage.recovery;
 
 /**
  * Counts how often the history on disk is cut or replaced, so that no snapshot is written of a tree from before. Such a change
@@ -10,7 +10,7 @@ package io.paddock.server.runtime.history;
 public final class HistoryChanges {
 
     /** No history to write a snapshot of. */
-    static final long CHANGING = -1;
+    public static final long CHANGING = -1;
 
     private volatile long begun;
     private volatile long over;
@@ -31,7 +31,7 @@ public final class HistoryChanges {
     }
 
     /** Which history this is; {@link #CHANGING} while it is being changed. To be asked before the tree is captured. */
-    long current() {
+    public long current() {
         long changes = over;
         return begun == changes ? changes : CHANGING;
     }
@@ -40,7 +40,7 @@ public final class HistoryChanges {
      * Whether that history is still there, and no change of it was asked for. While the lock of the files is held the answer
      * stays right: a change that is asked for afterwards comes to the files afterwards, and removes what is too new.
      */
-    boolean isStill(long history) {
+    public boolean isStill(long history) {
         return begun == history;
     }
 }
