@@ -4,11 +4,11 @@ import io.paddock.common.Zxid;
 import io.paddock.server.flow.MemoryBudget;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.runtime.clients.ClientService;
-import io.paddock.server.storage.recovery.HistoryChanges;
-import io.paddock.server.storage.transfer.HistoryKeeper;
-import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
+import io.paddock.server.storage.space.LearnerSpace;
+import io.paddock.server.storage.transfer.HistoryKeeper;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.tree.Tree;
@@ -69,7 +69,8 @@ final class MemberStorage {
 
     /** Returns false if the disk has no space for this transaction. A server that was catching up then asks for a snapshot next time. */
     boolean tryAccept(int transactionBytes) {
-        return diskSpace.tryAccept(transactionBytes, history, replicaThread.replica().serves());
+        return diskSpace.tryAccept(
+                transactionBytes, history, replicaThread.replica().serves());
     }
 
     void onTransition(EnsembleRole from, EnsembleRole to) {

@@ -58,7 +58,7 @@ public final class ReplicaReports implements ReplicaListener {
 
     @Override
     public void spaceRefused(SpaceRefusal refusal) {
-        counters.add(Metric.SPACE_REFUSALS, SpaceGauges.key(refusal.kind()), 1);
+        counters.add(Metric.SPACE_REFUSALS, Gauges.key(refusal.kind()), 1);
         space.onRefused(refusal, System.nanoTime());
     }
 

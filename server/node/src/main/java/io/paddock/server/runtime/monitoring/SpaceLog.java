@@ -1,36 +1,45 @@
 package io.paddock.server.runtime.monitoring;
 
 import io.paddock.common.ErrorCode;
+import io.paddock.common.Path;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.space.Capacity;
+import io.paddock.server.space.SizeText;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.Subtree;
 import io.paddock.server.txn.SpaceRefusal;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs that the tree nears its limit, and that this leader refuses requests for lack of space. A line that names the largest subtrees is written when
- * they are known. Owned by the replica thread.
+ * they are known. docs/operations/troubleshooting.md quotes the lines. Owned by the replica thread.
  */
 public final class SpaceLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceLog.class);
 
     private static final double CLEAR_SHARE = 0.7;
+    private static final int SUBTREES_MAX = 5;
     private static final long REMINDER_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** A path can be as long as a request. */
+    private static final int PATH_CHARS_MAX = 300;
 
     /** A leader announces its limit a moment after this server begins to serve. A leader that has not done so by now has none. */
     private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Supplier<SpaceUsage> usage;
     private final Supplier<CompletableFuture<List<Subtree>>> subtrees;
-    private final SpaceMessages messages;
+    private final String error;
     private final LogLimiter refusals =
             new LogLimiter(60, " Refused %s more since the last such message.", SpaceRefusal.Limit.values().length);
 
@@ -49,7 +58,11 @@ public final class SpaceLog {
             long nowNanos) {
         this.usage = usage;
         this.subtrees = subtrees;
-        this.messages = new SpaceMessages(error);
+        this.error = switch (error) {
+            case BAD_ARGUMENTS -> "BadArguments";
+            case QUOTA_EXCEEDED -> "QuotaExceeded";
+            default -> "APIError (QuotaExceeded in Paddock's client)";
+        };
         this.unannouncedSinceNanos = nowNanos;
     }
 
@@ -67,7 +80,11 @@ public final class SpaceLog {
     /** Does not wait for a leader: the operator who starts a server should see this line at once. */
     public void onLoaded(SpaceUsage loaded, long heapBytes) {
         if (loaded.treeBytes() > loaded.treeLimitBytes()) {
-            LOG.warn("{}", messages.aboveLimitAtStart(loaded, heapBytes));
+            LOG.warn("The tree is above its limit at start: it uses " + treeUsage(loaded) + ", with a heap of "
+                    + SizeText.of(heapBytes)
+                    + ". Reads, deletes, writes that do not grow the tree, new sessions and small"
+                    + " ephemeral znodes work. Other writes fail with " + error + ". Delete znodes, raise the heap"
+                    + " (ZK_SERVER_HEAP), or set maxTreeBytes (-1 disables the limit).");
         }
     }
 
@@ -83,10 +100,11 @@ public final class SpaceLog {
         if (share >= SpaceReport.WARN_SHARE && isWarningDue(now, nowNanos)) {
             warned = now;
             warnedNanos = nowNanos;
-            warnWithSubtrees(messages.nearLimit(now));
+            warnWithSubtrees("The tree is running out of space: it uses " + treeUsage(now) + ". " + consequence(now)
+                    + " " + remedy(now));
         } else if (share < CLEAR_SHARE && warned != null) {
             warned = null;
-            LOG.info("{}", SpaceMessages.cleared(now));
+            LOG.info("The tree has enough space again: it uses {}.", treeUsage(now));
         }
     }
 
@@ -102,7 +120,7 @@ public final class SpaceLog {
         if (ending == null) {
             return;
         }
-        String message = messages.refused(refusal, usage.get()) + ending;
+        String message = refused(refusal, usage.get()) + ending;
         switch (refusal.kind()) {
             case TREE, DISK, SESSIONS -> warnWithSubtrees(message);
             case EPHEMERALS_PER_SESSION, CHILDREN_PER_ZNODE -> LOG.warn("{}", message);
@@ -112,7 +130,86 @@ public final class SpaceLog {
     @SuppressWarnings("FutureReturnValueIgnored") // A failure is logged with the message.
     private void warnWithSubtrees(String message) {
         subtrees.get()
-                .whenComplete((list, failure) ->
-                        LOG.warn(message + (failure == null ? SpaceMessages.largest(list) : ""), failure));
+                .whenComplete((list, failure) -> LOG.warn(message + (failure == null ? largest(list) : ""), failure));
+    }
+
+    private String consequence(SpaceUsage usage) {
+        if (usage.isTreeLimitEnforced()) {
+            return "At the limit, writes that grow the tree fail with " + error + ".";
+        }
+        String reason = usage.enforced() == null
+                ? "The leader runs ZooKeeper or an earlier Paddock release, so nothing will be refused"
+                : "The leader does not enforce an observer's limit, so nothing will be refused at this limit";
+        return reason + ", and this server can run out of memory.";
+    }
+
+    private static String remedy(SpaceUsage usage) {
+        long own = usage.own().treeBytes();
+        if (usage.treeLimitBytes() == own) {
+            return "Delete znodes, or raise the heap or maxTreeBytes.";
+        }
+        return "Another voter has a smaller heap or maxTreeBytes and sets this limit; this server "
+                + (own == Capacity.NO_LIMIT ? "has none" : "allows " + SizeText.of(own))
+                + ". Delete znodes, or raise that voter's limit.";
+    }
+
+    private static String treeUsage(SpaceUsage usage) {
+        return usage.treeLimitBytes() == Capacity.NO_LIMIT
+                ? SizeText.of(usage.treeBytes())
+                : SizeText.usage(usage.treeBytes(), usage.treeLimitBytes());
+    }
+
+    private String refused(SpaceRefusal refusal, SpaceUsage usage) {
+        String session = "session 0x" + Long.toHexString(refusal.sessionId());
+        String write = "Refused a write of " + session + (refusal.path() == null ? "" : " to " + quoted(refusal.path()))
+                + " with " + error + ": ";
+        return switch (refusal.kind()) {
+            case TREE ->
+                write + "the tree would exceed its limit. It uses " + SizeText.usage(usage.treeBytes(), refusal.limit())
+                        + ", not counting the writes in flight. " + remedy(usage);
+            case DISK ->
+                write + "the disk of this server, or of too many voters, is almost full. Deletes still work. See the"
+                        + " disk warnings of each server, and free space there.";
+            case SESSIONS ->
+                "Refused the new " + session + ": the tree uses " + treeUsage(usage) + ", and sessions already have"
+                        + " their share of " + SizeText.of(refusal.limit()) + ". Close unused sessions. "
+                        + remedy(usage);
+            case EPHEMERALS_PER_SESSION ->
+                write + "the session already owns " + refusal.limit() + " ephemeral znodes. Check the client for a"
+                        + " leak, or raise maxEphemeralsPerSession.";
+            case CHILDREN_PER_ZNODE ->
+                write + "the parent has reached the limit of " + refusal.limit() + " children. Delete some, or raise"
+                        + " maxChildrenPerZnode.";
+        };
+    }
+
+    /** Returns a sentence with a leading space, or nothing for an empty list. */
+    private static String largest(List<Subtree> subtrees) {
+        return subtrees.isEmpty()
+                ? ""
+                : subtrees.stream()
+                        .limit(SUBTREES_MAX)
+                        .map(SpaceLog::entry)
+                        .collect(Collectors.joining(", ", " Largest subtrees: ", "."));
+    }
+
+    private static String entry(Subtree subtree) {
+        return (subtree.isRemainder() ? "the rest of " : "") + quoted(subtree.path()) + " ("
+                + SizeText.of(subtree.bytes()) + " in " + subtree.znodes()
+                + (subtree.znodes() == 1 ? " znode)" : " znodes)");
+    }
+
+    /** Clients choose paths. A path must not end the quotation, start a line or reverse the direction of the text. */
+    private static String quoted(Path path) {
+        String text = path.toString();
+        StringBuilder quoted = new StringBuilder("\"");
+        text.chars().limit(PATH_CHARS_MAX).forEach(c -> {
+            switch (Character.getType(c)) {
+                case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+                    quoted.append(String.format(Locale.ROOT, "\\u%04x", c));
+                default -> quoted.append(c == '"' || c == '\\' ? "\\" : "").append((char) c);
+            }
+        });
+        return quoted.append(text.length() > PATH_CHARS_MAX ? "\"..." : "\"").toString();
     }
 }

@@ -6,7 +6,7 @@
  * AdminServer take all data, {@link WatchLists} keeps lists of watches within their share of the heap. {@link ReplicaReports} tells logs and metrics what the replica does, {@link PauseMonitor}
  * that the process stood still. What is measured of one thing alone is in the room of that thing.
  *
- * <p>{@link SpaceGauges} and {@link SpaceLog} report the use of tree, heap and disk space. {@link LargestSubtrees} finds what fills the tree.
+ * <p>{@link SpaceLog} warns of a tree that nears its limit. {@link LargestSubtrees} finds what fills the tree.
  *
  * <p><b>Uses:</b> every part of the runtime room but the assembly and {@code rehearsal}.
  */
