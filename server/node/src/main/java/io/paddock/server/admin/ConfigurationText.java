@@ -25,14 +25,17 @@ final class ConfigurationText {
                 config.storage().dataLogDir().resolve("version-2").toAbsolutePath());
         line(text, "dataLogSize", disk.logDirBytes());
         line(text, "tickTime", config.sessions().tickMs());
-        line(text, "maxClientCnxns", server.tuning(config).int32(Tunable.CONNECTIONS_PER_ADDRESS));
-        line(text, "minSessionTimeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN));
-        line(text, "maxSessionTimeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX));
+        line(text, "maxClientCnxns", server.tuning().int32(Tunable.CONNECTIONS_PER_ADDRESS));
+        line(text, "minSessionTimeout", server.tuning().int32(Tunable.SESSION_TIMEOUT_MIN));
+        line(text, "maxSessionTimeout", server.tuning().int32(Tunable.SESSION_TIMEOUT_MAX));
         line(text, "clientPortListenBacklog", config.listen().backlog());
         if (config.ensemble() == null) {
             line(text, "serverId", 0); // A server that is alone has no number.
         } else {
-            member(text, config.serverId(), config.ensemble().withMembers(server.members(config.ensemble())));
+            member(
+                    text,
+                    config.serverId(),
+                    config.ensemble().withMembers(server.member().members()));
         }
         return text.toString();
     }

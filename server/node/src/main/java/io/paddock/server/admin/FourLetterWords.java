@@ -4,6 +4,7 @@ import io.paddock.server.config.MetricsConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.replica.DigestHistory;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
@@ -152,7 +153,7 @@ public final class FourLetterWords {
         if (mode == Mode.STANDALONE) {
             return "No ensemble: this server stands alone.\n" + drain;
         }
-        EnsembleView view = server.ensemble();
+        EnsembleView view = server.member().ensemble();
         return view == null ? notServing(Word.PEER) : PeerText.peer(view) + drain;
     }
 
@@ -195,9 +196,9 @@ public final class FourLetterWords {
         return "datadir_size: " + disk.dataDirBytes() + "\nlogdir_size: " + disk.logDirBytes() + "\n";
     }
 
-    private static String hash(List<ServerView.DigestView> digests) {
+    private static String hash(List<DigestHistory.Mark> digests) {
         StringBuilder text = new StringBuilder();
-        for (ServerView.DigestView digest : digests) {
+        for (DigestHistory.Mark digest : digests) {
             text.append(Long.toHexString(digest.zxid()))
                     .append(": ")
                     .append(digest.digest())

@@ -53,7 +53,7 @@ final class MonitorText {
             values.put("peer_state", mode.peerState());
         }
         if (mode == Mode.OBSERVER) {
-            EnsembleView ensemble = server.ensemble();
+            EnsembleView ensemble = server.member().ensemble();
             values.put("observer_master_id", ensemble == null ? NOBODY : ensemble.master());
         }
         return values;

@@ -43,7 +43,7 @@ final class StatusText {
         text.append("Node count: ").append(status.nodes()).append('\n');
         if (mode == Mode.LEADER) {
             text.append("Proposal sizes last/min/max: ")
-                    .append(server.proposalSizes())
+                    .append(server.member().proposalSizes())
                     .append('\n');
         }
         return text.toString();

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
+import io.paddock.server.config.Tuning;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.replica.DigestHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -373,14 +376,18 @@ class FourLetterWordsTest {
         Properties properties = new Properties();
         properties.setProperty("zookeeper.4lw.commands.whitelist", whitelist);
         ConfigResult read = ServerConfigReader.embedded(Path.of("/opt/zk/data"), properties);
-        ServerConfig config = ((ConfigResult.Accepted) read).config();
+        return words(((ConfigResult.Accepted) read).config());
+    }
+
+    private FourLetterWords words(ServerConfig config) {
+        server.config = config;
         return new FourLetterWords(config, metrics, server);
     }
 
     private FourLetterWords prometheusWords() {
         Properties properties = new Properties();
         properties.setProperty("zookeeper.4lw.commands.whitelist", "*");
-        return new FourLetterWords(read("metricsProvider.className=" + PROMETHEUS, properties), metrics, server);
+        return words(read("metricsProvider.className=" + PROMETHEUS, properties));
     }
 
     private FourLetterWords member(long sid) throws IOException {
@@ -388,13 +395,13 @@ class FourLetterWordsTest {
         Properties properties = new Properties();
         properties.setProperty("zookeeper.4lw.commands.whitelist", "*");
         properties.setProperty("zookeeper.multiAddress.enabled", "true");
-        return new FourLetterWords(read("""
+        return words(read("""
             initLimit=10
             syncLimit=5
             server.1=localhost:2881:3881
             server.2=localhost:2882:3882;2182
             server.4=b.example:2885:3885|a.example:2884:3884:observer
-            """, properties), metrics, server);
+            """, properties));
     }
 
     private ServerConfig read(String lines, Properties properties) {
@@ -409,9 +416,10 @@ class FourLetterWordsTest {
         }
     }
 
-    private static final class FakeServer implements ServerView {
+    private static final class FakeServer extends EmptyServerView {
         private static final long SESSION = 0x10000180ece0003L;
         private Mode mode = Mode.STANDALONE;
+        private ServerConfig config;
         private String whyNotServing;
         private EnsembleView ensemble;
         private final Map<Long, List<String>> watches = new LinkedHashMap<>();
@@ -444,8 +452,23 @@ class FourLetterWordsTest {
         }
 
         @Override
-        public EnsembleView ensemble() {
-            return ensemble;
+        public MemberView member() {
+            return new MemberView() {
+                @Override
+                public Ensemble members() {
+                    return config.ensemble().ensemble();
+                }
+
+                @Override
+                public EnsembleView ensemble() {
+                    return ensemble;
+                }
+            };
+        }
+
+        @Override
+        public Tuning tuning() {
+            return new Tuning(config);
         }
 
         @Override
@@ -482,8 +505,8 @@ class FourLetterWordsTest {
         }
 
         @Override
-        public List<DigestView> digests() {
-            return List.of(new DigestView(0x80, 280094058243L), new DigestView(0x100, 535607538821L));
+        public List<DigestHistory.Mark> digests() {
+            return List.of(new DigestHistory.Mark(0x80, 280094058243L), new DigestHistory.Mark(0x100, 535607538821L));
         }
 
         @Override

@@ -87,7 +87,7 @@ final class OtherMembers {
     }
 
     private void askAll() {
-        Ensemble ensemble = server.members(config.ensemble());
+        Ensemble ensemble = server.member().members();
         for (Peer peer : ensemble.peers()) {
             if (peer.sid() != config.serverId()) {
                 ask(peer, ensemble);

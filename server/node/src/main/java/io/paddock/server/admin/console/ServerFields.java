@@ -105,9 +105,9 @@ final class ServerFields {
         if (config.ensemble() == null) {
             return members;
         }
-        EnsembleView view = mode == Mode.NOT_SERVING ? null : server.ensemble();
+        EnsembleView view = mode == Mode.NOT_SERVING ? null : server.member().ensemble();
         Map<Long, OtherMembers.Said> said = others.latest();
-        for (Peer peer : server.members(config.ensemble()).peers()) {
+        for (Peer peer : server.member().members().peers()) {
             OtherMembers.Said own = said.get(peer.sid());
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("id", peer.sid());

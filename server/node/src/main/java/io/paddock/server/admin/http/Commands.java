@@ -85,10 +85,14 @@ public final class Commands {
                 fields.put("zxid", Long.toHexString(last == null ? -1 : last.zxid()));
                 fields.put("timestamp", last == null ? -1 : last.writtenMs() / 1_000);
             }
-            case LEADER -> fields.putAll(EnsembleFields.leader(config, server, server.ensemble()));
+            case LEADER ->
+                fields.putAll(
+                        EnsembleFields.leader(config, server, server.member().ensemble()));
             case MONITOR -> fields.putAll(words.monitored());
-            case OBSERVERS -> fields.putAll(EnsembleFields.observers(server.ensemble(), server.learnerConnections()));
-            case OBSERVER_CONNECTION_STAT_RESET -> server.resetObserverConnections();
+            case OBSERVERS ->
+                fields.putAll(EnsembleFields.observers(
+                        server.member().ensemble(), server.member().learnerConnections()));
+            case OBSERVER_CONNECTION_STAT_RESET -> server.member().resetObserverConnections();
             case RUOK -> {}
             case SERVER_STATS -> fields.putAll(statistics());
             case SET_TRACE_MASK -> fields.putAll(setTraceMask(parameters.getOrDefault(TRACE_MASK, List.of())));
@@ -123,9 +127,9 @@ public final class Commands {
         fields.put("data_dir", history(config.storage().dataDir()));
         fields.put("data_log_dir", history(config.storage().dataLogDir()));
         fields.put("tick_time", config.sessions().tickMs());
-        fields.put("max_client_cnxns", server.tuning(config).int32(Tunable.CONNECTIONS_PER_ADDRESS));
-        fields.put("min_session_timeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN));
-        fields.put("max_session_timeout", server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX));
+        fields.put("max_client_cnxns", server.tuning().int32(Tunable.CONNECTIONS_PER_ADDRESS));
+        fields.put("min_session_timeout", server.tuning().int32(Tunable.SESSION_TIMEOUT_MIN));
+        fields.put("max_session_timeout", server.tuning().int32(Tunable.SESSION_TIMEOUT_MAX));
         fields.put("server_id", config.ensemble() == null ? 0 : config.serverId());
         fields.put("client_port_listen_backlog", config.listen().backlog());
         return fields;

@@ -25,7 +25,7 @@ final class EnsembleFields {
             fields.put("error", "server is not initialized");
             return fields;
         }
-        Peer leader = server.members(config.ensemble()).peer(ensemble.leader());
+        Peer leader = server.member().members().peer(ensemble.leader());
         fields.put("is_leader", ensemble.leader() == config.serverId());
         fields.put("leader_id", ensemble.leader());
         fields.put("leader_ip", leader == null ? "" : leader.addresses().get(0).host());
@@ -75,7 +75,7 @@ final class EnsembleFields {
         if (config.ensemble() == null) {
             return voters;
         }
-        for (Peer peer : server.members(config.ensemble()).peers()) {
+        for (Peer peer : server.member().members().peers()) {
             if (peer.voter()) {
                 Map<String, Object> fields = new LinkedHashMap<>();
                 fields.put("server_addresses", texts(peer, Peer.Address::quorumPort));
@@ -90,7 +90,7 @@ final class EnsembleFields {
 
     /** @param lastZxid of the tree; asked only of a member that serves */
     static Map<String, Object> zabState(ServerConfig config, ServerView server, Mode mode, long lastZxid) {
-        Peer now = server.members(config.ensemble()).peer(config.serverId());
+        Peer now = server.member().members().peer(config.serverId());
         Peer self = now == null ? config.ensemble().ensemble().peer(config.serverId()) : now;
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("myid", config.serverId());

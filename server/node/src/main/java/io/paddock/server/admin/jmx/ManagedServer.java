@@ -85,7 +85,7 @@ public final class ManagedServer implements AutoCloseable {
             return beans;
         }
         beans.put(root.objectName(), () -> ofMember.ensemble(root.names().get(0)));
-        for (Peer peer : server.members(config.ensemble()).peers()) {
+        for (Peer peer : server.member().members().peers()) {
             String name = replica(peer.sid());
             beans.put(
                     root.child(name).objectName(),

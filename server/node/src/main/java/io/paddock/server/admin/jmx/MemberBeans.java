@@ -44,7 +44,7 @@ final class MemberBeans {
     Bean ensemble(String name) {
         return limits(new Bean("quorum.QuorumBean"))
                 .text("Name", () -> name)
-                .int32("QuorumSize", () -> server.members(ensemble).voters().size())
+                .int32("QuorumSize", () -> server.member().members().voters().size())
                 .flag("DigestEnabled", () -> config.storage().digests())
                 .action("disableDigest", () -> {
                     throw new UnsupportedOperationException(
@@ -70,12 +70,13 @@ final class MemberBeans {
 
     /** A member may have moved, or may vote since its MBean was made. */
     private Peer asItIs(Peer peer) {
-        Peer now = server.members(ensemble).peer(peer.sid());
+        Peer now = server.member().members().peer(peer.sid());
         return now == null ? peer : now;
     }
 
     private boolean leads(long sid) {
-        EnsembleView now = server.mode() == Mode.NOT_SERVING ? null : server.ensemble();
+        EnsembleView now =
+                server.mode() == Mode.NOT_SERVING ? null : server.member().ensemble();
         return now != null && now.leader() == sid;
     }
 
@@ -95,17 +96,17 @@ final class MemberBeans {
                 .text("ClientAddress", () -> ownClientAddress(peer))
                 .time("StartTime", () -> startMs)
                 .text("State", this::state)
-                .int64("ConfigVersion", () -> server.members(ensemble).version())
+                .int64("ConfigVersion", () -> server.member().members().version())
                 .text(
                         "QuorumSystemInfo",
-                        () -> ensemble.withMembers(server.members(ensemble)).members())
-                .isFlag("PartOfEnsemble", () -> server.members(ensemble).peer(peer.sid()) != null)
+                        () -> ensemble.withMembers(server.member().members()).members())
+                .isFlag("PartOfEnsemble", () -> server.member().members().peer(peer.sid()) != null)
                 .int32("ElectionType", () -> 3)
                 .int32("Tick", this::tick)
                 .int32("TickTime", () -> config.sessions().tickMs())
-                .int32("MinSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MIN))
-                .int32("MaxSessionTimeout", () -> server.tuning(config).int32(Tunable.SESSION_TIMEOUT_MAX))
-                .int32("MaxClientCnxnsPerHost", () -> server.tuning(config).int32(Tunable.CONNECTIONS_PER_ADDRESS))
+                .int32("MinSessionTimeout", () -> server.tuning().int32(Tunable.SESSION_TIMEOUT_MIN))
+                .int32("MaxSessionTimeout", () -> server.tuning().int32(Tunable.SESSION_TIMEOUT_MAX))
+                .int32("MaxClientCnxnsPerHost", () -> server.tuning().int32(Tunable.CONNECTIONS_PER_ADDRESS))
                 .int32("MaxCnxns", () -> config.limits().connectionsMax());
     }
 
@@ -140,11 +141,11 @@ final class MemberBeans {
                         ensemble.observers().snapSyncsMax(),
                         ensemble.observers().diffSyncsMax())
                 .text("CurrentZxid", () -> Zxid.toHex(server.status().lastZxid()))
-                .int64("ElectionTimeTaken", server::electionMs)
+                .int64("ElectionTimeTaken", server.member()::electionMs)
                 .int32("LastProposalSize", () -> proposals(Metric.LAST_PROPOSAL_SIZE))
                 .int32("MinProposalSize", () -> proposals(Metric.MIN_PROPOSAL_SIZE))
                 .int32("MaxProposalSize", () -> proposals(Metric.MAX_PROPOSAL_SIZE))
-                .action("resetProposalStatistics", server::resetProposalSizes)
+                .action("resetProposalStatistics", server.member()::resetProposalSizes)
                 .operation("followerInfo", String.class.getName(), () -> followers(member -> true))
                 .operation("nonVotingFollowerInfo", String.class.getName(), () -> followers(member -> !member.voter()));
     }
@@ -161,10 +162,10 @@ final class MemberBeans {
 
     /** One line for each connected follower. As in ZooKeeper, observers are not listed. */
     private String followers(Predicate<EnsembleView.Member> which) {
-        EnsembleView now = server.ensemble();
+        EnsembleView now = server.member().ensemble();
         List<EnsembleView.Member> members = now == null ? List.of() : now.members();
         StringBuilder lines = new StringBuilder();
-        for (LearnerView connection : server.learnerConnections()) {
+        for (LearnerView connection : server.member().learnerConnections()) {
             members.stream()
                     .filter(member -> member.sid() == connection.sid() && !connection.observer())
                     .filter(which)
@@ -186,12 +187,12 @@ final class MemberBeans {
 
     /** Adds the connections of those who follow or observe this server. */
     void addLearnersTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath place) {
-        server.learners().forEach((sid, remote) -> {
+        server.member().learners().forEach((sid, remote) -> {
             String address = text(remote.getAddress().getHostAddress(), remote.getPort());
             beans.put(
                     place.child(address, "id:" + sid).objectName(),
                     () -> new Bean("quorum.LearnerHandlerBean")
-                            .action("terminateConnection", () -> server.endLearner(sid)));
+                            .action("terminateConnection", () -> server.member().endLearner(sid)));
         });
     }
 
@@ -199,7 +200,7 @@ final class MemberBeans {
     Bean following(Bean bean) {
         return syncs(learning(bean), NO_OBSERVER_MASTER, NO_OBSERVER_MASTER)
                 .text("LastQueuedZxid", () -> Zxid.toHex(server.status().lastZxid()))
-                .int64("ElectionTimeTaken", server::electionMs)
+                .int64("ElectionTimeTaken", server.member()::electionMs)
                 .int32("ObserverMasterPacketSizeLimit", () -> NO_OBSERVER_MASTER);
     }
 
@@ -211,13 +212,13 @@ final class MemberBeans {
     }
 
     private void observeThrough(Object wanted) {
-        for (Peer peer : server.members(ensemble).peers()) {
+        for (Peer peer : server.member().members().peers()) {
             boolean meant = Long.toString(peer.sid()).equals(wanted)
                     || peer.addresses().stream()
                             .anyMatch(at -> at.host().equals(wanted)
                                     || text(at.host(), ensemble.observers().masterPort())
                                             .equals(wanted));
-            if (meant && server.tryObserveThrough(peer.sid())) {
+            if (meant && server.member().tryObserveThrough(peer.sid())) {
                 return;
             }
         }
@@ -232,8 +233,8 @@ final class MemberBeans {
     }
 
     private String masterAddress() {
-        EnsembleView now = server.ensemble();
-        Peer master = now == null ? null : server.members(ensemble).peer(now.master());
+        EnsembleView now = server.member().ensemble();
+        Peer master = now == null ? null : server.member().members().peer(now.master());
         if (master == null) {
             return "";
         }

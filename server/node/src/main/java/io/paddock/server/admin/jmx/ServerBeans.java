@@ -109,10 +109,9 @@ final class ServerBeans {
         for (Tunable setting : Tunable.values()) {
             String name = setting.attribute();
             switch (setting.kind()) {
-                case WHOLE_NUMBER ->
-                    bean.int32(name, () -> server.tuning(config).int32(setting));
-                case SHARE -> bean.real(name, () -> server.tuning(config).share(setting));
-                case FLAG -> bean.flag(name, () -> server.tuning(config).flag(setting));
+                case WHOLE_NUMBER -> bean.int32(name, () -> server.tuning().int32(setting));
+                case SHARE -> bean.real(name, () -> server.tuning().share(setting));
+                case FLAG -> bean.flag(name, () -> server.tuning().flag(setting));
             }
             bean.writable(name, value -> server.tune(setting, value));
         }

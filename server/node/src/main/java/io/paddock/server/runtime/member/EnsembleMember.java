@@ -1,12 +1,10 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.EnsembleView;
-import io.paddock.server.admin.LearnerView;
+import io.paddock.server.admin.MemberView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.election.FastElection;
-import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.context.Beginning;
@@ -20,9 +18,6 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.history.Self;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +33,7 @@ final class EnsembleMember implements RunMode {
     private final MemberMemory memory;
     private final SoleMemberRestoration restoreTarget;
     private final Restoration restoration;
-    private final RoleQuestions questions;
-    private final RoleTimes times;
+    private final MemberQueries queries;
     private final MemberStorage storage;
     private final RoleReports reports;
     private final PeerNetwork network;
@@ -58,19 +52,16 @@ final class EnsembleMember implements RunMode {
         this.memory = new MemberMemory(config.ensemble());
         this.restoreTarget = new SoleMemberRestoration(parts, memory::current);
         this.restoration = new Restoration(parts, restoreTarget);
-        this.questions = new RoleQuestions(
-                sid, memory::current, config.ensemble().observers().hasMasters(), replicaThread);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered.lastZxid()));
         FastElection election = MemberParts.election(config, self.oracle());
         RoleLog roleLog = new RoleLog(sid, election, parts.database().quarantineFolders(), System.nanoTime());
-        this.times = new RoleTimes(replicaThread.counters(), System.nanoTime());
+        RoleTimes times = new RoleTimes(replicaThread.counters(), System.nanoTime());
         this.storage = new MemberStorage(parts, self.history());
         // The network has threads, so it comes after the steps that can fail.
         this.network = new PeerNetwork(parts, memory, times, storage::tryAccept);
-        RoleGauges gauges =
-                new RoleGauges(parts.metrics(), sid, memory::current, questions::followership, questions::behind);
-        this.reports = new RoleReports(parts, roleLog, times, gauges);
+        this.queries = new MemberQueries(parts, memory, network.port(), times);
+        this.reports = new RoleReports(parts, roleLog, times, queries.gauges());
         this.replica = new Replica(
                 recovered.tree(),
                 acls,
@@ -151,53 +142,8 @@ final class EnsembleMember implements RunMode {
     }
 
     @Override
-    public EnsembleView view() {
-        return questions.view();
-    }
-
-    @Override
-    public Ensemble members() {
-        return memory.current();
-    }
-
-    @Override
-    public String proposalSizes() {
-        return reports.gauges().proposalSizes();
-    }
-
-    @Override
-    public void resetProposalSizes() {
-        replicaThread.post(reports.gauges()::resetProposals);
-    }
-
-    @Override
-    public Map<Long, InetSocketAddress> learners() {
-        return network.port().learners();
-    }
-
-    @Override
-    public List<LearnerView> learnerConnections() {
-        return questions.learners(network.port());
-    }
-
-    @Override
-    public void resetObserverConnections() {
-        replicaThread.post(network.port()::resetObserverTraffic);
-    }
-
-    @Override
-    public void endLearner(long learner) {
-        network.port().endLearner(learner, "closed by an operator");
-    }
-
-    @Override
-    public boolean tryObserveThrough(long master) {
-        return questions.tryObserveThrough(master);
-    }
-
-    @Override
-    public long electionMs() {
-        return times.electionMs();
+    public MemberView member() {
+        return queries;
     }
 
     @Override

@@ -58,10 +58,6 @@ final class RoleReports {
         return roleLog.reason();
     }
 
-    RoleGauges gauges() {
-        return gauges;
-    }
-
     /** A server that joins a quorum shows its new mode only after the step, when it accepts sessions. */
     void onTransition(EnsembleRole from, EnsembleRole to) {
         gauges.became(to);

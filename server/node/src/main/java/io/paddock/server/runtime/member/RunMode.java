@@ -1,10 +1,8 @@
 package io.paddock.server.runtime.member;
 
-import io.paddock.server.admin.EnsembleView;
-import io.paddock.server.admin.LearnerView;
+import io.paddock.server.admin.MemberView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.peerport.transport.PeerLoop;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.context.Beginning;
@@ -14,9 +12,6 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -84,43 +79,8 @@ public interface RunMode {
     /** Empty if there is nothing to say. Any thread. */
     String whyNotServing();
 
-    /** Where the ensemble stands; null without one, without a leader, or if it is not known. Any thread. */
-    EnsembleView view();
-
-    /** Those in force now; null for a server that is alone. Any thread. */
-    default Ensemble members() {
-        return null;
-    }
-
-    /** Of the proposals of a leader, as operators know it. Any thread. */
-    String proposalSizes();
-
     /** Any thread. */
-    default void resetProposalSizes() {}
-
-    /** Where the learners are that are connected to this server, by their numbers. Any thread. */
-    default Map<Long, InetSocketAddress> learners() {
-        return Map.of();
-    }
-
-    /** The connections of followers and observers to this server, ordered by server id. Any thread. */
-    default List<LearnerView> learnerConnections() {
-        return List.of();
-    }
-
-    /** Resets the packet counts of the observers' connections. Any thread. */
-    default void resetObserverConnections() {}
-
-    /** Ends the connection of a learner, which may come again. Any thread. */
-    default void endLearner(long sid) {}
-
-    /** Sends this observer to that follower. Returns false if it cannot observe there. Any thread. */
-    default boolean tryObserveThrough(long master) {
-        return false;
-    }
-
-    /** How long the last election took; 0 if there was none. Any thread. */
-    default long electionMs() {
-        return 0;
+    default MemberView member() {
+        return MemberView.STANDALONE;
     }
 }

@@ -1,7 +1,6 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.context.Beginning;
@@ -91,16 +90,6 @@ final class Standalone implements RunMode {
 
     @Override
     public String whyNotServing() {
-        return "";
-    }
-
-    @Override
-    public EnsembleView view() {
-        return null;
-    }
-
-    @Override
-    public String proposalSizes() {
         return "";
     }
 }

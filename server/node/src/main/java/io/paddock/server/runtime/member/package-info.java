@@ -2,7 +2,8 @@
  * Assembles a server around its replica: {@link Standalone} or {@link EnsembleMember}.
  *
  * <p>In an ensemble, {@link MemberEffects} passes the replica's effects to three parts: {@link PeerNetwork} for the other servers, {@link
- * MemberStorage} for the disk, and {@link RoleReports} for operators. The core decides when clients are served.
+ * MemberStorage} for the disk, and {@link RoleReports} for operators. {@link MemberQueries} responds to their queries. The core
+ * decides when clients are served.
  *
  * <p>{@link ServerMaintenance} runs a stop and the transfer, drain and shed commands on the caller's thread. {@link Restoration} replaces
  * all data with a snapshot.

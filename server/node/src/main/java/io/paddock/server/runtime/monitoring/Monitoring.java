@@ -56,7 +56,7 @@ public final class Monitoring {
         this.words = new WordThread(answers);
         this.management = new ManagedServer(config, metrics, answers, state);
         runMode.onRoleChanged(management::onRoleChanged);
-        health.followMembers(runMode::members);
+        health.followMembers(runMode.member()::members);
         BrowserGuard browsers = health.browsers();
         ClientAdmission admission = new ClientAdmission(server, access.authenticator());
         WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());

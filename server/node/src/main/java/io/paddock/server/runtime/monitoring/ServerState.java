@@ -3,16 +3,13 @@ package io.paddock.server.runtime.monitoring;
 import io.paddock.common.Path;
 import io.paddock.server.admin.ActivityView;
 import io.paddock.server.admin.ConnectionView;
-import io.paddock.server.admin.EnsembleView;
-import io.paddock.server.admin.LearnerView;
+import io.paddock.server.admin.MemberView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.clientport.ClientPort;
-import io.paddock.server.config.EnsembleConfig;
-import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
-import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.replica.DigestHistory;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaStatus;
 import io.paddock.server.replica.leader.Sequencer;
@@ -83,7 +80,7 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public Tuning tuning(ServerConfig begun) {
+    public Tuning tuning() {
         return server.clients().tuning();
     }
 
@@ -96,23 +93,8 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public String proposalSizes() {
-        return runMode.proposalSizes();
-    }
-
-    @Override
-    public void resetProposalSizes() {
-        runMode.resetProposalSizes();
-    }
-
-    @Override
-    public EnsembleView ensemble() {
-        return runMode.view();
-    }
-
-    @Override
-    public Ensemble members(EnsembleConfig begun) {
-        return runMode.members();
+    public MemberView member() {
+        return runMode.member();
     }
 
     @Override
@@ -248,36 +230,6 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public long electionMs() {
-        return runMode.electionMs();
-    }
-
-    @Override
-    public Map<Long, InetSocketAddress> learners() {
-        return runMode.learners();
-    }
-
-    @Override
-    public List<LearnerView> learnerConnections() {
-        return runMode.learnerConnections();
-    }
-
-    @Override
-    public void resetObserverConnections() {
-        runMode.resetObserverConnections();
-    }
-
-    @Override
-    public void endLearner(long sid) {
-        runMode.endLearner(sid);
-    }
-
-    @Override
-    public boolean tryObserveThrough(long master) {
-        return runMode.tryObserveThrough(master);
-    }
-
-    @Override
     public int pendingRevalidations() {
         return replica(Replica::status).pendingRevalidations();
     }
@@ -327,10 +279,8 @@ final class ServerState implements ServerView {
     }
 
     @Override
-    public List<DigestView> digests() {
-        return replica(replica -> replica.digests().stream()
-                .map(mark -> new DigestView(mark.zxid(), mark.digest()))
-                .toList());
+    public List<DigestHistory.Mark> digests() {
+        return replica(Replica::digests);
     }
 
     @Override

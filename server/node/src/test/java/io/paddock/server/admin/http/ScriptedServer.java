@@ -2,8 +2,9 @@ package io.paddock.server.admin.http;
 
 import io.paddock.common.AuthId;
 import io.paddock.server.admin.ConnectionView;
+import io.paddock.server.admin.EmptyServerView;
 import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerView;
+import io.paddock.server.replica.DigestHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** A server that says how it serves and has a snapshot for user {@code all}, and is too busy for any other question. */
-final class ScriptedServer implements ServerView, DataAccess {
+final class ScriptedServer extends EmptyServerView implements DataAccess {
 
     volatile Mode mode = Mode.STANDALONE;
     /** Null while another one is being written. */
@@ -69,7 +70,7 @@ final class ScriptedServer implements ServerView, DataAccess {
     }
 
     @Override
-    public List<DigestView> digests() {
+    public List<DigestHistory.Mark> digests() {
         throw busy();
     }
 

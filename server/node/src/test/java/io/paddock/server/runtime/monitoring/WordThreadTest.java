@@ -2,14 +2,13 @@ package io.paddock.server.runtime.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.server.admin.ConnectionView;
+import io.paddock.server.admin.EmptyServerView;
 import io.paddock.server.admin.FourLetterWords;
-import io.paddock.server.admin.Mode;
-import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.replica.DigestHistory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,39 +64,14 @@ class WordThreadTest {
     }
 
     /** Takes its time over watches and digests. */
-    private final class Slow implements ServerView {
-        @Override
-        public Mode mode() {
-            return Mode.STANDALONE;
-        }
-
-        @Override
-        public StatusView status() {
-            return new StatusView(0, 0, 0, 0, -1, -1);
-        }
-
-        @Override
-        public List<ConnectionView> connections() {
-            return List.of();
-        }
-
-        @Override
-        public List<SessionView> sessions() {
-            return List.of();
-        }
-
-        @Override
-        public Map<Long, List<String>> ephemerals() {
-            return Map.of();
-        }
-
+    private final class Slow extends EmptyServerView {
         @Override
         public Map<Long, List<String>> watches() {
             return late.join();
         }
 
         @Override
-        public List<DigestView> digests() {
+        public List<DigestHistory.Mark> digests() {
             late.join();
             return List.of();
         }
@@ -106,8 +80,5 @@ class WordThreadTest {
         public DiskView disk() {
             return new DiskView(1, 2);
         }
-
-        @Override
-        public void resetConnections() {}
     }
 }

@@ -1,0 +1,200 @@
+package io.paddock.server.runtime.member;
+
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.EnsembleView.Member;
+import io.paddock.server.admin.EnsembleView.Progress;
+import io.paddock.server.admin.LearnerView;
+import io.paddock.server.admin.MemberView;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Peer;
+import io.paddock.server.peerport.PeerPort;
+import io.paddock.server.peerport.quorum.LearnerLink;
+import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.zab.EnsembleRole;
+import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.Leading;
+import io.paddock.server.zab.leader.Followership;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Responds to operators' queries about this server's part in the ensemble. A query that needs the replica thread waits
+ * for 2 s at most, and then returns a neutral value. Any thread may call this class.
+ */
+final class MemberQueries implements MemberView {
+
+    private static final long TIMEOUT_MS = 2_000;
+
+    /** A scrape reads several gauges of the learners. They share one query. */
+    private static final long FOLLOWERSHIP_AGE_NANOS_MAX = 200_000_000;
+
+    private static final long UNKNOWN_LAG = -1;
+
+    private record Cached(Followership followership, long atNanos) {}
+
+    private final long sid;
+    private final boolean hasObserverMasters;
+    private final ReplicaThread replicaThread;
+    private final MemberMemory memory;
+    private final PeerPort port;
+    private final RoleTimes times;
+    private final RoleGauges gauges;
+
+    /** Null before the first query. Any thread reads and writes it. */
+    private volatile Cached cached;
+
+    MemberQueries(ServerParts parts, MemberMemory memory, PeerPort port, RoleTimes times) {
+        this.sid = parts.config().serverId();
+        this.hasObserverMasters = parts.config().ensemble().observers().hasMasters();
+        this.replicaThread = parts.replicaThread();
+        this.memory = memory;
+        this.port = port;
+        this.times = times;
+        this.gauges = new RoleGauges(parts.metrics(), sid, memory::current, this::followership, this::lag);
+    }
+
+    RoleGauges gauges() {
+        return gauges;
+    }
+
+    private Followership followership() {
+        Cached last = cached;
+        if (last != null && System.nanoTime() - last.atNanos < FOLLOWERSHIP_AGE_NANOS_MAX) {
+            return last.followership;
+        }
+        Followership now = ask(EnsembleRole::followership, Followership.NONE);
+        cached = new Cached(now, System.nanoTime());
+        return now;
+    }
+
+    private long lag() {
+        return ask(role -> role instanceof InSync learner ? learner.behind() : 0L, UNKNOWN_LAG);
+    }
+
+    @Override
+    public Ensemble members() {
+        return memory.current();
+    }
+
+    @Override
+    public EnsembleView ensemble() {
+        return ask(this::viewOf, null);
+    }
+
+    private EnsembleView viewOf(EnsembleRole role) {
+        if (role instanceof Leading leading) {
+            return leaderView(leading, members());
+        }
+        return role instanceof InSync learner ? learnerView(learner, members()) : null;
+    }
+
+    private EnsembleView leaderView(Leading leading, Ensemble ensemble) {
+        Map<Long, Member> others = new TreeMap<>();
+        for (Peer peer : ensemble.peers()) {
+            // An observer that is not connected to the leader may be connected to an observer master.
+            if (peer.sid() != sid && (peer.voter() || !hasObserverMasters)) {
+                others.put(peer.sid(), new Member(peer.sid(), ensemble.isVoter(peer.sid()), Progress.ABSENT, 0));
+            }
+        }
+        for (Followership.Standing learner : leading.followership().learners()) {
+            others.put(learner.sid(), memberOf(learner, ensemble));
+        }
+        int inSync = 1;
+        for (Member member : others.values()) {
+            inSync += member.voter() && member.progress() == Progress.SERVES ? 1 : 0;
+        }
+        int voters = ensemble.voters().size();
+        return new EnsembleView(leading.epoch(), sid, 0, voters, inSync, List.copyOf(others.values()));
+    }
+
+    private static EnsembleView learnerView(InSync learner, Ensemble ensemble) {
+        int voters = ensemble.voters().size();
+        List<Member> observers = learner.followership().learners().stream()
+                .map(observer -> memberOf(observer, ensemble))
+                .sorted(Comparator.comparingLong(Member::sid))
+                .toList();
+        return new EnsembleView(
+                learner.epoch(), learner.leaderSid(), learner.master().sid(), learner.behind(), voters, 0, observers);
+    }
+
+    private static Member memberOf(Followership.Standing learner, Ensemble ensemble) {
+        Progress progress = learner.serves() ? Progress.SERVES : Progress.SYNCHRONIZES;
+        boolean voter = learner.follower() && ensemble.isVoter(learner.sid());
+        return new Member(learner.sid(), voter, progress, learner.behind());
+    }
+
+    @Override
+    public long electionMs() {
+        return times.electionMs();
+    }
+
+    @Override
+    public String proposalSizes() {
+        return gauges.proposalSizes();
+    }
+
+    @Override
+    public void resetProposalSizes() {
+        replicaThread.post(gauges::resetProposals);
+    }
+
+    @Override
+    public Map<Long, InetSocketAddress> learners() {
+        return port.learners();
+    }
+
+    @Override
+    public List<LearnerView> learnerConnections() {
+        return ask(role -> viewsOf(port.learnerLinks(), System.currentTimeMillis()), List.of());
+    }
+
+    private static List<LearnerView> viewsOf(List<LearnerLink> links, long wallMs) {
+        return links.stream()
+                .sorted(Comparator.comparingLong(LearnerLink::sid))
+                .map(link -> new LearnerView(
+                        link.sid(),
+                        link.observer(),
+                        link.remote(),
+                        link.localPort(),
+                        wallMs - link.ageMs(),
+                        link.queuedPackets(),
+                        link.queuedBytes(),
+                        link.counts().received(),
+                        link.counts().sent(),
+                        link.counts().requests(),
+                        link.counts().lastZxid()))
+                .toList();
+    }
+
+    @Override
+    public void resetObserverConnections() {
+        replicaThread.post(port::resetObserverTraffic);
+    }
+
+    @Override
+    public void endLearner(long learner) {
+        port.endLearner(learner, "closed by an operator");
+    }
+
+    /** After the timeout the command is not carried out, because the operator was told that it failed. */
+    @Override
+    public boolean tryObserveThrough(long master) {
+        CompletableFuture<Boolean> moved = new CompletableFuture<>();
+        replicaThread.post(() -> moved.complete(
+                !moved.isDone() && replicaThread.replica().participation().tryObserveThrough(master)));
+        return moved.completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
+    }
+
+    private <T> T ask(Function<EnsembleRole, T> query, T onTimeout) {
+        return replicaThread
+                .ask(replica -> query.apply(replica.role()))
+                .completeOnTimeout(onTimeout, TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+}
