@@ -51,7 +51,8 @@ public final class Installed implements AutoCloseable {
 
     public static Installed below(Path folder, String name) throws IOException {
         Path base = folder.toRealPath();
-        return new Installed(base, install(base.resolve(name), true), FastJavaHome.create(base.resolve(".jdk")));
+        return new Installed(
+                base, install(base.resolve(name), true), FastJavaHome.create(Files.createTempDirectory(base, ".jdk")));
     }
 
     /** An exact copy that runs on the plain JDK, for tests of the jars, the CDS archive or the choice of Java. */
