@@ -41,7 +41,7 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
     /** Given when it is sent. */
     int xid;
 
-    /** When it was last sent: ms of the session's clock. */
+    /** A time just before it was last sent: ms of the session's clock. */
     long sentMs;
 
     /** When it stops waiting for a connection: ms of the session's clock. */

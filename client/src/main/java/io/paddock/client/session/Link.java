@@ -83,6 +83,9 @@ final class Link implements FrameListener {
     private long lastHeardMs;
     private long lastSentMs;
 
+    /** When the first frame in {@link #output} was encoded. No server can have received any of those frames earlier. */
+    private long batchStartMs;
+
     /** Past the deadline, in ms of the session's clock, the attempt has failed. */
     Link(Session session, Server server, long deadlineMs) {
         this.session = session;
@@ -168,12 +171,12 @@ final class Link implements FrameListener {
         } else {
             boolean tracked = tracksWrites && GetWriteResult.canTrack(call.request());
             call.xid = tracked ? session.ledger().nextXid() : nextXid();
-            call.sentMs = Session.nowMs();
             encode(
                     call.xid,
                     call.request() instanceof GetChildrenPage page && !features.offers(page.op())
                             ? new GetChildren2(page.path(), false)
                             : call.request());
+            call.sentMs = batchStartMs;
             pending.add(call);
             if (tracked) {
                 session.ledger().onSent(call, call.request().op());
@@ -491,6 +494,9 @@ final class Link implements FrameListener {
     }
 
     private WireOutput begin() {
+        if (output.size() == 0) {
+            batchStartMs = Session.nowMs();
+        }
         return output.int32(0);
     }
 
