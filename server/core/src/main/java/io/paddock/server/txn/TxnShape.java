@@ -30,6 +30,9 @@ public final class TxnShape {
                 || txn instanceof Txn.CloseSession) {
             return true;
         }
+        if (!(request instanceof Multi) && !(txn instanceof Txn.Multi)) { // Most writes: they need no lists.
+            return request.path() != null && fitsElement(request, txn);
+        }
         List<ClientRequest> ops = request instanceof Multi multi ? multi.ops() : List.of(request);
         if (txn instanceof Txn.Multi multi && multi.failed()) {
             return request instanceof Multi && multi.parts().size() == ops.size();
