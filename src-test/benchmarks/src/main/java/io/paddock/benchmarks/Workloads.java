@@ -104,6 +104,7 @@ final class Workloads {
                 new Traffic(leader.withoutFloors(), "three-leader-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-return", Loads.returns(), NONE),
                 new Traffic(follower.withoutFloors(), "three-follower-short-sessions", Loads.churn(20), NONE),
+                new Traffic(leader, "three-leader-set1KB", () -> Requests.setData(1024), 50, 16, NONE),
                 new Traffic(all, "three-all-set100KB", LongData::setData, LongData.CONNECTIONS, 1, NONE),
                 new Traffic(
                         follower.withoutFloors(),
@@ -181,6 +182,7 @@ final class Workloads {
                         50,
                         16,
                         new Aims(Aim.ratioAtLeast(4), null, null)),
+                new Traffic(servers, "set1KB", () -> Requests.setData(1024), 50, 1, NONE),
                 new Traffic(servers.withoutFloors(), "get100KB-" + LongData.CONNECTIONS + "x1", LongData.reads(), NONE),
                 new Traffic(servers.withoutFloors(), "list5K-" + LongData.CONNECTIONS + "x1", LongLists.reads(), NONE),
                 new Traffic(servers.withoutFloors(), "list1K-of-300", LongLists.rounds(), NONE),
