@@ -53,6 +53,7 @@ public final class Sequencer {
     private static final int VISITS_PER_PAUSE = 10_000;
 
     private final Leading leading;
+    private final boolean alone;
     /** Where there may be followers. */
     private final boolean enforcesQuotas;
 
@@ -101,6 +102,7 @@ public final class Sequencer {
             ReplicaListener listener,
             long timeMs) {
         this.leading = leading;
+        this.alone = alone;
         this.enforcesQuotas = !alone && prepareOptions.enforceQuota();
         this.effects = effects;
         this.time = time;
@@ -219,7 +221,7 @@ public final class Sequencer {
     }
 
     private void propose(LoggedTxn txn) {
-        Proposal proposal = Proposal.of(txn);
+        Proposal proposal = alone ? Proposal.forLogOnly(txn) : Proposal.of(txn);
         proposedBytes += proposal.bytes();
         if (enforcesQuotas && changesQuota(txn.txn())) {
             leading.commitsNextFirst(); // Limits are those of the tree.

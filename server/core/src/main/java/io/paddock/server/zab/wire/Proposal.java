@@ -1,5 +1,6 @@
 package io.paddock.server.zab.wire;
 
+import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.space.HeapRegions;
@@ -11,15 +12,25 @@ import io.paddock.server.txn.TxnHeader;
  * A transaction on its way to agreement. Immutable.
  *
  * @param txn has no body if it has been carried out and is only kept to be sent again
- * @param payload the transaction, encoded once for the log and for all peers; must not be changed.
+ * @param encoded the transaction, encoded once for the log and for all peers; must not be changed. Null if only the log needs the bytes
  */
-public record Proposal(LoggedTxn txn, byte[] payload) {
+public record Proposal(LoggedTxn txn, byte[] encoded) {
 
     /** The objects that a leader keeps for one changed znode of a multi or a closeSession, until it is applied. */
     private static final int CHANGE_BYTES = 512;
 
     public static Proposal of(LoggedTxn txn) {
         return new Proposal(txn, txn.encode());
+    }
+
+    /**
+     * For a standalone server. Its log thread encodes into a reused buffer, which saves one array per value. That needs a transaction whose length is
+     * known exactly, because the limits on outstanding bytes count it.
+     */
+    public static Proposal forLogOnly(LoggedTxn txn) {
+        boolean lengthIsKnown = txn.txn() instanceof Txn.SetData
+                || (txn.txn() instanceof Txn.Create create && Acl.OPEN.equals(create.acl()));
+        return lengthIsKnown ? new Proposal(txn, null) : of(txn);
     }
 
     /** What a leader sent. Throws {@link io.paddock.common.wire.MalformedRecord} or {@link ProtocolViolation}. */
@@ -44,9 +55,14 @@ public record Proposal(LoggedTxn txn, byte[] payload) {
         return new Proposal(new LoggedTxn(TxnHeader.read(new WireInput(payload)), null, null), payload);
     }
 
+    /** Returns the encoded transaction, which must not be changed. Each call encodes a proposal that is {@link #forLogOnly} again. */
+    public byte[] payload() {
+        return encoded == null ? txn.encode() : encoded;
+    }
+
     /** The length of the payload. */
     public int bytes() {
-        return payload.length;
+        return encoded == null ? txn.expectedBytes() : encoded.length;
     }
 
     /** The payload plus the objects of its parts. A multi of small creates takes ten times its payload while it is outstanding. */
@@ -57,7 +73,7 @@ public record Proposal(LoggedTxn txn, byte[] payload) {
                 : body instanceof Txn.CloseSession close && close.paths() != null
                         ? close.paths().size()
                         : 0;
-        return HeapRegions.bytesOfArray(payload.length) + (long) changes * CHANGE_BYTES;
+        return HeapRegions.bytesOfArray(bytes()) + (long) changes * CHANGE_BYTES;
     }
 
     public long zxid() {

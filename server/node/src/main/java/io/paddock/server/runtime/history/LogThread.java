@@ -1,5 +1,6 @@
 package io.paddock.server.runtime.history;
 
+import io.paddock.common.wire.WireOutput;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.FailureHandler;
@@ -24,6 +25,9 @@ public final class LogThread implements Runnable {
 
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A longer transaction gets its own array, so that this thread does not keep megabytes of the heap. */
+    private static final int REUSED_BYTES_MAX = 128 << 10;
+
     private record Submission(List<Proposal> proposals, long submittedNanos) {}
 
     /** Runs between two batches, and whenever the idle log wakes. */
@@ -36,6 +40,9 @@ public final class LogThread implements Runnable {
 
     /** Holds each {@link Submission} and {@link LogTask}, in order. */
     private final Mailbox<Object> mailbox = new Mailbox<>();
+
+    /** Takes each proposal that is {@link Proposal#forLogOnly}, on its way into the log. */
+    private final WireOutput reused = new WireOutput();
 
     private final GroupCommit groupCommit = new GroupCommit();
     private final Thread thread;
@@ -144,12 +151,23 @@ public final class LogThread implements Runnable {
     private void appendToLog(Submission submission) {
         long bytes = 0;
         for (Proposal proposal : submission.proposals()) {
-            byte[] payload = proposal.payload();
-            log.append(proposal.zxid(), payload);
-            bytes += payload.length;
+            bytes += appendToLog(proposal);
         }
         appendedBytes += bytes + (long) submission.proposals().size() * LogFormat.FRAME_BYTES;
         groupCommit.onAppended(submission.proposals().size(), bytes, submission.submittedNanos());
+    }
+
+    /** Returns the length of the payload. */
+    private int appendToLog(Proposal proposal) {
+        if (proposal.encoded() != null || proposal.bytes() > REUSED_BYTES_MAX) {
+            byte[] payload = proposal.payload();
+            log.append(proposal.zxid(), payload);
+            return payload.length;
+        }
+        reused.clear();
+        proposal.txn().write(reused);
+        log.append(proposal.zxid(), reused.array(), reused.size());
+        return reused.size();
     }
 
     /** Returns the next entry, or null when it is time to fsync. */

@@ -2,6 +2,8 @@ package io.paddock.server.runtime.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Metrics;
@@ -14,6 +16,7 @@ import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
+import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.wire.Proposal;
 import java.nio.file.Path;
@@ -131,6 +134,38 @@ class LogThreadTest {
         assertThat(schedule.logIsUncached()).isTrue();
         disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
         assertThat(onDisk()).hasSize(30);
+    }
+
+    @Test
+    void aProposalForTheLogOnlyHasTheSameRecordAndLengthAsAnEncodedProposal() throws Exception {
+        io.paddock.common.Path path = io.paddock.common.Path.of("/\u00e4");
+        List<Acl> nonAscii = List.of(new Acl(Acl.READ, new AuthId("digest", "\u00e4:x")));
+        List<Txn> txns = new ArrayList<>();
+        for (byte[] data : new byte[][] {new byte[70_000], {1, 2}, null, new byte[200_000], {}, {3}}) {
+            txns.add(new Txn.SetData(OpCode.SET_DATA, path, data, 1));
+            txns.add(new Txn.Create(OpCode.CREATE, path, data, nonAscii, false, 1, 0));
+            for (OpCode type : List.of(OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL)) {
+                txns.add(new Txn.Create(type, path, data, Acl.OPEN, false, 1, type == OpCode.CREATE_TTL ? 5 : 0));
+            }
+        }
+        List<Proposal> proposals = new ArrayList<>();
+        for (Txn txn : txns) {
+            long zxid = proposals.size() + 1L;
+            TxnDigest digest = zxid % 5 == 0 ? null : new TxnDigest(TxnDigest.VERSION, zxid);
+            proposals.add(Proposal.forLogOnly(new LoggedTxn(new TxnHeader(1, 2, zxid, 3, txn.type()), txn, digest)));
+        }
+        LogThread thread = thread(Integer.MAX_VALUE);
+        thread.start();
+        thread.append(proposals);
+        reportsUpTo(proposals.size());
+        thread.stop();
+
+        try (TxnLogReader reader = TxnLogReader.recovering(disk, LOGS, 0, 1 << 20)) {
+            for (Proposal proposal : proposals) {
+                assertThat(reader.next()).isTrue();
+                assertThat(reader.payload()).isEqualTo(proposal.txn().encode()).hasSize(proposal.bytes());
+            }
+        }
     }
 
     @Test

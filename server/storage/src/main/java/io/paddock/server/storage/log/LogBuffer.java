@@ -48,14 +48,13 @@ final class LogBuffer {
         return (long) bytes.position() + LogFormat.FRAME_BYTES + length;
     }
 
-    void add(byte[] payload) {
-        int length = payload.length;
+    void add(byte[] payload, int length) {
         int wanted = Math.toIntExact(bytesWith(length));
         if (wanted > bytes.capacity()) {
             grow(Math.max(wanted, Math.min(2 * wanted, LogWriter.BUFFER_BYTES_MAX)));
         }
         int record = bytes.position();
-        bytes.putLong(0).putInt(length).put(payload).put(LogFormat.END_MARK);
+        bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
         adler.reset();
         adler.update(payload, 0, length); // Second: the copy is quicker at fetching what another core has written.
         bytes.putLong(record, adler.getValue());

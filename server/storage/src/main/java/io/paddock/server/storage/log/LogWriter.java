@@ -89,7 +89,7 @@ final class LogWriter {
                 && fastestFsyncNanos <= options.quickForceNanos();
     }
 
-    void append(byte[] payload) throws IOException {
+    void append(byte[] payload, int length) throws IOException {
         // Switches within a file: with large records, the next roll can be gigabytes away.
         if (!directIoRequested && prefersDirectIo()) {
             directIoRequested = true;
@@ -98,10 +98,10 @@ final class LogWriter {
                 buffer.expectUncached();
             }
         }
-        if (buffer.size() > 0 && buffer.bytesWith(payload.length) > BUFFER_BYTES_MAX) {
+        if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
             writeBuffer();
         }
-        buffer.add(payload);
+        buffer.add(payload, length);
     }
 
     /** Writes and fsyncs all appended records. Returns the nanoseconds spent waiting for the disk. */

@@ -77,6 +77,11 @@ public final class TxnLog implements Closeable {
 
     /** Copies an encoded transaction into the current batch. It is not durable before {@link #force}. */
     public void append(long zxid, byte[] payload) {
+        append(zxid, payload, payload.length);
+    }
+
+    /** The same for a transaction in the first {@code length} bytes of the array. */
+    public void append(long zxid, byte[] payload, int length) {
         throwIfFailed();
         if (zxid < lastZxid) {
             throw new IllegalArgumentException("transaction " + Zxid.toHex(zxid) + " was to be logged after "
@@ -87,7 +92,7 @@ public final class TxnLog implements Closeable {
                 force(); // A record that repeats the last zxid can follow the roll.
                 startFile(zxid);
             }
-            writer.append(payload);
+            writer.append(payload, length);
         } catch (IOException e) {
             throw fail("write", e);
         }
