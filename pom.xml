@@ -24,6 +24,7 @@
     <module>client/micrometer</module>
     <module>src-test/support</module>
     <module>src-test/simulation</module>
+    <module>src-test/schedules</module>
     <module>src-test</module>
     <module>src-test/repository</module>
     <module>client/tests</module>
@@ -54,6 +55,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <lincheck.version>3.7</lincheck.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.0</micrometer.version>
