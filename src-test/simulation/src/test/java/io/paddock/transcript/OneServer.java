@@ -182,6 +182,10 @@ final class OneServer implements PeerWorld {
                         "there is no link to server " + peer + ": it has to" + " accept one or to connect before"));
     }
 
+    void transferTo(long successor) {
+        step(() -> replica.participation().transferLeadership(successor));
+    }
+
     void open(String name, int timeoutMs) {
         Clients.Client client = clients.opening(name);
         step(() -> replica.clients().onOpenSession(client.connect(), timeoutMs));
@@ -203,6 +207,7 @@ final class OneServer implements PeerWorld {
         replica.at(nowMs, nowMs);
         Applied last = replica.tail();
         event.run();
+        replica.onStepEnd();
         if (replica.hasNews()) {
             replica.applyCommitted();
         }
@@ -302,7 +307,7 @@ final class OneServer implements PeerWorld {
     public void transition(EnsembleRole from, EnsembleRole to) {
         note("role: " + to + (to instanceof Looking looking ? ": " + looking.why() : ""));
         if (from.serves() && !to.serves()) {
-            tell("clients", "hangs up");
+            tell("clients", replica.holdsClients() ? "connections stay open" : "hangs up");
         }
     }
 

@@ -11,7 +11,10 @@ import io.paddock.server.election.Notification;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.wire.ActivationPacket;
 import io.paddock.server.zab.wire.ForwardedRequest;
+import io.paddock.server.zab.wire.LeaderInfo;
+import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -44,6 +47,7 @@ final class PacketText {
             case ACK_EPOCH -> name + " epoch=" + new WireInput(packet.data()).int32();
             case REQUEST -> name + " " + write(ForwardedRequest.read(packet.data()));
             case REVALIDATE -> name + " " + clients.nameOf(new WireInput(packet.data()).int64());
+            case TRANSFER -> name + " to " + ActivationPacket.leader(packet);
             case PING -> name + (packet.data() == null ? "" : write(Touch.readAll(packet.data())));
             default -> name;
         };
@@ -111,6 +115,18 @@ final class PacketText {
     /** Of a leader of another make: of that one less is expected. */
     static QuorumPacket leaderInfo(long zxid) {
         return QuorumPacket.of(PacketType.LEADER_INFO, zxid, int32(LearnerInfo.PROTOCOL_VERSION));
+    }
+
+    /** Of a follower that supports leadership transfer. */
+    static QuorumPacket paddockFollowerInfo(long sid, long zxid) {
+        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, true, 0, true, null);
+        return QuorumPacket.of(PacketType.FOLLOWER_INFO, zxid, info.toBytes());
+    }
+
+    /** Of a leader that writes session markers, as all leaders before it did. */
+    static QuorumPacket paddockLeaderInfo(long zxid) {
+        LeaderInfo info = new LeaderInfo(true, new Leadership(Zxid.epoch(zxid), 0));
+        return QuorumPacket.of(PacketType.LEADER_INFO, zxid, info.toBytes());
     }
 
     static QuorumPacket ackEpoch(long zxid, int currentEpoch) {

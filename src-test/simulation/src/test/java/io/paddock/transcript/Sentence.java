@@ -48,6 +48,7 @@ record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, Words> mean
             of("disk: done", (server, words) -> server.diskWorks()),
             of("time: <ms> ms", (server, words) -> server.pass(words.number(1))),
             of("power: fails and comes back", (server, words) -> server.dieAndStart()),
+            of("operator: transfer to <sid>", (server, words) -> server.transferTo(words.number(1))),
             // Packets.
             of(
                     "<sid>: FOLLOWER_INFO <zxid>",
@@ -56,6 +57,13 @@ record Sentence(String shape, Pattern pattern, BiConsumer<OneServer, Words> mean
             of(
                     "<sid>: LEADER_INFO <zxid>",
                     (server, words) -> server.receive(words.number(1), PacketText.leaderInfo(words.number(2)))),
+            of(
+                    "<sid>: FOLLOWER_INFO <zxid> of Paddock",
+                    (server, words) -> server.receive(
+                            words.number(1), PacketText.paddockFollowerInfo(words.number(1), words.number(2)))),
+            of(
+                    "<sid>: LEADER_INFO <zxid> of Paddock",
+                    (server, words) -> server.receive(words.number(1), PacketText.paddockLeaderInfo(words.number(2)))),
             of(
                     "<sid>: ACK_EPOCH <zxid> epoch=<epoch>",
                     (server, words) -> server.receive(
