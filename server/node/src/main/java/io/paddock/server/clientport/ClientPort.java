@@ -23,6 +23,7 @@ import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.replica.stream.WakeFilter;
 import io.paddock.server.session.GradualClose;
+import io.paddock.server.session.Percentage;
 import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ShardMeter;

@@ -1,16 +1,16 @@
-package io.paddock.server.clientport;
+package io.paddock.server.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /** Returns true for a percentage of its calls, evenly spread. All event loops can share one, so that the total is rounded only once. */
-final class Percentage implements BooleanSupplier {
+public final class Percentage implements BooleanSupplier {
 
     private final int percent;
     /** Starts at a half, to round to the nearest number. */
     private final AtomicLong sum = new AtomicLong(50);
 
-    Percentage(int percent) {
+    public Percentage(int percent) {
         this.percent = percent;
     }
 

@@ -1,4 +1,4 @@
-package io.paddock.server.clientport;
+package io.paddock.server.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
