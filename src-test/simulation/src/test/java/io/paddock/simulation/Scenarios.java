@@ -30,6 +30,8 @@ final class Scenarios {
             MembersScenarioTest.class,
             ObserverScenarioTest.class,
             TransferScenarioTest.class,
+            ServingPeriodScenarioTest.class,
+            MaintenanceScenarioTest.class,
             TrackedWriteScenarioTest.class,
             SpaceScenarioTest.class,
             SpaceBypassScenarioTest.class,

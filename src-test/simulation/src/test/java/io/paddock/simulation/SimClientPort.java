@@ -55,6 +55,7 @@ final class SimClientPort implements ServingPeriods.Host {
     private final LargeRequestLimit largeRequests = new LargeRequestLimit();
     private final OutboundLimit outbound;
     private final ServingPeriods periods;
+    private final SimMaintenance maintenance;
 
     private SharedPool spareRequests;
     private SharedPool spareReplyBytes;
@@ -72,6 +73,11 @@ final class SimClientPort implements ServingPeriods.Host {
             loops.add(new SimEventLoop(i, this, peer, world, luck.fork()));
         }
         periods = new ServingPeriods(peer.servingOptions(), new TreeGate(), loops.size(), this, peer.localMs());
+        maintenance = new SimMaintenance(peer, world.workload(), loops);
+    }
+
+    SimMaintenance maintenance() {
+        return maintenance;
     }
 
     ServingPeriods periods() {
@@ -127,7 +133,7 @@ final class SimClientPort implements ServingPeriods.Host {
                 /* eagerAclCheck= */ false,
                 () -> peer.process().space().allowsOnlyDeletes(),
                 ErrorCode.QUOTA_EXCEEDED,
-                Admission.OPEN,
+                resumes -> maintenance.drainState().refusesSessions() ? Admission.DRAINED : 0,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),
                 new FlowLimits(budgets.outstanding(), spareRequests, largeRequests, outbound, traffic),
                 new ResponseLimits(

@@ -21,7 +21,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -77,13 +79,34 @@ final class SimEventLoop {
 
     /** Closes all connections as a server does that is stopped. */
     void closeGradually() {
-        execute(() -> poll(shard.closeGradually(() -> true, 0)));
+        closeGradually(() -> true, 0, closed -> {});
     }
 
-    private void poll(GradualClose closing) {
-        if (!closing.poll()) {
-            peer.afterwards(GradualClose.POLL_MS, () -> execute(() -> poll(closing)));
+    void closeGradually(BooleanSupplier share, long windowMs, IntConsumer onDone) {
+        execute(() -> {
+            if (shard == null) {
+                onDone.accept(0);
+            } else {
+                poll(shard.closeGradually(share, windowMs), onDone);
+            }
+        });
+    }
+
+    private void poll(GradualClose closing, IntConsumer onDone) {
+        call(SessionShard::endOfBurst);
+        if (closing.poll()) {
+            onDone.accept(closing.closed());
+        } else {
+            peer.afterwards(GradualClose.POLL_MS, () -> execute(() -> poll(closing, onDone)));
         }
+    }
+
+    /** The open sockets on which the server has answered a connect request. */
+    List<SimSocket> establishedSockets() {
+        return channels.stream()
+                .filter(channel -> channel.connectAnswered && !channel.closing)
+                .map(channel -> channel.socket)
+                .toList();
     }
 
     private void execute(Runnable task) {

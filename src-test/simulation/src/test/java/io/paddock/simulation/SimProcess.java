@@ -288,6 +288,7 @@ final class SimProcess implements PeerWorld {
             }
         } else if (peer.isUp()) {
             clientPort.periods().afterStep(replica, clock.localMs());
+            clientPort.maintenance().afterStep(driver.isStopped());
         }
     }
 

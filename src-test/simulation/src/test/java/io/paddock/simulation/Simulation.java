@@ -51,6 +51,9 @@ final class Simulation {
     /** Null in a run without space limits. */
     private SpaceFaults space;
 
+    /** Null in a run without planned stops and drains. */
+    private MaintenanceFaults maintenance;
+
     private FaultPlan faults = FaultPlan.NONE;
     private boolean faultsOn;
     private boolean undecided;
@@ -144,6 +147,11 @@ final class Simulation {
         Luck heaps = new Luck(seed ^ 0x4ea9);
         if (heaps.chance(0.3)) {
             simulation.peers.values().forEach(peer -> peer.allowWaiting(heaps.between(4_000, 20_000)));
+        }
+        Luck operator = new Luck(seed ^ 0xd4a1);
+        if (operator.chance(0.4)) {
+            simulation.maintenance = new MaintenanceFaults(simulation.world, operator);
+            simulation.maintenance.start();
         }
         Luck limits = new Luck(seed ^ 0x5ace);
         if (limits.chance(0.3)) {
@@ -428,6 +436,9 @@ final class Simulation {
         world.workload().heal();
         if (shuffle != null) {
             shuffle.stop();
+        }
+        if (maintenance != null) {
+            maintenance.heal();
         }
         if (space != null) {
             space.heal();

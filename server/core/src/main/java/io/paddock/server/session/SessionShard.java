@@ -92,6 +92,9 @@ public final class SessionShard {
     /** The last burst left work undone. */
     private boolean overloaded;
 
+    /** See {@link #stopReading}; null if no caller waits. */
+    private Runnable onThrottleEmpty;
+
     public SessionShard(Term term, ShardServices services, ShardOptions options) {
         this.term = term;
         this.services = services;
@@ -302,6 +305,9 @@ public final class SessionShard {
         if (overloaded && !ready.isEmpty()) {
             flow.onHold(cursor.isBehind() ? Hold.EVENT_BACKLOG : Hold.WORK_BUDGET);
         }
+        if (throttle.queued() == 0) {
+            reportThrottleEmpty();
+        }
     }
 
     private void onUnmuted(Connection connection) {
@@ -357,10 +363,19 @@ public final class SessionShard {
         endOfBurst();
     }
 
-    /** The server is stopping. It reads nothing more, and still answers what it has read. */
-    public void stopReading() {
+    /** The server is stopping: it reads nothing more, and still answers what it has read. Runs the action once no request waits at the throttle. */
+    public void stopReading(Runnable action) {
         flow.stop();
         connections.forEach(connection -> connection.credit().setSuspended(true));
+        onThrottleEmpty = action;
+        endOfBurst();
+    }
+
+    private void reportThrottleEmpty() {
+        if (onThrottleEmpty != null) {
+            onThrottleEmpty.run();
+            onThrottleEmpty = null;
+        }
     }
 
     /** Delivers the rest of this term's stream. After {@link #FINISH_MS} the busiest watchers are disconnected, so that the others get their responses. */
@@ -395,6 +410,7 @@ public final class SessionShard {
         connections.forEach(outbox::closeAfterFlush);
         flush();
         clientState.close();
+        reportThrottleEmpty();
     }
 
     private final class StreamListener implements StreamCursor.Listener {

@@ -90,7 +90,7 @@ class ForeignClientsTest {
 
     @Test
     void aClientThatIsNotReadBecauseItsServerEndsKeepsItsSession() {
-        bench.shard.stopReading();
+        bench.shard.stopReading(() -> {});
         bench.pass(30_000);
         assertThat(bench.tree.sessions()).containsKey(client.session);
     }

@@ -13,6 +13,7 @@ import io.paddock.common.protocol.Ping;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.server.session.pipeline.RequestThrottleOptions;
 import io.paddock.server.tree.Tree;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The request throttler (server semantics, section 12), with a log that is on disk when the test says so. */
@@ -38,6 +39,22 @@ class RequestThrottleTest {
         assertThat(client.takeXids()).containsExactly(3, 4, 5);
         assertThat(heard.count("waits")).isEqualTo(2);
         assertThat(server.shard.flow().outstanding()).isZero();
+    }
+
+    @Test
+    void aStoppingShardReportsWhenItHasSubmittedTheLastThrottledWrite() {
+        ShardBench server = throttled(1, true, false, true, 0);
+        Client client = server.connected();
+        client.send(1, create("/a"));
+        client.send(2, create("/b"));
+        AtomicInteger reports = new AtomicInteger();
+        server.shard.stopReading(reports::incrementAndGet);
+        assertThat(reports).hasValue(0);
+        server.syncAndPublish();
+        assertThat(reports).hasValue(1);
+        server.syncAndPublish();
+        assertThat(client.takeXids()).containsExactly(1, 2);
+        assertThat(reports).hasValue(1);
     }
 
     @Test

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -62,7 +63,6 @@ public final class ClientPort {
     private static final int REPORTS_PER_SESSION_TIMEOUT = 8;
 
     private static final int CLOSE_MS_MAX = 2_000;
-    private static final int DRAIN_POLL_MS = 5;
 
     /** A hand-over that takes longer has gone wrong, and clients had better try another server. */
     private static final int HOLD_MS_MAX = 500;
@@ -426,23 +426,20 @@ public final class ClientPort {
 
     /** Reads no more requests, and waits for so long at most until those at the throttle have entered. */
     public void drain(long msMax) throws InterruptedException {
-        long startNanos = System.nanoTime();
-        ask(shard -> {
-            shard.stopReading();
-            return true;
-        });
-        try {
-            while (sum(ask(SessionShard::throttled).get(CLOSE_MS_MAX, TimeUnit.MILLISECONDS)) > 0
-                    && System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(msMax)) {
-                Thread.sleep(DRAIN_POLL_MS);
-            }
-        } catch (ExecutionException | TimeoutException broken) {
-            // A loop that does not answer has nothing to wait for.
+        CountDownLatch stopped = new CountDownLatch(loopList.size());
+        CountDownLatch admitted = new CountDownLatch(loopList.size());
+        for (Loop loop : loopList) {
+            execute(loop, () -> {
+                if (loop.services.shard() == null) {
+                    admitted.countDown();
+                }
+                loop.services.guarded(shard -> shard.stopReading(admitted::countDown));
+                stopped.countDown();
+            });
         }
-    }
-
-    private static int sum(List<Integer> counts) {
-        return counts.stream().mapToInt(Integer::intValue).sum();
+        if (stopped.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS)) { // A stalled loop is not worth waiting for.
+            var unused = admitted.await(msMax, TimeUnit.MILLISECONDS);
+        }
     }
 
     /** Closes all connections, without closing their sessions, and ends the loops. Does nothing the second time. */

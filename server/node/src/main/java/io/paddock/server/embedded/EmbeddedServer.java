@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,13 +30,16 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedServer.class);
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
     private final PaddockServer server;
     private final AtomicReference<Throwable> failure;
+    /** A monitor that is notified whenever the mode changes or the server fails. */
+    private final Object changes;
+
     private boolean closed;
 
-    private EmbeddedServer(PaddockServer server, AtomicReference<Throwable> failure) {
+    private EmbeddedServer(PaddockServer server, AtomicReference<Throwable> failure, Object changes) {
+        this.changes = changes;
         this.server = server;
         this.failure = failure;
     }
@@ -66,31 +69,54 @@ public final class EmbeddedServer implements AutoCloseable {
             throws IOException {
         ServerConfig config = configuration.read();
         AtomicReference<Throwable> failure = new AtomicReference<>();
+        Object changes = new Object();
         PaddockServer server = new PaddockServer(
                 config,
                 (thread, cause) -> {
                     failure.set(cause);
+                    signal(changes);
                     LOG.error("Fatal error in thread {}; the embedded server stops: {}", thread, cause.getMessage());
                     onFailure.fatal(thread, cause);
                 },
                 machine);
+        server.onModeChanged(() -> signal(changes));
         server.start();
-        return new EmbeddedServer(server, failure);
+        return new EmbeddedServer(server, failure, changes);
     }
 
     /** Returns when clients are served. Throws {@link TimeoutException} if they are not after that time. */
     public void awaitServing(Duration limit) throws TimeoutException {
         long startNanos = System.nanoTime();
-        while (!isServing()) {
-            if (failure() != null) {
-                throw new IllegalStateException(
-                        "The server has failed: " + failure().getMessage(), failure());
-            } else if (System.nanoTime() - startNanos > limit.toNanos()) {
-                throw new TimeoutException("The server is not serving after " + limit.toMillis()
-                        + " ms. A server in an ensemble needs a quorum: check that a majority of the voters are"
-                        + " running and reachable");
+        boolean interrupted = false;
+        try {
+            synchronized (changes) {
+                while (!isServing()) {
+                    long leftNanos = limit.toNanos() - (System.nanoTime() - startNanos);
+                    if (failure() != null) {
+                        throw new IllegalStateException(
+                                "The server has failed: " + failure().getMessage(), failure());
+                    } else if (leftNanos < 0) {
+                        throw new TimeoutException("The server is not serving after " + limit.toMillis()
+                                + " ms. A server in an ensemble needs a quorum: check that a majority of the voters are"
+                                + " running and reachable");
+                    }
+                    try {
+                        TimeUnit.NANOSECONDS.timedWait(changes, leftNanos);
+                    } catch (InterruptedException e) {
+                        interrupted = true;
+                    }
+                }
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private static void signal(Object monitor) {
+        synchronized (monitor) {
+            monitor.notifyAll();
         }
     }
 

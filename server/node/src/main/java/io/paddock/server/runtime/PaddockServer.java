@@ -70,6 +70,8 @@ public final class PaddockServer {
     private ServerMaintenance maintenance;
     private Monitoring monitoring;
 
+    private Runnable onModeChanged = () -> {};
+
     /** @param onFatal told when the server cannot go on; the server has stopped acknowledging by then */
     public PaddockServer(ServerConfig config, FatalHandler onFatal) {
         this(config, onFatal, Machine.real());
@@ -142,6 +144,7 @@ public final class PaddockServer {
                 new ReplicaReports(replicaCounters, new AuditTrail(audit, access.authenticator()::userName), spaceLog);
         runMode = RunMode.of(parts, recovered, access.rules(), reports);
         spaceLog.onLoaded(runMode.replica().space(), memory.heapBytes());
+        runMode.onRoleChanged(onModeChanged);
         maintenance = new ServerMaintenance(parts, runMode);
         monitoring = new Monitoring(parts, runMode, maintenance, access, subtrees, healthPorts);
         clients.prepare(monitoring.words());
@@ -167,6 +170,11 @@ public final class PaddockServer {
     /** What this server is to its clients now. */
     public Mode mode() {
         return monitoring == null ? Mode.NOT_SERVING : monitoring.mode();
+    }
+
+    /** Sets an action that the replica thread runs whenever {@link #mode} may have changed. Call before the start. */
+    public void onModeChanged(Runnable action) {
+        onModeChanged = action;
     }
 
     /** What it is made of, for tests that reach into it; null before the start. */

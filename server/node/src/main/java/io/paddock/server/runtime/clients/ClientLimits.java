@@ -17,6 +17,7 @@ import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.read.KeeperOptions;
+import io.paddock.server.serving.DrainState;
 import io.paddock.server.session.Admission;
 import io.paddock.server.session.ShardOptions;
 import io.paddock.server.session.notify.ClientStateOptions;
@@ -45,12 +46,10 @@ final class ClientLimits {
     private final OutboundLimit outbound;
     private final ClientMemory clientMemory;
     private final RequestRates requestRates;
+    private final DrainState drainState = new DrainState();
 
     /** Written by one operator at a time, read by any thread. */
     private volatile Tuning tuning;
-
-    /** Written by the thread that drains or stops the server, read by the event loops. */
-    private volatile boolean drained;
 
     ClientLimits(
             ServerConfig config,
@@ -108,12 +107,8 @@ final class ClientLimits {
         return config.ensemble() != null && config.sessions().local();
     }
 
-    boolean isDrained() {
-        return drained;
-    }
-
-    void setDrained(boolean value) {
-        drained = value;
+    DrainState drainState() {
+        return drainState;
     }
 
     Tuning tuning() {
@@ -130,7 +125,7 @@ final class ClientLimits {
 
     void register(Metrics metrics) {
         metrics.gauge(Metric.CONNECTION_DROP_PROBABILITY, connectionThrottle::dropProbability);
-        metrics.gauge(Metric.SERVER_DRAINED, () -> drained ? 1 : 0);
+        metrics.gauge(Metric.SERVER_DRAINED, () -> drainState.refusesSessions() ? 1 : 0);
         metrics.gauge(Metric.CLIENT_STATE_BYTES, clientMemory::usedBytes);
         metrics.gauge(
                 Metric.CLIENT_STATE_LIMIT_BYTES,
@@ -164,7 +159,7 @@ final class ClientLimits {
                     config.access().eagerAclCheck(),
                     () -> space.get().allowsOnlyDeletes(),
                     config.limits().space().error(),
-                    resumes -> drained ? Admission.DRAINED : connectionThrottle.admit(resumes),
+                    resumes -> drainState.refusesSessions() ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),
                     flow,
                     responses,

@@ -22,6 +22,7 @@ import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.runtime.threads.TreeGate;
+import io.paddock.server.serving.DrainState;
 import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.serving.ServingPeriod;
 import io.paddock.server.serving.ServingPeriods;
@@ -266,13 +267,8 @@ public final class ClientService {
     }
 
     /** A drained server closes each connection that asks for a session. It still answers four-letter commands. Any thread. */
-    public void setDrained(boolean drained) {
-        limits.setDrained(drained);
-    }
-
-    /** Any thread. */
-    public boolean isDrained() {
-        return limits.isDrained();
+    public DrainState drainState() {
+        return limits.drainState();
     }
 
     /**

@@ -7,6 +7,8 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.wire.Proposal;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +24,7 @@ final class RoleReports {
     private final HoldReports holds;
     private final ReadyLines readyLines;
 
-    private Runnable listener = () -> {};
+    private final List<Runnable> listeners = new ArrayList<>();
 
     /** Whether the server has joined a quorum in this step. */
     private boolean joined;
@@ -45,7 +47,7 @@ final class RoleReports {
 
     /** See {@link RunMode#onRoleChanged}. */
     void onRoleChanged(Runnable action) {
-        listener = action;
+        listeners.add(action);
     }
 
     /** Any thread. */
@@ -96,7 +98,7 @@ final class RoleReports {
     private void show(Mode next) {
         if (mode != next) {
             mode = next;
-            listener.run();
+            listeners.forEach(Runnable::run);
         }
     }
 
@@ -110,7 +112,7 @@ final class RoleReports {
     }
 
     void onMembersChanged() {
-        listener.run();
+        listeners.forEach(Runnable::run);
     }
 
     /** This server has proposed a transaction as the leader. */

@@ -6,66 +6,50 @@ import io.paddock.server.admin.Mode;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.threads.ReplicaThread;
+import io.paddock.server.serving.Handover;
+import io.paddock.server.serving.MaintenanceTask;
 import io.paddock.server.zab.LeaderTransfer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves the leadership and clients away from this server, for an operator's command or before a stop. Any thread. */
+/** Runs a {@link MaintenanceTask} on the calling thread, for an operator's command or before a stop. Any thread may call it. */
 public final class ServerMaintenance implements Maintenance {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerMaintenance.class);
 
-    /** The time between two closed connections, unless that would exceed the window. */
-    private static final long SPACING_MS = 2;
-
-    /** Keeps a stop well below the 10 s after which Docker kills a container. */
-    private static final long STOP_WINDOW_MS_MAX = 2_000;
-
-    private static final long COMMAND_WINDOW_MS_MAX = 10_000;
-
-    /** After the window, the last connection may still wait for its responses and for its client. */
-    private static final long AFTER_WINDOW_MS = 2_000;
+    private static final String TRANSFER_FAILED = "Leadership transfer failed: ";
 
     private final ServerConfig config;
     private final ReplicaThread replicaThread;
     private final ClientService clients;
     private final RunMode runMode;
 
-    /** Guarded by this. */
-    private boolean stopping;
+    /** The commands whose hand-over is in progress. Accessed only by the replica thread. */
+    private final List<Command> handingOver = new ArrayList<>();
 
+    /** Call before the replica thread starts. */
     public ServerMaintenance(ServerParts parts, RunMode runMode) {
         this.config = parts.config();
         this.replicaThread = parts.replicaThread();
         this.clients = parts.clients();
         this.runMode = runMode;
+        replicaThread.afterStep(() -> handingOver.removeIf(Command::tryEndHandover));
     }
 
-    /** Prepares the stop of a server in a quorum. Whatever fails here, the stop continues and closes the remaining connections. */
+    /** Whatever fails here, the stop continues and closes the remaining connections. */
     public void beforeStop() throws InterruptedException {
         Mode mode = runMode.mode();
         boolean inQuorum = mode == Mode.LEADER || mode == Mode.FOLLOWER || mode == Mode.OBSERVER;
-        if (!inQuorum || !config.ensemble().keepConnections()) {
-            return;
-        }
-        synchronized (this) {
-            stopping = true;
-            clients.setDrained(true);
-        }
+        boolean keeps = config.ensemble() != null && config.ensemble().keepConnections();
         try {
-            if (mode == Mode.LEADER && handover().canLeaveAfterTransfer()) {
-                transferLeadership(OptionalLong.empty());
-            }
-        } catch (MaintenanceFailure failure) {
-            LOG.info("Stopping without a leadership transfer");
-        }
-        clients.unbind();
-        try {
-            close("stop", 100, STOP_WINDOW_MS_MAX);
+            new Command().run(task -> task.stop(inQuorum, mode == Mode.LEADER, keeps, nowMs()));
         } catch (MaintenanceFailure failure) {
             LOG.warn(failure.getMessage());
         }
@@ -73,64 +57,113 @@ public final class ServerMaintenance implements Maintenance {
 
     @Override
     public long transferLeadership(OptionalLong successor) throws InterruptedException, MaintenanceFailure {
-        try {
-            if (config.ensemble() == null) {
-                throw new MaintenanceFailure("this server is standalone");
-            }
-            long leader = handover().transferTo(successor.orElse(LeaderTransfer.ANY));
-            LOG.info("Leadership transfer finished: server {} is the leader", leader);
-            return leader;
-        } catch (MaintenanceFailure reason) {
-            String message = "Leadership transfer failed: " + reason.getMessage();
-            LOG.warn(message);
-            throw new MaintenanceFailure(message);
+        if (config.ensemble() == null) {
+            LOG.warn(TRANSFER_FAILED + "this server is standalone");
+            throw new MaintenanceFailure(TRANSFER_FAILED + "this server is standalone");
         }
-    }
-
-    private Handover handover() {
-        return new Handover(replicaThread, config.serverId());
+        long requested = successor.orElse(LeaderTransfer.ANY);
+        Handover.Result result =
+                new Command().run(task -> task.transfer(requested, nowMs())).handover();
+        if (result.failure() != null) {
+            throw new MaintenanceFailure(TRANSFER_FAILED + result.failure());
+        }
+        return result.leader();
     }
 
     @Override
     public Drained drain() throws InterruptedException, MaintenanceFailure {
         LOG.info("Draining: this server refuses client sessions until the undrain command or a restart");
-        clients.setDrained(true);
-        String transferFailure = null;
-        if (runMode.mode() == Mode.LEADER) {
-            try {
-                transferLeadership(OptionalLong.empty());
-            } catch (MaintenanceFailure failure) {
-                transferFailure = failure.getMessage();
-            }
-        }
-        return new Drained(close("drain", 100, COMMAND_WINDOW_MS_MAX), transferFailure);
+        MaintenanceTask done = new Command().run(task -> task.drain(runMode.mode() == Mode.LEADER, nowMs()));
+        String failure = done.handover().failure();
+        return new Drained(done.closed(), failure == null ? null : TRANSFER_FAILED + failure);
     }
 
     @Override
-    public synchronized void undrain() throws MaintenanceFailure {
-        if (stopping) {
-            throw new MaintenanceFailure("This server is stopping");
-        } else if (clients.isDrained()) {
-            clients.setDrained(false);
+    public void undrain() throws MaintenanceFailure {
+        if (clients.drainState().tryUndrain()) {
             LOG.info("The drain has ended: this server accepts client sessions again");
+        } else if (clients.drainState().isStopping()) {
+            throw new MaintenanceFailure("This server is stopping");
         }
     }
 
     @Override
     public int shed(int percent) throws InterruptedException, MaintenanceFailure {
-        return close("shed", percent, COMMAND_WINDOW_MS_MAX);
+        return new Command().run(task -> task.shed(percent, nowMs())).closed();
     }
 
-    private int close(String reason, int percent, long windowMsMax) throws InterruptedException, MaintenanceFailure {
-        long windowMs = Math.min(windowMsMax, SPACING_MS * clients.port().connections() * percent / 100);
-        long limitMs = windowMs + AFTER_WINDOW_MS;
-        try {
-            int closed = clients.closeGradually(reason, percent, windowMs).get(limitMs, TimeUnit.MILLISECONDS);
-            LOG.info("Closed {} client connections ({})", closed, reason);
-            return closed;
-        } catch (ExecutionException | TimeoutException late) {
-            throw new MaintenanceFailure(
-                    "Client connections are still closing after " + limitMs + " ms, because the server is overloaded");
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** One task, and the results that other threads send to it. */
+    private final class Command implements MaintenanceTask.Host {
+
+        private final MaintenanceTask task = new MaintenanceTask(config.serverId(), clients.drainState(), this);
+        private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
+
+        /** Accessed only by the replica thread. */
+        private Handover handover;
+
+        MaintenanceTask run(Consumer<MaintenanceTask> start) throws InterruptedException, MaintenanceFailure {
+            start.accept(task);
+            while (!task.isDone()) {
+                Runnable result = results.poll(task.deadlineMs() - nowMs(), TimeUnit.MILLISECONDS);
+                if (result == null) {
+                    task.onTime(nowMs());
+                } else {
+                    result.run();
+                }
+            }
+            if (task.closeFailure() != null) {
+                throw new MaintenanceFailure(task.closeFailure());
+            }
+            return task;
+        }
+
+        @Override
+        public void startHandover(Handover started) {
+            replicaThread.post(() -> {
+                handover = started;
+                handover.start(replicaThread.replica(), nowMs());
+                handingOver.add(this);
+            });
+        }
+
+        boolean tryEndHandover() {
+            Handover.Result result = handover.afterStep(replicaThread.replica().role(), nowMs());
+            return result != null && results.add(() -> task.onHandoverEnded(result, nowMs()));
+        }
+
+        @Override
+        public void reportHandover(Handover.Result result) {
+            if (result.failure() == null) {
+                LOG.info("Leadership transfer finished: server {} is the leader", result.leader());
+                return;
+            }
+            LOG.warn(TRANSFER_FAILED + result.failure());
+            if (clients.drainState().isStopping()) {
+                LOG.info("Stopping without a leadership transfer");
+            }
+        }
+
+        @Override
+        public void stopListening() {
+            clients.unbind();
+        }
+
+        @Override
+        public int connections() {
+            return clients.port().connections();
+        }
+
+        @Override
+        public void closeConnections(String reason, int percent, long windowMs) {
+            var unused = clients.closeGradually(reason, percent, windowMs)
+                    .thenAccept(closed -> results.add(() -> {
+                        LOG.info("Closed {} client connections ({})", closed, reason);
+                        task.onClosed(closed);
+                    }));
         }
     }
 }

@@ -95,7 +95,7 @@ public final class ServerHealth implements HealthSource {
             return new Status(false, "stopping");
         } else if (now == null) {
             return new Status(false, "loading: the server is reading its data");
-        } else if (now.clients().isDrained()) {
+        } else if (now.clients().drainState().refusesSessions()) {
             return new Status(false, "drained: the server refuses sessions until the undrain command");
         }
         Mode mode = now.runMode().mode();

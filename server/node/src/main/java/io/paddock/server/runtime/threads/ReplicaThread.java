@@ -15,6 +15,7 @@ import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.wire.Proposal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -49,7 +50,7 @@ public final class ReplicaThread {
     private Consumer<List<Proposal>> log;
     private Runnable wakeLoops;
     private LongPredicate acceptsPeriod = period -> false;
-    private Runnable afterStep = () -> {};
+    private final List<Runnable> afterStep = new ArrayList<>();
     private Runnable afterTick = () -> {};
 
     private volatile SpaceUsage space = new SpaceUsage(0, Capacity.UNLIMITED, null);
@@ -103,9 +104,9 @@ public final class ReplicaThread {
         clock = otherClock;
     }
 
-    /** Sets an action that runs after each step. Call before the start. */
+    /** Adds an action that runs after each step. Call before the start. */
     public void afterStep(Runnable action) {
-        afterStep = action;
+        afterStep.add(action);
     }
 
     /** Sets an action that runs whenever a tick has updated {@link #space}. Call before the start. */
@@ -296,7 +297,7 @@ public final class ReplicaThread {
             if (acceptsKeeperWrites != replica().clients().acceptsKeeperWrites()) {
                 acceptsKeeperWrites = replica().clients().acceptsKeeperWrites();
             }
-            afterStep.run();
+            afterStep.forEach(Runnable::run);
             if (abandoned || driver.isStopped()) {
                 return;
             }

@@ -52,7 +52,8 @@ class DrainedServerTest {
                 server.start();
                 servers.add(server);
             }
-            servers.subList(0, 2).forEach(server -> server.parts().clients().setDrained(true));
+            servers.subList(0, 2)
+                    .forEach(server -> server.parts().clients().drainState().drain());
             eventually(() -> {
                 Diagnosis diagnosis = Diagnosis.of(all);
                 diagnosis.assertFinds(
@@ -60,7 +61,7 @@ class DrainedServerTest {
                         "warning availability 127.0.0.1:" + ports.get(7) + ": .*drained");
                 assertThat(diagnosis.figure("znodes")).isEqualTo(4);
             });
-            servers.get(2).parts().clients().setDrained(true);
+            servers.get(2).parts().clients().drainState().drain();
             eventually(() -> {
                 Diagnosis diagnosis = Diagnosis.of(all);
                 assertThat(diagnosis.findings())

@@ -1,0 +1,177 @@
+package io.paddock.server.serving;
+
+import io.paddock.server.session.GradualClose;
+import io.paddock.server.zab.LeaderTransfer;
+
+/**
+ * One planned stop, drain, shed or leadership transfer. It has up to two phases: a {@link Handover}, then a {@link GradualClose}.
+ *
+ * <p>The replica and the event loops do the work. The task has its own deadline for each phase, so that it ends even if they are stalled.
+ * The caller starts one command, and then passes results and the time until {@link #isDone}. Owned by that caller.
+ */
+public final class MaintenanceTask {
+
+    /** The server. No method waits for its result. */
+    public interface Host {
+
+        /** Runs the hand-over on the replica thread. Its result goes to {@link MaintenanceTask#onHandoverEnded}. */
+        void startHandover(Handover handover);
+
+        /** For the log. */
+        void reportHandover(Handover.Result result);
+
+        /** Closes the listening sockets of the client port. */
+        void stopListening();
+
+        int connections();
+
+        /** Closes this percentage of the connections within the window. Their number goes to {@link MaintenanceTask#onClosed}. */
+        void closeConnections(String reason, int percent, long windowMs);
+    }
+
+    private enum Phase {
+        HANDING_OVER,
+        CLOSING,
+        DONE
+    }
+
+    /** The time between two closed connections, unless that would exceed the window. */
+    private static final long SPACING_MS = 2;
+
+    /** Keeps a stop well below the 10 s after which Docker kills a container. */
+    private static final long STOP_WINDOW_MS_MAX = 2_000;
+
+    private static final long COMMAND_WINDOW_MS_MAX = 10_000;
+
+    /** After the window, the last connection may still wait for its responses and for its client. */
+    private static final long AFTER_WINDOW_MS = 2_000;
+
+    private final long sid;
+    private final DrainState drainState;
+    private final Host host;
+
+    private Phase phase = Phase.DONE;
+    private long deadlineMs;
+    private boolean stops;
+
+    /** The key in the metric of closed connections; null if the command closes none. */
+    private String reason;
+
+    private int percent = 100;
+    private long closeTimeoutMs;
+
+    private Handover.Result handover = Handover.Result.NOT_NEEDED;
+    private int closed;
+    private String closeFailure;
+
+    public MaintenanceTask(long sid, DrainState drainState, Host host) {
+        this.sid = sid;
+        this.drainState = drainState;
+        this.host = host;
+    }
+
+    /** Prepares a stop. Without a quorum, or if the server keeps no connections through a leader change, there is nothing to prepare. */
+    public void stop(boolean inQuorum, boolean leads, boolean keepsConnections, long nowMs) {
+        if (inQuorum && keepsConnections) {
+            stops = true;
+            drainState.stop();
+            moveClients("stop", leads, nowMs);
+        }
+    }
+
+    public void drain(boolean leads, long nowMs) {
+        drainState.drain();
+        moveClients("drain", leads, nowMs);
+    }
+
+    public void shed(int share, long nowMs) {
+        percent = share;
+        moveClients("shed", false, nowMs);
+    }
+
+    /** Passes the leadership to that server or to {@link LeaderTransfer#ANY}, and closes no connection. */
+    public void transfer(long successor, long nowMs) {
+        phase = Phase.HANDING_OVER;
+        deadlineMs = nowMs + Handover.TIMEOUT_MS;
+        host.startHandover(new Handover(sid, successor, stops, deadlineMs));
+    }
+
+    /** The leadership moves first, so that the clients do not reconnect during a leader change. */
+    private void moveClients(String why, boolean handsOver, long nowMs) {
+        reason = why;
+        if (handsOver) {
+            transfer(LeaderTransfer.ANY, nowMs);
+        } else {
+            startClosing(nowMs);
+        }
+    }
+
+    /** A failed hand-over does not end a stop or a drain. A result that comes after its deadline is ignored. */
+    public void onHandoverEnded(Handover.Result result, long nowMs) {
+        if (phase != Phase.HANDING_OVER) {
+            return;
+        }
+        handover = result;
+        phase = Phase.DONE;
+        if (!result.equals(Handover.Result.NOT_NEEDED)) {
+            host.reportHandover(result);
+        }
+        if (reason != null) {
+            startClosing(nowMs);
+        }
+    }
+
+    private void startClosing(long nowMs) {
+        if (stops) {
+            host.stopListening();
+        }
+        long windowMsMax = stops ? STOP_WINDOW_MS_MAX : COMMAND_WINDOW_MS_MAX;
+        long windowMs = Math.min(windowMsMax, SPACING_MS * host.connections() * percent / 100);
+        phase = Phase.CLOSING;
+        closeTimeoutMs = windowMs + AFTER_WINDOW_MS;
+        deadlineMs = nowMs + closeTimeoutMs;
+        host.closeConnections(reason, percent, windowMs);
+    }
+
+    public void onClosed(int connections) {
+        if (phase == Phase.CLOSING) {
+            closed = connections;
+            phase = Phase.DONE;
+        }
+    }
+
+    /** Call at {@link #deadlineMs} at the latest. */
+    public void onTime(long nowMs) {
+        if (nowMs < deadlineMs) {
+            return;
+        }
+        if (phase == Phase.HANDING_OVER) {
+            onHandoverEnded(Handover.Result.TIMED_OUT, nowMs);
+        } else if (phase == Phase.CLOSING) {
+            closeFailure = "Client connections are still closing after " + closeTimeoutMs
+                    + " ms, because the server is overloaded";
+            phase = Phase.DONE;
+        }
+    }
+
+    public long deadlineMs() {
+        return deadlineMs;
+    }
+
+    public boolean isDone() {
+        return phase == Phase.DONE;
+    }
+
+    public Handover.Result handover() {
+        return handover;
+    }
+
+    public int closed() {
+        return closed;
+    }
+
+    /** Returns why some connections may still be open, or null. */
+    public String closeFailure() {
+        return closeFailure;
+    }
+}
