@@ -193,15 +193,6 @@ find_sampling_flags() {
   esac
 }
 
-# Lets glibc ask for huge pages for what Java allocates outside its heap in pieces of 2 MiB and more: a busy log goes to
-# the disk from there. Other C libraries, and glibc before 2.35, pass over it.
-allow_huge_pages() {
-  case ":$GLIBC_TUNABLES" in
-    *:glibc.malloc.hugetlb=*) ;;
-    *) export GLIBC_TUNABLES=${GLIBC_TUNABLES:+$GLIBC_TUNABLES:}glibc.malloc.hugetlb=1 ;;
-  esac
-}
-
 # Sets command. The main class stays visible in it, because tools look for the process by that name.
 find_command() {
   use_jars
@@ -278,7 +269,6 @@ start() {
     echo "$pid_file cannot be written: change the permissions of its folder, or set ZOOPIDFILE." >&2
     exit 1
   fi
-  allow_huge_pages
   nohup "${command[@]}" "-Dpaddock.start.report=$report" "-Dpaddock.start.errors=$errors" \
     "${main[@]}" >"$out_file" 2>&1 </dev/null &
   pid=$!
@@ -493,7 +483,6 @@ case $action in
     say_where_data_is
     offer_folders
     make_class_archive_later
-    allow_huge_pages
     command+=(-Dpaddock.start.privateData=true)
     [ -n "$ZOO_NOEXEC" ] || exec "${command[@]}" "${main[@]}"
     "${command[@]}" "${main[@]}"

@@ -26,7 +26,6 @@ import java.util.Locale;
  * @param batchTxnsMax transactions per force; 0: any number
  * @param commitLogTxns committed transactions kept in memory for peers, at least 500
  * @param commitLogBytes what more of them may take together; -1: as the heap allows
- * @param uncachedLog a busy log, and the snapshots beside it, may be written past the cache of the system
  * @param snapshotSizeFactor a learner is sent transactions from the log if they take no more than this part of a snapshot; at most 1, and 0 for any
  * @param trustMissingAcls start from a snapshot that has lost the lists of some znodes
  */
@@ -49,7 +48,6 @@ public record StorageConfig(
         int batchTxnsMax,
         int commitLogTxns,
         long commitLogBytes,
-        boolean uncachedLog,
         double snapshotSizeFactor,
         boolean trustMissingAcls) {
 
@@ -91,7 +89,6 @@ public record StorageConfig(
                 Math.max(0, settings.int32(Keys.MAX_BATCH_SIZE)),
                 commitLogTxns(settings),
                 commitLogBytes(settings),
-                settings.flag(Keys.UNCACHED_LOG),
                 snapshotSizeFactor(settings),
                 settings.flag(Keys.TRUST_MISSING_ACLS));
     }

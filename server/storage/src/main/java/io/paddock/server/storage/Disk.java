@@ -43,22 +43,6 @@ public interface Disk {
     /** Makes a new, empty file. Throws {@link java.nio.file.FileAlreadyExistsException} if the name is taken. */
     DiskFile create(Path file) throws IOException;
 
-    /** As {@link #create}, for a file that grows by long writes, which need not stay in the cache of the system. */
-    default DiskFile createUncached(Path file) throws IOException {
-        DiskFile made = create(file);
-        try {
-            return uncached(file, made);
-        } catch (IOException e) {
-            made.close();
-            throw e;
-        }
-    }
-
-    /** An open file as if {@link #createUncached} had made it, from its present end on. Takes ownership, unless it throws. */
-    default DiskFile uncached(Path file, DiskFile open) throws IOException {
-        return open;
-    }
-
     boolean exists(Path file) throws IOException;
 
     long size(Path file) throws IOException;

@@ -106,22 +106,7 @@ public final class FileDisk implements Disk {
                 file,
                 Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW),
                 ownerOnly ? PrivateFiles.fileAttributes(file) : new FileAttribute<?>[0]);
-        return new OpenFile(channel, identity(file));
-    }
-
-    @Override
-    public DiskFile uncached(Path file, DiskFile open) throws IOException {
-        long size = open.size();
-        FileChannel direct = UncachedFile.tryOpenDirect(file);
-        if (direct == null) {
-            return open;
-        }
-        // It was opened by its name, under which somebody may have put a copy meanwhile.
-        if (open instanceof OpenFile made && made.identity != null && made.identity.equals(identity(file))) {
-            return new UncachedFile(open, new OpenFile(direct), size);
-        }
-        direct.close();
-        return open;
+        return new OpenFile(channel);
     }
 
     /** Null where the system does not tell. */
@@ -199,16 +184,8 @@ public final class FileDisk implements Disk {
     private static final class OpenFile implements DiskFile {
         private final FileChannel channel;
 
-        /** Of one that was created; may be null. */
-        private final Object identity;
-
         OpenFile(FileChannel channel) {
-            this(channel, null);
-        }
-
-        OpenFile(FileChannel channel, Object identity) {
             this.channel = channel;
-            this.identity = identity;
         }
 
         @Override

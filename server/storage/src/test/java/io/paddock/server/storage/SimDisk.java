@@ -53,9 +53,7 @@ public final class SimDisk implements Disk {
     private int forcesUntilFailure = -1;
     private int changesUntilPowerLoss = -1;
     private long forces;
-    private long directBytes;
     private long bytesWritten;
-    private String directFailure;
 
     private long bytesRead;
 
@@ -174,38 +172,6 @@ public final class SimDisk implements Disk {
         Inode inode = new Inode();
         change(new NameChange(file, inode, null));
         return new SimFile(inode);
-    }
-
-    /** Its direct part refuses what the system would. */
-    @Override
-    public DiskFile uncached(Path file, DiskFile cached) throws IOException {
-        return new UncachedFile(
-                cached,
-                new SimFile(seen.get(file)) {
-                    @Override
-                    public void write(long position, ByteBuffer from) throws IOException {
-                        int block = UncachedFile.BLOCK_BYTES;
-                        if ((position | from.remaining() | from.alignmentOffset(from.position(), block)) % block != 0
-                                || position != size()) {
-                            throw new AssertionError("no whole blocks at the end: " + from + " at " + position);
-                        }
-                        if (directFailure != null) {
-                            throw new IOException(directFailure);
-                        }
-                        directBytes += from.remaining();
-                        super.write(position, from);
-                    }
-                },
-                cached.size());
-    }
-
-    /** All direct writes from now on, with the system's words for an error. */
-    public void failDirectWrites(String message) {
-        directFailure = message;
-    }
-
-    public long directBytes() {
-        return directBytes;
     }
 
     public long bytesWritten() {

@@ -116,7 +116,9 @@ public final class Keys {
     public static final Key SNAPSHOT_SIZE_FACTOR = ensembleProperty(Form.REAL, "snapshotSizeFactor", "0.33");
     public static final Key PREALLOC_SIZE = property(Form.LONG, "preAllocSize", "65536");
     public static final Key TXN_LOG_SIZE_LIMIT = property(Form.LONG, "txnLogSizeLimitInKb", "-1");
+    /** Has no effect. Earlier releases used direct I/O unless it was false. */
     public static final Key UNCACHED_LOG = add("paddock.uncachedLog", Scope.BARE, Form.FLAG, "true", true);
+
     public static final Key FORCE_SYNC = property(Form.TEXT, "forceSync", "yes");
     public static final Key FSYNC_WARNING =
             add("fsync.warningthresholdms", Scope.PREFIXED_OR_BARE, Form.LONG, "1000", false);

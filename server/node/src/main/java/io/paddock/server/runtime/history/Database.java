@@ -137,7 +137,6 @@ public final class Database {
         schedule = newSchedule();
         snapshotThread.captureForOperatorBy(replicaThread::captureIfShown);
         snapshotThread.giveWayWhile(schedule::hasTime);
-        snapshotThread.passCacheWhile(schedule::logIsUncached);
         schedule.onRecovered(
                 recovered.statistics().replayed(),
                 !recovered.removedEphemerals().isEmpty());

@@ -204,7 +204,7 @@ public final class LogThread implements Runnable {
     private void rollIfDue() {
         if (snapshots.isDue(log.recordsSinceRoll(), log.bytesSinceRoll())) {
             log.roll();
-            snapshots.onRolled(log.prefersDirectIo());
+            snapshots.onRolled();
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.function.LongConsumer;
 /**
  * Lets one snapshot give way to the log. A force of the log waits for the piece of the snapshot that the disk is busy with. So while there
  * is time, a piece is about what the disk writes during one force, and after each the thread leaves disk and processor to others.
- * For a snapshot that passes the cache, the write of a piece takes the place of its force.
  *
  * <p>Owned by the snapshot thread.
  */

@@ -55,7 +55,6 @@ public final class SnapshotThread {
 
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
-    private BooleanSupplier passesCache = () -> false;
 
     private volatile boolean purges;
 
@@ -103,11 +102,6 @@ public final class SnapshotThread {
         hasTime = condition;
     }
 
-    /** Snapshots that nobody waits for pass the cache of the system while that is true. To be called before the first one. */
-    void passCacheWhile(BooleanSupplier condition) {
-        passesCache = condition;
-    }
-
     /**
      * For those that somebody waits for. To be called before the first one.
      *
@@ -153,7 +147,7 @@ public final class SnapshotThread {
         long history = changes.current();
         (awaited ? captureForOperator : capture)
                 .get()
-                .thenApplyAsync(image -> write(image, history, awaited), executor)
+                .thenApplyAsync(image -> write(image, history), executor)
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         LOG.error("Unexpected error in the snapshot thread", failure);
@@ -177,7 +171,7 @@ public final class SnapshotThread {
     }
 
     /** Null if there is none; the log says why. */
-    private DataAccess.Taken write(TreeCapture image, long history, boolean awaited) {
+    private DataAccess.Taken write(TreeCapture image, long history) {
         if (image == null) {
             LOG.info("Skipping the requested snapshot: this server has stopped serving");
             return null;
@@ -198,9 +192,7 @@ public final class SnapshotThread {
                 SnapshotPace pace = new SnapshotPace(
                         () -> !urgent && image.keptBytes() < MEMORY.pacedSnapshotBytes() && hasTime.getAsBoolean(),
                         LockSupport::parkNanos);
-                file = !awaited && passesCache.getAsBoolean()
-                        ? writer.writeUncached(image, pace)
-                        : writer.writePaced(image, pace);
+                file = writer.writePaced(image, pace);
                 if (purges) {
                     retention.onWritten(file);
                 }

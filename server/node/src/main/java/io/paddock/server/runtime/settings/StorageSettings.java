@@ -13,9 +13,6 @@ public final class StorageSettings {
 
     private static final long KB = 1024;
 
-    /** To wait once more for a slower disk takes longer than to copy a batch into the cache. */
-    private static final long QUICK_FORCE_NANOS = 1_000_000;
-
     private StorageSettings() {}
 
     public static RecoveryOptions recovery(ServerConfig config, long hashSeed) {
@@ -40,9 +37,7 @@ public final class StorageSettings {
                 Math.max(0, storage.preallocateKb() * KB),
                 storage.forceSync(),
                 storage.fsyncWarnMs(),
-                storage.rollLogKb() * KB,
-                storage.uncachedLog(),
-                QUICK_FORCE_NANOS);
+                storage.rollLogKb() * KB);
     }
 
     public static SnapshotOptions snapshots(ServerConfig config) {

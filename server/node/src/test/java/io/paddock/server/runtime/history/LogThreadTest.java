@@ -121,7 +121,7 @@ class LogThreadTest {
     }
 
     @Test
-    void largeRecordsFillBatchesAndSwitchSnapshotsToDirectIo() throws Exception {
+    void largeRecordsFillBatches() throws Exception {
         LogThread thread = thread(20);
         Txn set = new Txn.SetData(OpCode.SET_DATA, io.paddock.common.Path.ROOT, new byte[256 << 10], 1);
         for (long zxid = 1; zxid <= 30; zxid++) {
@@ -131,7 +131,6 @@ class LogThreadTest {
         assertThat(reportsUpTo(30)).startsWith(4L);
         thread.stop();
 
-        assertThat(schedule.logIsUncached()).isTrue();
         disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
         assertThat(onDisk()).hasSize(30);
     }

@@ -86,19 +86,6 @@ class SnapshotThreadTest {
         expect("snapshot.100000007");
     }
 
-    @ParameterizedTest(name = "log uncached {0}, awaited {1}: {2}")
-    @CsvSource({"true, false, true", "true, true, false", "false, false, false"})
-    void itPassesTheCacheWithTheLogUnlessSomebodyIsAboutToReadIt(boolean logDoes, boolean awaited, boolean passes)
-            throws Exception {
-        tree.setData(tree.find(io.paddock.common.Path.ROOT), new byte[500_000], 1, tree.lastZxid(), 1);
-        thread.passCacheWhile(() -> logDoes);
-        assertThat(awaited ? thread.take() != null : thread.tryRequest()).isTrue();
-        captured.complete(tree.capture());
-
-        expect("snapshot.100000007");
-        assertThat(disk.directBytes() > 0).isEqualTo(passes);
-    }
-
     @Test
     void whatWasCapturedBeforeACutIsNotWrittenAfterItWasAskedFor() throws Exception {
         thread.tryRequest();

@@ -1,15 +1,12 @@
 package io.paddock.server.storage.log;
 
 import io.paddock.server.storage.DiskFile;
-import io.paddock.server.storage.UncachedFile;
-import io.paddock.server.storage.io.BlockMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.Adler32;
 
 /**
- * Records on their way into a log file. They lie in the blocks of the memory as they will in those of the file, which an {@link
- * UncachedFile} needs.
+ * Holds framed records until they are written to a log file.
  *
  * <p>Owned by the log thread.
  */
@@ -17,33 +14,13 @@ final class LogBuffer {
     private static final int BYTES_MIN = 64 << 10;
 
     private final Adler32 adler = new Adler32();
-    private ByteBuffer bytes = BlockMemory.ofBlocks(BYTES_MIN);
-
-    /** Where the first byte is that is not written. */
-    private int start;
-
-    /** Whether it lies in {@link BlockMemory#ofHugePages huge pages}, which only a busy log is worth. */
-    private boolean uncached;
-
-    /** What comes is written past the cache, mostly. */
-    void expectUncached() {
-        if (!uncached) {
-            uncached = true;
-            grow(bytes.capacity());
-        }
-    }
-
-    /** Empties it, for records that go to that position of a file. */
-    void beginAt(long position) {
-        start = (int) (position % UncachedFile.BLOCK_BYTES);
-        bytes.clear().position(start);
-    }
+    private ByteBuffer bytes = ByteBuffer.allocateDirect(BYTES_MIN);
 
     int size() {
-        return bytes.position() - start;
+        return bytes.position();
     }
 
-    /** The memory that it would need with one more record of that length. */
+    /** Returns the size after one more record with a payload of this length. */
     long bytesWith(int length) {
         return (long) bytes.position() + LogFormat.FRAME_BYTES + length;
     }
@@ -51,24 +28,22 @@ final class LogBuffer {
     void add(byte[] payload, int length) {
         int wanted = Math.toIntExact(bytesWith(length));
         if (wanted > bytes.capacity()) {
-            grow(Math.max(wanted, Math.min(2 * wanted, LogWriter.BUFFER_BYTES_MAX)));
+            int capacity = Math.max(wanted, Math.min(2 * wanted, LogWriter.BUFFER_BYTES_MAX));
+            bytes = ByteBuffer.allocateDirect(capacity).put(bytes.flip());
         }
         int record = bytes.position();
         bytes.putLong(0).putInt(length).put(payload, 0, length).put(LogFormat.END_MARK);
+        // The checksum comes second, because the copy is faster at fetching what another core has written.
         adler.reset();
-        adler.update(payload, 0, length); // Second: the copy is quicker at fetching what another core has written.
+        adler.update(payload, 0, length);
         bytes.putLong(record, adler.getValue());
     }
 
-    /** Writes all, and begins anew behind it. Answers how many bytes that were. */
+    /** Writes all records and empties the buffer. Returns the number of bytes written. */
     int writeTo(DiskFile file, long position) throws IOException {
         int count = size();
-        file.write(position, bytes.flip().position(start));
-        beginAt(position + count);
+        file.write(position, bytes.flip());
+        bytes.clear();
         return count;
-    }
-
-    private void grow(int count) {
-        bytes = (uncached ? BlockMemory.ofHugePages(count) : BlockMemory.ofBlocks(count)).put(bytes.flip());
     }
 }

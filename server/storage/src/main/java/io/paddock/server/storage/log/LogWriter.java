@@ -2,15 +2,14 @@ package io.paddock.server.storage.log;
 
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
-import io.paddock.server.storage.UncachedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * Writes records to one log file at a time, and chooses how. Small batches overwrite preallocated zeros, so that an fsync
- * rarely changes the file size. Large batches extend the file, with direct I/O on a fast disk (decision 0026).
+ * Writes records to one log file at a time. Small batches overwrite preallocated zeros, so that an fsync
+ * rarely changes the file size. Large batches extend the file (decision 0006).
  *
  * <p>Owned by its {@link TxnLog}.
  */
@@ -34,14 +33,11 @@ final class LogWriter {
 
     private Path path;
     private DiskFile file;
-    private boolean directIoRequested;
     private long writtenBytes;
     private long fileBytes;
 
     /** A moving average, so that a single large batch changes nothing. */
     private long averageBatchBytes;
-
-    private long fastestFsyncNanos = Long.MAX_VALUE;
 
     LogWriter(Disk disk, TxnLogOptions options, TxnLogListener listener, LongSupplier nanoClock) {
         this.listener = listener;
@@ -57,11 +53,9 @@ final class LogWriter {
         path = newPath;
         listener.extending(LogFormat.HEADER_BYTES);
         file = disk.create(path);
-        directIoRequested = false;
         file.write(0, LogFormat.header());
         writtenBytes = LogFormat.HEADER_BYTES;
         fileBytes = writtenBytes;
-        buffer.beginAt(writtenBytes);
         preallocate();
         if (options.forceSync()) {
             file.force();
@@ -82,22 +76,7 @@ final class LogWriter {
         return fileBytes;
     }
 
-    boolean prefersDirectIo() {
-        return options.uncached()
-                && options.forceSync()
-                && averageBatchBytes >= UncachedFile.BYTES_MIN
-                && fastestFsyncNanos <= options.quickForceNanos();
-    }
-
     void append(byte[] payload, int length) throws IOException {
-        // Switches within a file: with large records, the next roll can be gigabytes away.
-        if (!directIoRequested && prefersDirectIo()) {
-            directIoRequested = true;
-            file = disk.uncached(path, file);
-            if (file instanceof UncachedFile) {
-                buffer.expectUncached();
-            }
-        }
         if (buffer.size() > 0 && buffer.bytesWith(length) > BUFFER_BYTES_MAX) {
             writeBuffer();
         }
@@ -106,17 +85,13 @@ final class LogWriter {
 
     /** Writes and fsyncs all appended records. Returns the nanoseconds spent waiting for the disk. */
     long force() throws IOException {
-        long writeNanos = nanoClock.getAsLong();
         writeBuffer();
         if (!options.forceSync()) {
             return 0;
         }
-        // A direct write waits for the disk too.
-        long startNanos = file instanceof UncachedFile ? writeNanos : nanoClock.getAsLong();
+        long startNanos = nanoClock.getAsLong();
         file.force();
-        long tookNanos = nanoClock.getAsLong() - startNanos;
-        fastestFsyncNanos = Math.min(fastestFsyncNanos, tookNanos);
-        return tookNanos;
+        return nanoClock.getAsLong() - startNanos;
     }
 
     void closeFile() throws IOException {

@@ -153,11 +153,6 @@ public final class TxnLog implements Closeable {
         return bytesOffset + writer.fileBytes();
     }
 
-    /** Returns whether the load calls for direct I/O. Snapshots then use it too. */
-    public boolean prefersDirectIo() {
-        return writer.prefersDirectIo();
-    }
-
     /** Returns the highest appended zxid, durable or not. */
     public long lastZxid() {
         return lastZxid;

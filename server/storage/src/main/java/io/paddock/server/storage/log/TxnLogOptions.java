@@ -8,21 +8,8 @@ package io.paddock.server.storage.log;
  * @param slowForceMs a force that takes at least this long is reported ({@code fsync.warningthresholdms})
  * @param sizeLimitBytes a log that has grown beyond it is followed by a new one ({@code txnLogSizeLimitInKb}); 0 or
  *     less = no limit
- * @param uncached whether large batches are written past the cache of the system
- * @param quickForceNanos that is done only once a force has taken no longer: it is one more wait for the disk
  */
-public record TxnLogOptions(
-        long preAllocBytes,
-        boolean forceSync,
-        long slowForceMs,
-        long sizeLimitBytes,
-        boolean uncached,
-        long quickForceNanos) {
+public record TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
 
     public static final TxnLogOptions DEFAULTS = new TxnLogOptions(64L << 20, true, 1000, -1);
-
-    /** Allows direct I/O, however slow the disk is. */
-    public TxnLogOptions(long preAllocBytes, boolean forceSync, long slowForceMs, long sizeLimitBytes) {
-        this(preAllocBytes, forceSync, slowForceMs, sizeLimitBytes, true, Long.MAX_VALUE);
-    }
 }

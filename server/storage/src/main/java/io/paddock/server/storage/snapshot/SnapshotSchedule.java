@@ -31,8 +31,6 @@ public final class SnapshotSchedule {
     /** There have been writes, and since the log was rolled less than half of what makes the next snapshot due. */
     private boolean early;
 
-    private boolean logIsUncached;
-
     /**
      * @param snapCount records of log per snapshot; less than 2 counts as 2
      * @param snapSizeBytes bytes of log per snapshot; 0 or less = no limit
@@ -111,17 +109,11 @@ public final class SnapshotSchedule {
         return records > recordsMax || (snapSizeBytes > 0 && bytes > bytesMax);
     }
 
-    /** Whether the log was so busy when it was rolled that it is to pass the cache of the system. */
-    public synchronized boolean logIsUncached() {
-        return logIsUncached;
-    }
-
-    /** The log was rolled. The argument says whether its next file uses direct I/O. */
-    public synchronized void onRolled(boolean uncached) {
+    /** The log was rolled. */
+    public synchronized void onRolled() {
         draw();
         // Not only with the next batch, which waits for a new file: the snapshot would set out in a hurry.
         early = true;
-        logIsUncached = uncached;
         if (!agreed) {
             owed = true;
         } else if (!tryTake()) {

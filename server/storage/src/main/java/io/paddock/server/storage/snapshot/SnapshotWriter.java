@@ -4,19 +4,14 @@ import io.paddock.common.Acl;
 import io.paddock.common.Zxid;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.storage.Disk;
-import io.paddock.server.storage.DiskFile;
-import io.paddock.server.storage.UncachedFile;
-import io.paddock.server.storage.io.BlockMemory;
 import io.paddock.server.storage.io.DiskOutputStream;
 import io.paddock.server.storage.io.FileName;
-import io.paddock.server.storage.io.UncachedOutputStream;
 import io.paddock.server.storage.io.WritePace;
 import io.paddock.server.tree.TreeCapture;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,9 +39,6 @@ public final class SnapshotWriter {
     private final SnapshotOptions options;
     private final SnapshotGuard guard;
 
-    /** Null until it is needed. Kept, since only a garbage collection would free it. */
-    private ByteBuffer uncachedPiece;
-
     public SnapshotWriter(Disk disk, Path directory, SnapshotOptions options) {
         this(disk, directory, options, SnapshotGuard.NONE);
     }
@@ -70,32 +62,6 @@ public final class SnapshotWriter {
 
     /** As {@link #write(TreeCapture)}, at that pace. */
     public Path writePaced(TreeCapture capture, WritePace pace) throws IOException {
-        return writeBy(capture, path -> new DiskOutputStream(disk.create(path), pace));
-    }
-
-    /** The same past the cache of the system, where it can be: for a snapshot that is likely to be outdated before anybody reads it. */
-    public Path writeUncached(TreeCapture capture, WritePace pace) throws IOException {
-        return writeBy(capture, path -> {
-            DiskFile file = disk.createUncached(path);
-            return file instanceof UncachedFile uncached
-                    ? new UncachedOutputStream(uncached, pace, uncachedPiece())
-                    : new DiskOutputStream(file, pace);
-        });
-    }
-
-    private ByteBuffer uncachedPiece() {
-        if (uncachedPiece == null) {
-            uncachedPiece = BlockMemory.ofHugePages(BlockMemory.HUGE_PAGE_BYTES);
-        }
-        return uncachedPiece;
-    }
-
-    @FunctionalInterface
-    private interface NewFile {
-        OutputStream create(Path path) throws IOException;
-    }
-
-    private Path writeBy(TreeCapture capture, NewFile newFile) throws IOException {
         SnapshotFile snapshot = SnapshotFile.in(directory, capture.zxid(), options.compression());
         LOG.info("Snapshotting: {} to {}", Zxid.toHex(capture.zxid()), snapshot.path());
         long startNanos = System.nanoTime();
@@ -104,7 +70,7 @@ public final class SnapshotWriter {
         guard.beforeSnapshot();
         boolean complete = false;
         try {
-            try (OutputStream file = new Guarded(newFile.create(unfinished));
+            try (OutputStream file = new Guarded(new DiskOutputStream(disk.create(unfinished), pace));
                     OutputStream out = options.compression().packing(file, capture::runsShortOfRoom)) {
                 stream(capture, options, out);
             }

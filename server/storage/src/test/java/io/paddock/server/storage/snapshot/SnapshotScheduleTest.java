@@ -67,7 +67,7 @@ class SnapshotScheduleTest {
 
     private void grow(long records, long bytes) {
         if (schedule.isDue(records, bytes)) {
-            schedule.onRolled(false);
+            schedule.onRolled();
         }
     }
 

@@ -18,8 +18,6 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the scripts take from their environment, and the words that need no server. */
 class ScriptEnvironmentTest extends WithOneServer {
@@ -101,33 +99,6 @@ class ScriptEnvironmentTest extends WithOneServer {
                     server.file().toString());
             assertThat(command.out()).as(variable).doesNotContain("MaxHeapFreeRatio");
         }
-    }
-
-    @ParameterizedTest(name = "{0} with ''{1}''")
-    @CsvSource(delimiter = '|', textBlock = """
-            start-foreground | ''                                            | glibc.malloc.hugetlb=1
-            start            | ''                                            | glibc.malloc.hugetlb=1
-            start-foreground | glibc.malloc.arena_max=2                      | glibc.malloc.arena_max=2:glibc.malloc.hugetlb=1
-            start-foreground | glibc.malloc.arena_max=2:glibc.malloc.hugetlb=0 | glibc.malloc.arena_max=2:glibc.malloc.hugetlb=0
-            """)
-    void theServerMayHaveHugePagesUnlessSomebodyElseHasChosen(String word, String given, String expected)
-            throws IOException {
-        Path home = paddock.base().resolve("telling");
-        Path told = home.resolve("told");
-        Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
-        Files.writeString(java, """
-                #!/bin/sh
-                case "$*" in *QuorumPeerMain*) printf %%s "$GLIBC_TUNABLES" >'%s' ;; *ConfigQuery) exit 0 ;; esac
-                exit 1
-                """.formatted(told));
-        assertThat(java.toFile().setExecutable(true)).isTrue();
-
-        paddock.zkServer(
-                Map.of("JAVA_HOME", home.toString(), "GLIBC_TUNABLES", given),
-                word,
-                server.file().toString());
-
-        assertThat(told).hasContent(expected);
     }
 
     @Test
