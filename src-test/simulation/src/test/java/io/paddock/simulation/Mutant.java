@@ -1,30 +1,21 @@
 package io.paddock.simulation;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
+import java.lang.instrument.ClassDefinition;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import javax.tools.FileObject;
-import javax.tools.ForwardingJavaFileManager;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 
-/** The whole program with a mutation in it, beside the real one in the same process. */
+/** A copy of the whole program, beside the real one in the same process, in which some classes are changed. */
 final class Mutant {
 
-    /** All classes of ours are loaded anew: changed ones from memory, the others from where they are. */
+    /** Loads all of Paddock's classes again: the changed ones from memory, and the others from the class path. */
     private static final class Loader extends ClassLoader {
         private final Map<String, byte[]> changed;
 
@@ -39,76 +30,60 @@ final class Mutant {
             synchronized (getClassLoadingLock(name)) {
                 Class<?> loaded = findLoadedClass(name);
                 if (loaded == null && name.startsWith("io.paddock.")) {
-                    byte[] bytes = bytes(name);
+                    byte[] bytes = changed.containsKey(name) ? changed.get(name) : original(name);
                     loaded = defineClass(name, bytes, 0, bytes.length);
                 }
                 return loaded == null ? super.loadClass(name, resolve) : loaded;
             }
         }
+    }
 
-        private byte[] bytes(String name) throws ClassNotFoundException {
-            byte[] bytes = changed.get(name);
-            if (bytes != null) {
-                return bytes;
-            }
-            try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
-                if (in == null) {
-                    throw new ClassNotFoundException(name);
-                }
-                return in.readAllBytes();
-            } catch (IOException e) {
-                throw new ClassNotFoundException(name, e);
-            }
-        }
+    private interface Run {
+        void run() throws ReflectiveOperationException;
     }
 
     private final Loader loader;
 
-    private Mutant(Loader loader) {
-        this.loader = loader;
+    /** Takes the class files that replace the original ones, by the names of their classes. */
+    Mutant(Map<String, byte[]> changed) {
+        this.loader = new Loader(changed);
     }
 
-    static Mutant of(Mutation mutation, Path root) throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        List<JavaFileObject> sources = new ArrayList<>();
-        mutation.sources(root).forEach((file, text) -> sources.add(source(file, text)));
-        Map<String, ByteArrayOutputStream> compiled = new HashMap<>();
-        try (JavaFileManager files = inMemory(compiler.getStandardFileManager(null, null, null), compiled)) {
-            List<String> options =
-                    List.of("-proc:none", "-nowarn", "-cp", System.getProperty("java.class.path"), "-implicit:none");
-            if (!compiler.getTask(null, files, null, options, null, sources).call()) {
-                throw new IllegalStateException(mutation + " does not compile");
+    private static byte[] original(String name) throws ClassNotFoundException {
+        try (InputStream in = Mutant.class.getClassLoader().getResourceAsStream(name.replace('.', '/') + ".class")) {
+            if (in == null) {
+                throw new ClassNotFoundException(name);
             }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
         }
-        Map<String, byte[]> changed = new HashMap<>();
-        compiled.forEach((name, bytes) -> changed.put(name, bytes.toByteArray()));
-        return new Mutant(new Loader(changed));
     }
 
-    private static JavaFileObject source(String file, String text) {
-        return new SimpleJavaFileObject(URI.create("string:///" + file), JavaFileObject.Kind.SOURCE) {
-            @Override
-            public CharSequence getCharContent(boolean ignored) {
-                return text;
+    /**
+     * Plays a scenario while these classes are redefined, and then restores them. All other classes stay loaded and compiled, which saves most of the
+     * time. Returns null if nothing went wrong, or if the JVM cannot make the change: it replaces only the bodies of methods.
+     */
+    String playRedefined(String scenario, Map<String, byte[]> changed, Instrumentation instrumentation)
+            throws ReflectiveOperationException, UnmodifiableClassException {
+        List<ClassDefinition> mutated = new ArrayList<>();
+        List<ClassDefinition> originals = new ArrayList<>();
+        try {
+            for (Map.Entry<String, byte[]> each : changed.entrySet()) {
+                // Initialized first, because a static field would keep the mutation after the class is restored.
+                Class<?> type = Class.forName(each.getKey(), true, loader);
+                mutated.add(new ClassDefinition(type, each.getValue()));
+                originals.add(new ClassDefinition(type, original(each.getKey())));
             }
-        };
-    }
-
-    private static JavaFileManager inMemory(JavaFileManager files, Map<String, ByteArrayOutputStream> compiled) {
-        return new ForwardingJavaFileManager<>(files) {
-            @Override
-            public JavaFileObject getJavaFileForOutput(
-                    Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
-                return new SimpleJavaFileObject(URI.create("mem:///" + name), kind) {
-                    @Override
-                    public OutputStream openOutputStream() {
-                        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                        compiled.put(name, bytes);
-                        return bytes;
-                    }
-                };
-            }
-        };
+            instrumentation.redefineClasses(mutated.toArray(ClassDefinition[]::new));
+        } catch (ClassNotFoundException | UnsupportedOperationException changesStructure) {
+            return null;
+        }
+        try {
+            return play(scenario);
+        } finally {
+            instrumentation.redefineClasses(originals.toArray(ClassDefinition[]::new));
+        }
     }
 
     /** Plays a scenario. Returns what went wrong, in one line, or null. */
@@ -121,15 +96,11 @@ final class Mutant {
         return outcome(() -> method.invoke(constructor.newInstance()));
     }
 
-    /** Lives a seed. Returns what went wrong, in one line, or null. */
+    /** Runs a seed. Returns what went wrong, in one line, or null. */
     String live(long seed) throws ReflectiveOperationException {
         Method method = loader.loadClass(Simulation.class.getName()).getDeclaredMethod("live", long.class);
         method.setAccessible(true);
         return outcome(() -> method.invoke(null, seed));
-    }
-
-    private interface Run {
-        void run() throws ReflectiveOperationException;
     }
 
     private static String outcome(Run run) throws ReflectiveOperationException {

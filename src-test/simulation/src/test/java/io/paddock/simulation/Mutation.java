@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * A remedy that is switched off, as a change of the source: one file in {@code src-test/simulation/mutations}. Its head says
- * {@code hazard}, {@code remedy}, {@code caught by} (one of {@link Scenarios}, or {@code seeds A to B}) and {@code
+ * {@code hazard}, {@code remedy}, {@code caught by} (one of {@link Scenarios}) and {@code
  * breaks} (a property, or {@code story} if the scenario ends differently). Then, for each change, {@code in} and a file,
  * lines with {@code -} that stand there now, and lines with {@code +} that stand there instead. Blanks and line ends do not
  * matter.
@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 record Mutation(String name, Map<String, String> head, List<Change> changes) {
 
     static final String DIRECTORY = "src-test/simulation/mutations";
-
-    private static final Pattern SEEDS = Pattern.compile("seeds (\\d+) to (\\d+)");
 
     /** @param file from the root of the checkout on */
     record Change(String file, String old, String replacement) {
@@ -107,12 +105,9 @@ record Mutation(String name, Map<String, String> head, List<Change> changes) {
         return head.get("breaks");
     }
 
-    /** The first and the last seed; null if it is a scenario that catches this one. */
-    long[] seeds() {
-        Matcher matcher = SEEDS.matcher(caughtBy());
-        return matcher.matches()
-                ? new long[] {Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2))}
-                : null;
+    /** The compiler numbers the cases of a switch on an enum in a static table, which a redefinition would leave as it was. */
+    boolean changesSwitch() {
+        return changes.stream().anyMatch(change -> (change.old + change.replacement).contains("case "));
     }
 
     @Override

@@ -1,56 +1,56 @@
 package io.paddock.simulation;
 
+import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
- * Tries mutations outside of any build. Without arguments: each with what is said to catch it. With the beginning of a name:
- * those with every scenario, and then with seeds from 1 to the second argument.
+ * Tries mutations. As a program without arguments, it tries each with its own scenario. With the start of a name and a number, it tries the matching
+ * mutations with every scenario, and with the seeds from 1 to that number.
  */
 final class Mutations {
+    private static final MutantCompiler COMPILER = new MutantCompiler();
+    /** The unchanged program, in which one mutation after the other is put in place. */
+    private static final Mutant SHARED = new Mutant(Map.of());
 
     private Mutations() {}
 
     public static void main(String[] args) throws Exception {
         Path root = Path.of(System.getProperty("paddock.root", "."));
         for (Mutation mutation : Mutation.all(root)) {
-            if (args.length == 0) {
-                long start = System.nanoTime();
-                String found;
-                try {
-                    found = find(mutation, root);
-                } catch (IllegalStateException e) {
-                    found = e.getMessage();
-                }
-                System.out.printf("%-40s %5d ms  %s%n", mutation, (System.nanoTime() - start) / 1_000_000, found);
-            } else if (mutation.name().startsWith(args[0])) {
-                System.out.println(mutation);
-                try {
+            try {
+                if (args.length == 0) {
+                    long start = System.nanoTime();
+                    String found = find(mutation, root);
+                    System.out.printf("%-40s %5d ms  %s%n", mutation, (System.nanoTime() - start) / 1_000_000, found);
+                } else if (mutation.name().startsWith(args[0])) {
                     search(mutation, root, Long.parseLong(args[1]));
-                } catch (IllegalStateException e) {
-                    System.out.println("  " + e.getMessage());
                 }
+            } catch (IllegalStateException e) {
+                System.out.println(mutation + ": " + e.getMessage());
             }
         }
     }
 
-    /** What is found by what is said to find it; null for nothing. */
-    static String find(Mutation mutation, Path root) throws Exception {
-        Mutant mutant = Mutant.of(mutation, root);
-        long[] seeds = mutation.seeds();
-        if (seeds == null) {
-            return mutant.play(mutation.caughtBy());
-        }
-        for (long seed = seeds[0]; seed <= seeds[1]; seed++) {
-            String found = mutant.live(seed);
-            if (found != null) {
+    /**
+     * Returns what goes wrong in the mutation's scenario, or null. It first redefines the changed classes in the shared copy of the program. That
+     * cannot add or remove a member or a lambda, and does not run static initializers again. So unless it has the expected result, a new copy decides.
+     */
+    static synchronized String find(Mutation mutation, Path root) throws Exception {
+        Map<String, byte[]> classes = COMPILER.compile(mutation, root);
+        Instrumentation instrumentation = SelfAgent.load();
+        if (instrumentation != null && !mutation.changesSwitch()) {
+            String found = SHARED.playRedefined(mutation.caughtBy(), classes, instrumentation);
+            if (found != null && found.startsWith(mutation.breaks() + ":")) {
                 return found;
             }
         }
-        return null;
+        return new Mutant(classes).play(mutation.caughtBy());
     }
 
     private static void search(Mutation mutation, Path root, long seeds) throws Exception {
-        Mutant mutant = Mutant.of(mutation, root);
+        System.out.println(mutation);
+        Mutant mutant = new Mutant(COMPILER.compile(mutation, root));
         for (String scenario : Scenarios.names()) {
             String found = mutant.play(scenario);
             if (found != null) {

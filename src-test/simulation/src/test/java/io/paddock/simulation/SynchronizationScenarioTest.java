@@ -266,6 +266,14 @@ class SynchronizationScenarioTest {
         stage.await("the learner has it", () -> stage.has(stage.peer(1), "/outstanding"));
     }
 
+    /** H50: the tree depends only on the transactions, and not on the clock of the server that applies them. */
+    @Test
+    void everyServerAppliesAWriteToTheSameTree() {
+        ClientStage clients = new ClientStage(new Stage(3));
+        clients.connect(1).send(ClientStage.set(ClientStage.A));
+        clients.finish();
+    }
+
     /** H7: a leader of another make sends a snapshot with a label below our log. What was in the log does not come back. */
     @Test
     void aReceivedSnapshotReplacesTheLog() {
