@@ -5,6 +5,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Zxid;
 import io.paddock.common.protocol.Auth;
 import io.paddock.common.protocol.ClientRequest;
+import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.ConnectRequest;
 import io.paddock.common.protocol.ConnectResponse;
 import io.paddock.common.protocol.GetWriteResult;
@@ -31,6 +32,7 @@ import java.util.function.Consumer;
 final class ClientSession {
 
     static final List<AuthId> ANYBODY = List.of(new AuthId("ip", "127.0.0.1"));
+    static final List<AuthId> SUPER = List.of(new AuthId("super", ""));
 
     /**
      * @param write null for a read, a ping or a sync
@@ -38,7 +40,13 @@ final class ClientSession {
      * @param floor the highest zxid of a write that any client had a response to when this request was sent
      */
     private record Request(
-            int xid, ClientRequest body, Write write, Caller caller, long floor, Consumer<Response> callback) {
+            int xid,
+            ClientRequest body,
+            Write write,
+            Caller caller,
+            long sentMs,
+            long floor,
+            Consumer<Response> callback) {
         @Override
         public String toString() {
             return body.op() + " " + xid;
@@ -54,6 +62,7 @@ final class ClientSession {
     private final WatchChecker watches;
     private final ResponseChecker responses;
     private final SessionTrust trust;
+    private final SessionScopeChecker scope;
     private final ArrayDeque<Request> unanswered = new ArrayDeque<>();
 
     /** In the form {@code user:password}. Each new connection sends them again. */
@@ -64,6 +73,10 @@ final class ClientSession {
     private boolean expired;
     private int lastXid;
     private boolean restartsXids;
+    private boolean authenticatesAfterWatches;
+    private boolean allowsReadOnly;
+    /** A read-only server has shown a state that is not committed. No history can check the rest of this session's responses. */
+    private boolean sawUncommitted;
     /** Null unless the client tracks its writes. */
     private TrackedWrites tracked;
     /** The number of requests with an xid of their own, on all connections. It equals the last xid unless the xids restart. */
@@ -80,6 +93,11 @@ final class ClientSession {
     /** The identities with which the server checks the next request. */
     private Caller caller;
 
+    /** Null unless the connection is read-only. */
+    private ReadOnlyChecker readOnly;
+    /** The newest transaction of the server when the client connected. */
+    private long serverZxid;
+
     private Write lastWrite;
     /** The {@link #requests} of the earlier connections, until the first response on this connection; otherwise 0. */
     private int requestsBeforeReconnect;
@@ -91,8 +109,9 @@ final class ClientSession {
         this.timeoutMs = timeoutMs;
         this.identities = identities;
         this.history = world.workload().committed();
-        this.watches = new WatchChecker(this, history);
-        this.responses = new ResponseChecker(this, history);
+        this.watches = new WatchChecker(this, world.workload());
+        this.responses = new ResponseChecker(this, world.workload());
+        this.scope = new SessionScopeChecker(this, world, timeoutMs);
         this.trust = new SessionTrust(this, world, timeoutMs);
     }
 
@@ -105,8 +124,21 @@ final class ClientSession {
         return id;
     }
 
+    /** Whether the next connection needs a new session. */
     boolean isExpired() {
-        return expired;
+        return expired || sawUncommitted;
+    }
+
+    SessionScopeChecker scope() {
+        return scope;
+    }
+
+    void allowReadOnly() {
+        allowsReadOnly = true;
+    }
+
+    boolean isReadOnly() {
+        return readOnly != null;
     }
 
     /** Null while the session has no connection. */
@@ -140,6 +172,22 @@ final class ClientSession {
             tracked.ledger().onCredentialsAdded();
         }
         authenticate(userAndPassword);
+    }
+
+    /** Some clients restore their watches first on a new connection. */
+    void authenticateAfterWatches(boolean whether) {
+        authenticatesAfterWatches = whether;
+    }
+
+    /** The next connection starts without credentials. The client library never does this, so a client that tracks its writes keeps them. */
+    void forgetCredentials() {
+        if (tracked == null) {
+            credentials.clear();
+        }
+    }
+
+    int credentialCount() {
+        return credentials.size();
     }
 
     private void authenticate(String userAndPassword) {
@@ -178,21 +226,30 @@ final class ClientSession {
         world.trace().line(peer.sid(), () -> this + " connects to event loop " + loop);
         socket = new SimSocket(world, luck.fork(), peer, this);
         caller = new Caller(identities);
+        scope.onConnecting(peer);
+        serverZxid = ReadOnlyChecker.newestZxidOf(peer);
         peer.process().clientPort().accept(socket, loop, identities);
         WireOutput out = new WireOutput();
-        ConnectRequest request = new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, false);
+        ConnectRequest request = new ConnectRequest(0, seenZxid, timeoutMs, id, password, true, allowsReadOnly);
         if (tracked == null) {
             request.write(out);
         } else {
             tracked.ledger().writeConnectRequest(request, out);
         }
         socket.write(out.toByteArray());
-        requestsBeforeReconnect = requests;
-        lastXid = restartsXids ? 0 : lastXid;
-        SetWatches setWatches = watches.onReconnect(luck.chance(0.5));
-        credentials.forEach(this::authenticate);
+        // The old connection of a local session is not fenced, so its writes can still commit. The checks need their
+        // xids.
+        requestsBeforeReconnect = scope.wasGlobalAtConnect() ? requests : 0;
+        lastXid = restartsXids && scope.wasGlobalAtConnect() ? 0 : lastXid;
+        SetWatches setWatches = watches.onReconnect(luck.chance(0.5), caller);
+        if (!authenticatesAfterWatches) {
+            credentials.forEach(this::authenticate);
+        }
         if (setWatches != null) {
             send(setWatches);
+        }
+        if (authenticatesAfterWatches) {
+            credentials.forEach(this::authenticate);
         }
     }
 
@@ -223,7 +280,11 @@ final class ClientSession {
         if (!established) {
             unanswered.forEach(request -> world.witness().abandonedBeforeHandshake(id, request.xid));
         }
+        if (readOnly != null && socket.isClosedByServer() && socket.peer().isUp()) {
+            world.workload().reached(RarePath.READ_ONLY_CONNECTION_CLOSED);
+        }
         socket = null;
+        readOnly = null;
         established = false;
         lastWrite = null;
         unanswered.clear();
@@ -252,13 +313,21 @@ final class ClientSession {
         Write write = null;
         if (body.op().kind() == OpCode.Kind.WRITE) {
             write = history.onSent(
-                    id, xid, requests, lastWrite, body, socket.peer().space());
+                    id, xid, requests, lastWrite, body, caller, socket.peer().space());
             lastWrite = write;
+            scope.onSent(body);
         }
         if (isTracked) {
             tracked.onSent(body, write, callback);
         }
-        Request request = new Request(xid, body, write, caller, world.workload().highestAnswered(), callback);
+        Request request = new Request(
+                xid,
+                body,
+                write,
+                caller,
+                world.agenda().nowMs(),
+                world.workload().highestAnswered(),
+                callback);
         unanswered.add(request);
         world.trace().line(socket.peer().sid(), () -> this + " sends " + request + " " + body.path());
         WireOutput out = new WireOutput().int32(xid).int32(body.op().code());
@@ -281,7 +350,13 @@ final class ClientSession {
         ReplyHeader header = ReplyHeader.read(in);
         world.trace().mark(header.zxid() + frame.length);
         history.catchUp();
-        if (header.zxid() > 0 && header.xid() != RequestHeader.PING_XID && !history.isCommitted(header.zxid())) {
+        if (readOnly != null) {
+            readOnly.onZxid(header.zxid());
+            if (!history.isCommitted(header.zxid())) {
+                sawUncommitted = true;
+                world.workload().reached(RarePath.READ_ONLY_UNCOMMITTED);
+            }
+        } else if (header.zxid() > 0 && header.xid() != RequestHeader.PING_XID && !history.isCommitted(header.zxid())) {
             throw new Broken("S13", this + " sees " + Zxid.toHex(header.zxid()) + ", which is not committed");
         }
         if (header.xid() == ReplyHeader.NOTIFICATION_XID) {
@@ -296,24 +371,35 @@ final class ClientSession {
     }
 
     private void onConnectResponse(ConnectResponse response) {
+        if (response.readOnly()) {
+            history.catchUp();
+            readOnly = new ReadOnlyChecker(this, world, serverZxid);
+            readOnly.onConnectResponse(response, allowsReadOnly);
+        }
         if (response.isRefusal()) {
+            scope.onRefused();
             expired = true;
             world.workload().expired(id, world.agenda().nowMs());
             disconnect();
             return;
         }
-        if (id == 0) {
+        boolean isNew = id == 0;
+        if (isNew) {
             world.workload().add(this, response.sessionId());
         }
         id = response.sessionId();
+        scope.onAccepted(isNew, response.readOnly());
         password = response.password();
         established = true;
     }
 
     private void onEvent(Event event) {
         world.trace().line(socket.peer().sid(), () -> this + " receives " + event);
-        watches.onEvent(event);
-        if (!watches.awaitsSetWatches()) {
+        if (sawUncommitted) {
+            return;
+        }
+        watches.onEvent(event, caller);
+        if (!watches.awaitsSetWatches() && event.zxid() >= 0) {
             see(event.zxid(), event);
         }
     }
@@ -334,36 +420,51 @@ final class ClientSession {
         if (op == OpCode.AUTH) {
             onAuthenticated(request, response);
             return;
+        }
+        scope.onActive(request.sentMs);
+        if (readOnly != null && readOnly.isRefused(op, response)) {
+            if (request.write != null) {
+                request.write.onRefusedAsReadOnly();
+            }
         } else if (request.write != null && response.isRefusalWithoutTxn()) {
             request.write.onRefusedWithoutTxn();
-            request.callback.accept(response);
-            return;
-        } else if (request.write == null) {
+        } else if (!sawUncommitted) {
+            check(request, response, in);
+        }
+        request.callback.accept(response);
+    }
+
+    private void check(Request request, Response response, WireInput rest) {
+        long zxid = response.zxid();
+        boolean closesLocally = request.body instanceof CloseSession && history.txnOf(request.write, zxid) == null;
+        if (request.write == null) {
             checkAgainstOwnWrites(request, zxid);
         }
         see(zxid, request);
-        checkAgainstOtherClients(request, zxid);
-        if (request.write != null) {
+        if (closesLocally) {
+            scope.onClosedLocally();
+        } else if (request.write != null) {
+            checkAgainstOtherClients(request, zxid);
             responses.checkWrite(request.body, response, history.txnOf(request.write, zxid));
+            scope.onWritten(request.body, response);
             ownWriteZxid = zxid;
             world.workload().answered(zxid);
         } else {
-            responses.checkRead(id, request.body, response);
+            checkAgainstOtherClients(request, zxid);
+            responses.checkRead(id, request.caller, request.body, response);
         }
-        if (request.body instanceof SetWatches) {
-            if (watches.onWatchesSet(zxid, in.remaining() > 0 && in.int32() == 1) > 0) {
-                world.workload().reached(RarePath.EVENT_AFTER_RECONNECT);
-            }
-        } else {
-            watches.onResponse(request.body, response);
+        if (!(request.body instanceof SetWatches)) {
+            watches.onResponse(request.body, response, request.caller);
+        } else if (watches.onWatchesSet(zxid, rest.remaining() > 0 && rest.int32() == 1, request.caller) > 0) {
+            world.workload().reached(RarePath.EVENT_AFTER_RECONNECT);
         }
-        request.callback.accept(response);
     }
 
     private void onAuthenticated(Request request, Response response) {
         if (response.err() != 0 || response.zxid() != 0) {
             throw new Broken("C4", this + " authenticates as " + request.caller + " and gets " + response);
         }
+        watches.onAuthenticated(request.caller);
     }
 
     private void checkAgainstOwnWrites(Request read, long zxid) {

@@ -1,5 +1,6 @@
 package io.paddock.simulation;
 
+import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
@@ -14,9 +15,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
@@ -27,7 +30,11 @@ import java.util.function.BooleanSupplier;
 final class CommittedHistory {
 
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    record Znode(byte[] data, long czxid, long mzxid, long pzxid, int version, long owner) {}
+    record Znode(
+            byte[] data, long czxid, long mzxid, long pzxid, int version, long owner, List<Acl> acl, int aversion) {}
+
+    /** An event, and the ACL that decides who may receive it. */
+    record Change(Event event, List<Acl> acl) {}
 
     record Event(long zxid, WatchEventType type, Path path) {
         @Override
@@ -52,24 +59,33 @@ final class CommittedHistory {
         private boolean reusesXid;
 
         private final ClientRequest body;
+        private final Caller caller;
         /** Whether its server has refused any write without a transaction since this one was sent. */
         private final BooleanSupplier serverHasRefused;
 
         private boolean refusedWithoutTxn;
+        private boolean refusedAsReadOnly;
         private boolean reportedNotExecuted;
         /** The same write on a later connection, or null. */
         private Write repetition;
 
-        private Write(Write previous, int xid, int number, ClientRequest body, BooleanSupplier serverHasRefused) {
+        private Write(
+                Write previous,
+                int xid,
+                int number,
+                ClientRequest body,
+                Caller caller,
+                BooleanSupplier serverHasRefused) {
             this.previous = previous;
             this.xid = xid;
             this.number = number;
             this.body = body;
+            this.caller = caller;
             this.serverHasRefused = serverHasRefused;
         }
 
         private boolean mayBeRefusedWithoutTxn() {
-            return committed == null && SpaceChecker.storesData(body) && serverHasRefused.getAsBoolean();
+            return committed == null && RefusalChecker.needsDiskSpace(body) && serverHasRefused.getAsBoolean();
         }
 
         void onRefusedWithoutTxn() {
@@ -77,6 +93,11 @@ final class CommittedHistory {
                 throw new Broken(committed == null ? "Q3" : "Q4", body + " is refused without a transaction");
             }
             refusedWithoutTxn = true;
+        }
+
+        void onRefusedAsReadOnly() {
+            refusedAsReadOnly = true;
+            checkReport();
         }
 
         /** A server has told the client that this write will never be executed. */
@@ -88,6 +109,8 @@ final class CommittedHistory {
         private void checkReport() {
             if (reportedNotExecuted && wasExecuted()) {
                 throw new Broken("C12", body.op() + " is reported as not executed, and has " + committed.header());
+            } else if (refusedAsReadOnly && committed != null) {
+                throw new Broken("RO1", body.op() + " is refused by a read-only server, and has " + committed.header());
             }
         }
 
@@ -113,6 +136,8 @@ final class CommittedHistory {
     private final Witness witness;
     private final SpaceChecker space;
     private final Map<Long, LoggedTxn> proposed = new HashMap<>();
+    private final Set<Long> globalSessions = new HashSet<>();
+    private final Set<Long> proposedEnds = new HashSet<>();
     private final Map<Long, Long> sessionEnds = new HashMap<>();
     private final Map<Long, Broken> forbidden = new HashMap<>();
     /** The latest write with each xid. */
@@ -122,19 +147,30 @@ final class CommittedHistory {
     /** By path, then by zxid. A null version is a deletion. */
     private final TreeMap<String, TreeMap<Long, Znode>> versions = new TreeMap<>();
 
-    private final TreeMap<Long, List<Event>> events = new TreeMap<>();
+    private final TreeMap<Long, List<Change>> changes = new TreeMap<>();
     private GhostNode applied;
+    /** As in ZooKeeper, a leader with local sessions takes a late write of an ended session for that of a local session. */
+    private boolean acceptsEndedSessions;
 
     CommittedHistory(Witness witness, SpaceChecker space) {
         this.space = space;
         this.witness = witness;
         this.applied = witness.root();
-        put(Path.ROOT, 0, new Znode(new byte[0], 0, 0, 0, 0, 0));
+        put(Path.ROOT, 0, new Znode(new byte[0], 0, 0, 0, 0, 0, Acl.OPEN, 0));
         put(Path.of("/zookeeper/quota"), 0, znode(Path.ROOT, 0));
     }
 
     SpaceChecker space() {
         return space;
+    }
+
+    void acceptEndedSessions(boolean whether) {
+        acceptsEndedSessions = whether;
+    }
+
+    /** Whether a committed transaction has created the session. It may have ended since. */
+    boolean isGlobal(long sessionId) {
+        return globalSessions.contains(sessionId);
     }
 
     /** A server logs the transaction. Returns its header with the number of its request in place of the xid, because xids may restart. */
@@ -145,9 +181,18 @@ final class CommittedHistory {
             writesByZxid.put(txn.zxid(), writes.get(new RequestId(header.sessionId(), header.cxid())));
         }
         Write write = writesByZxid.get(txn.zxid());
+        boolean unordered = acceptsEndedSessions && proposedEnds.contains(header.sessionId());
+        if (header.type() == OpCode.CLOSE_SESSION) {
+            proposedEnds.add(header.sessionId());
+        }
         return write == null
                 ? header
-                : new TxnHeader(header.sessionId(), write.number, header.zxid(), header.timeMs(), header.type());
+                : new TxnHeader(
+                        header.sessionId(),
+                        unordered ? 0 : write.number,
+                        header.zxid(),
+                        header.timeMs(),
+                        header.type());
     }
 
     /** The transaction that the write's response at that zxid must agree with; null if there is none. */
@@ -163,9 +208,16 @@ final class CommittedHistory {
         forbidden.put(zxid, violation);
     }
 
-    Write onSent(long sessionId, int xid, int number, Write previous, ClientRequest body, ServerSpace server) {
+    Write onSent(
+            long sessionId,
+            int xid,
+            int number,
+            Write previous,
+            ClientRequest body,
+            Caller caller,
+            ServerSpace server) {
         long refusals = server.refusals();
-        Write write = new Write(previous, xid, number, body, () -> server.refusals() > refusals);
+        Write write = new Write(previous, xid, number, body, caller, () -> server.refusals() > refusals);
         write.reusesXid = writes.put(new RequestId(sessionId, xid), write) != null;
         return write;
     }
@@ -198,6 +250,9 @@ final class CommittedHistory {
             Write write = writesByZxid.get(zxid);
             checkOrder(txn, write);
             space.onCommitted(txn, write == null ? null : write.body, witness.node(zxid));
+            if (write != null && txn.equals(write.committed) && AclModel.covers(write.body)) {
+                new AclModel(this, zxid - 1, write.caller).check(write.body, txn);
+            }
             if (errorOf(txn.txn()) == 0) {
                 apply(txn.header(), txn.txn());
             }
@@ -242,7 +297,9 @@ final class CommittedHistory {
         boolean gap = previous != null
                 && (previous.committed == null || errorOf(previous.committed.txn()) == ErrorCode.SESSION_MOVED.code());
         // As in ZooKeeper, a connection that has lost its session to another one may still close it.
-        if (gap && errorOf(txn.txn()) == 0 && header.type() != OpCode.CLOSE_SESSION) {
+        boolean exempt = header.type() == OpCode.CLOSE_SESSION
+                || (acceptsEndedSessions && hasEnded(header.sessionId(), header.zxid()));
+        if (gap && errorOf(txn.txn()) == 0 && !exempt) {
             throw new Broken(
                     "C2",
                     which + " takes effect at " + Zxid.toHex(header.zxid()) + " without the earlier write "
@@ -256,7 +313,7 @@ final class CommittedHistory {
             multi.parts().forEach(part -> apply(header, part));
         } else if (txn instanceof Txn.Create create) {
             long owner = create.ephemeral() ? header.sessionId() : 0;
-            put(create.path(), zxid, new Znode(create.data(), zxid, zxid, zxid, 0, owner));
+            put(create.path(), zxid, new Znode(create.data(), zxid, zxid, zxid, 0, owner, create.acl(), 0));
             fire(zxid, WatchEventType.NODE_CREATED, create.path());
             changeChildren(create.path().parent(), zxid);
         } else if (txn instanceof Txn.Delete delete) {
@@ -264,9 +321,36 @@ final class CommittedHistory {
         } else if (txn instanceof Txn.SetData set) {
             if (header.type() != OpCode.RECONFIG) { // No client reads the configuration.
                 Znode old = znode(set.path(), zxid);
-                put(set.path(), zxid, new Znode(set.data(), old.czxid, zxid, old.pzxid, old.version + 1, old.owner));
+                put(
+                        set.path(),
+                        zxid,
+                        new Znode(
+                                set.data(),
+                                old.czxid,
+                                zxid,
+                                old.pzxid,
+                                old.version + 1,
+                                old.owner,
+                                old.acl,
+                                old.aversion));
             }
             fire(zxid, WatchEventType.NODE_DATA_CHANGED, set.path());
+        } else if (txn instanceof Txn.SetAcl set) {
+            Znode old = znode(set.path(), zxid);
+            put(
+                    set.path(),
+                    zxid,
+                    new Znode(
+                            old.data,
+                            old.czxid,
+                            old.mzxid,
+                            old.pzxid,
+                            old.version,
+                            old.owner,
+                            set.acl(),
+                            old.aversion + 1));
+        } else if (txn instanceof Txn.CreateSession) {
+            globalSessions.add(header.sessionId());
         } else if (txn instanceof Txn.CloseSession) {
             sessionEnds.putIfAbsent(header.sessionId(), zxid);
             ephemerals(header.sessionId(), zxid).forEach(path -> delete(path, zxid));
@@ -274,14 +358,17 @@ final class CommittedHistory {
     }
 
     private void delete(Path path, long zxid) {
-        put(path, zxid, null);
         fire(zxid, WatchEventType.NODE_DELETED, path);
+        put(path, zxid, null);
         changeChildren(path.parent(), zxid);
     }
 
     private void changeChildren(Path parent, long zxid) {
         Znode old = znode(parent, zxid);
-        put(parent, zxid, new Znode(old.data, old.czxid, old.mzxid, zxid, old.version, old.owner));
+        put(
+                parent,
+                zxid,
+                new Znode(old.data, old.czxid, old.mzxid, zxid, old.version, old.owner, old.acl, old.aversion));
         fire(zxid, WatchEventType.NODE_CHILDREN_CHANGED, parent);
     }
 
@@ -290,7 +377,9 @@ final class CommittedHistory {
     }
 
     private void fire(long zxid, WatchEventType type, Path path) {
-        events.computeIfAbsent(zxid, key -> new ArrayList<>()).add(new Event(zxid, type, path));
+        Znode znode = znode(path, zxid); // Null for the configuration, which everybody may read.
+        changes.computeIfAbsent(zxid, key -> new ArrayList<>())
+                .add(new Change(new Event(zxid, type, path), znode == null ? Acl.OPEN : znode.acl));
     }
 
     /** Null if the znode does not exist at that zxid. */
@@ -329,9 +418,9 @@ final class CommittedHistory {
     }
 
     /** The events of each transaction after the first zxid, up to and including the second. */
-    Collection<List<Event>> events(long afterZxid, long lastZxid) {
+    Collection<List<Change>> changes(long afterZxid, long lastZxid) {
         return afterZxid >= lastZxid
                 ? List.of()
-                : events.subMap(afterZxid, false, lastZxid, true).values();
+                : changes.subMap(afterZxid, false, lastZxid, true).values();
     }
 }

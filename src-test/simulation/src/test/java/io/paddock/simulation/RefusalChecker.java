@@ -48,7 +48,7 @@ final class RefusalChecker {
                     <= Math.max(freeBytes, capacity.sessionBytes() - model.sessionBytes() - inFlightBytes);
             return fits ? null : RarePath.REFUSED_FOR_SESSIONS;
         } else if (capacity.disk() == DiskLevel.DELETES_ONLY) {
-            return SpaceChecker.storesData(request) || deletesNothing(request) ? RarePath.REFUSED_FOR_DISK : null;
+            return needsDiskSpace(request) ? RarePath.REFUSED_FOR_DISK : null;
         }
         List<ClientRequest> ops = request instanceof Multi multi ? multi.ops() : List.of(request);
         List<Create> creates = ops.stream()
@@ -81,8 +81,10 @@ final class RefusalChecker {
         return addedBytes <= freeBytes ? null : RarePath.REFUSED_FOR_TREE;
     }
 
-    private static boolean deletesNothing(ClientRequest request) {
-        return request instanceof Multi multi && multi.ops().stream().noneMatch(Delete.class::isInstance);
+    /** Whether a full disk is a reason to refuse the request. */
+    static boolean needsDiskSpace(ClientRequest request) {
+        return SpaceChecker.storesData(request)
+                || (request instanceof Multi multi && multi.ops().stream().noneMatch(Delete.class::isInstance));
     }
 
     private int siblings(Create create) {

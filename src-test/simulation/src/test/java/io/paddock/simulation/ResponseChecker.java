@@ -1,5 +1,6 @@
 package io.paddock.simulation;
 
+import io.paddock.common.Acl;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.common.Stat;
@@ -9,6 +10,8 @@ import io.paddock.common.protocol.CheckStat;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.FilteredList;
+import io.paddock.common.protocol.GetAcl;
+import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.GetData;
@@ -17,22 +20,23 @@ import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
-import io.paddock.common.protocol.SetData;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.simulation.CommittedHistory.Znode;
 import java.util.Arrays;
 import java.util.List;
 
-/** Checks that the content of a response equals the committed state at the zxid of that response (C4). */
+/** Checks that the content of a response equals the committed state at the zxid of that response (C4), and that its client may read it (A2). */
 final class ResponseChecker {
 
     private final Object client;
+    private final Workload workload;
     private final CommittedHistory history;
 
-    ResponseChecker(Object client, CommittedHistory history) {
+    ResponseChecker(Object client, Workload workload) {
         this.client = client;
-        this.history = history;
+        this.workload = workload;
+        this.history = workload.committed();
     }
 
     /** @param txn the transaction of the write; null if none is committed */
@@ -41,13 +45,18 @@ final class ResponseChecker {
             throw new Broken("C4", client + " gets a response to " + request.op() + ", which is not committed");
         }
         expect(request, response, "zxid", Zxid.toHex(txn.zxid()), Zxid.toHex(response.zxid()));
-        expect(request, response, "error", CommittedHistory.errorOf(txn.txn()), response.errOfAnyPart());
-        if (KeeperModel.covers(request) && response.errOfAnyPart() != ErrorCode.SESSION_EXPIRED.code()) {
+        // The leader does not know a local session, so the client's server replaces the error. SessionScopeChecker
+        // checks when.
+        int err = response.err() == ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code()
+                ? ErrorCode.SESSION_EXPIRED.code()
+                : response.errOfAnyPart();
+        expect(request, response, "error", CommittedHistory.errorOf(txn.txn()), err);
+        if (KeeperModel.covers(request) && err != ErrorCode.SESSION_EXPIRED.code()) {
             checkAgainstModel(txn.header().sessionId(), request, response);
         } else if (response.body() instanceof ServerReply.CreateReply created) {
             expect(request, response, "path", ((Txn.Create) txn.txn()).path(), created.path());
         }
-        if (request instanceof SetData && response.body() instanceof ServerReply.StatReply written) {
+        if (response.body() instanceof ServerReply.StatReply written) {
             checkStat(request, response, written.stat());
         }
     }
@@ -82,7 +91,7 @@ final class ResponseChecker {
         }
     }
 
-    void checkRead(long sessionId, ClientRequest request, Response response) {
+    void checkRead(long sessionId, Caller caller, ClientRequest request, Response response) {
         long zxid = response.zxid();
         if (request instanceof MultiRead multi) {
             expect(request, response, "error", 0, response.err());
@@ -90,7 +99,7 @@ final class ResponseChecker {
             expect(request, response, "number of results", multi.ops().size(), results.size());
             for (int i = 0; i < results.size(); i++) {
                 MultiResult result = results.get(i);
-                checkRead(sessionId, multi.ops().get(i), new Response(zxid, result.err(), result.body()));
+                checkRead(sessionId, caller, multi.ops().get(i), new Response(zxid, result.err(), result.body()));
             }
         } else if (response.body() instanceof ServerReply.EphemeralsReply listed && request instanceof GetEphemerals) {
             List<Path> expected =
@@ -104,12 +113,16 @@ final class ResponseChecker {
         } else if (request instanceof CheckNotExists || request instanceof CheckStat) {
             List<Integer> errors = new KeeperModel(history, zxid).run(sessionId, List.of(request));
             expect(request, response, "error", errors.get(0), response.err());
-        } else if (request instanceof GetData || request instanceof Exists || request instanceof GetChildren) {
-            checkZnode(request, response);
+        } else if (request instanceof GetData
+                || request instanceof Exists
+                || request instanceof GetChildren
+                || request instanceof GetAcl
+                || request instanceof GetAllChildrenNumber) {
+            checkZnode(caller, request, response);
         } else if (request instanceof FilteredList
                 || request instanceof ListRecursive
                 || request instanceof GetChildrenPage) {
-            checkZnode(request, response);
+            checkZnode(caller, request, response);
             checkListing(request, response);
         }
     }
@@ -192,14 +205,34 @@ final class ResponseChecker {
         }
     }
 
-    private void checkZnode(ClientRequest request, Response response) {
+    private void checkZnode(Caller caller, ClientRequest request, Response response) {
         Znode znode = history.znode(request.path(), response.zxid());
+        if (znode != null && isDenied(caller, request, response, znode.acl())) {
+            return;
+        }
         expect(request, response, "error", znode == null ? ErrorCode.NO_NODE.code() : 0, response.err());
         if (response.body() instanceof ServerReply.DataReply read) {
             checkStat(request, response, read.stat());
             expect(request, response, "data hash", Arrays.hashCode(znode.data()), Arrays.hashCode(read.data()));
         } else if (response.body() instanceof ServerReply.StatReply read) {
             checkStat(request, response, read.stat());
+        } else if (response.body() instanceof ServerReply.AclReply read) {
+            checkStat(request, response, read.stat());
+            if (!read.acl().equals(caller.shown(znode.acl()))) {
+                throw new Broken(
+                        "A2", client + " is " + caller + " and is shown " + read.acl() + " for " + znode.acl());
+            } else if (!read.acl().equals(znode.acl())) {
+                workload.reached(RarePath.ACL_MASKED);
+            }
+        } else if (response.body() instanceof ServerReply.CountReply counted) {
+            expect(
+                    request,
+                    response,
+                    "count",
+                    new Listings(history, response.zxid())
+                            .descendants(request.path())
+                            .size(),
+                    counted.count());
         } else if (response.body() instanceof ServerReply.ChildrenReply listed) {
             List<String> expected = history.children(request.path(), response.zxid());
             expect(
@@ -211,17 +244,32 @@ final class ResponseChecker {
         }
     }
 
+    /** Checks that the read is denied if and only if the ACL demands it (A2). */
+    private boolean isDenied(Caller caller, ClientRequest request, Response response, List<Acl> acl) {
+        boolean denied = response.err() == ErrorCode.NO_AUTH.code();
+        if (denied == caller.has(request instanceof GetAcl ? Acl.READ | Acl.ADMIN : Acl.READ, acl)) {
+            throw new Broken(
+                    "A2",
+                    client + " is " + caller + " and gets error " + response.err() + " for " + request.op() + " "
+                            + request.path() + " at " + Zxid.toHex(response.zxid()) + ", where the ACL is " + acl);
+        } else if (denied) {
+            workload.reached(RarePath.READ_DENIED);
+        }
+        return denied;
+    }
+
     private void checkStat(ClientRequest request, Response response, Stat stat) {
         Znode znode = history.znode(request.path(), response.zxid());
         expect(
                 request,
                 response,
-                "czxid, mzxid, pzxid, version, owner and length",
+                "czxid, mzxid, pzxid, version, aversion, owner and length",
                 List.of(
                         znode.czxid(),
                         znode.mzxid(),
                         znode.pzxid(),
                         znode.version(),
+                        znode.aversion(),
                         znode.owner(),
                         znode.data().length),
                 List.of(
@@ -229,6 +277,7 @@ final class ResponseChecker {
                         stat.mzxid(),
                         stat.pzxid(),
                         stat.version(),
+                        stat.aversion(),
                         stat.ephemeralOwner(),
                         stat.dataLength()));
     }

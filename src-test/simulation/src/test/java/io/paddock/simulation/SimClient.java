@@ -24,6 +24,7 @@ import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.protocol.WatchType;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.testsupport.history.Call;
 import io.paddock.testsupport.history.History;
 import io.paddock.testsupport.history.Operation;
@@ -59,6 +60,10 @@ final class SimClient {
     private final boolean tracksWrites;
     /** Null if the client sends only ZooKeeper's operations. */
     private final ExtensionRequests extensions;
+    /** Null if the client uses only open ACLs. */
+    private final AclRequests acls;
+
+    private final boolean allowsReadOnly;
     /** The versions that this client read last, for compare-and-set. */
     private final TreeMap<String, Integer> versions = new TreeMap<>();
 
@@ -71,6 +76,9 @@ final class SimClient {
     private boolean fillsTree;
     /** When the session sent the newest write that has a transaction and a response. */
     private long loggedWriteMs;
+
+    /** During faults, the client does not reconnect before this time. */
+    private long awayUntilMs;
 
     private long answers;
     private int values;
@@ -92,11 +100,21 @@ final class SimClient {
                     .forEach(peer -> peer.storage().limitWriteResults(luck.between(6_400, 20_000)));
         }
         this.extensions = luck.chance(0.6) ? new ExtensionRequests(luck.fork()) : null;
+        this.acls = luck.chance(0.6) ? new AclRequests(luck.fork(), world.workload()) : null;
+        this.allowsReadOnly = luck.chance(0.6);
         newSession();
     }
 
     private void newSession() {
-        session = new ClientSession("client " + number, world, luck.fork(), timeoutMs, ClientSession.ANYBODY);
+        session = new ClientSession(
+                "client " + number,
+                world,
+                luck.fork(),
+                timeoutMs,
+                acls == null ? ClientSession.ANYBODY : acls.identities());
+        if (allowsReadOnly) {
+            session.allowReadOnly();
+        }
         if (restartsXids) {
             session.restartXids();
         }
@@ -164,21 +182,42 @@ final class SimClient {
     }
 
     private void connect() {
+        if (now() < awayUntilMs && world.workload().isDisturbed()) {
+            return;
+        }
         if (session.isExpired() || closingSession) {
             newSession();
         }
+        SimPeer peer = chooseServer();
+        if (peer == null) {
+            return;
+        }
+        if (allowsReadOnly && isReadOnly(peer) && luck.chance(0.3)) {
+            newSession(); // A global session cannot continue there.
+        }
+        if (acls != null) {
+            acls.beforeConnect(session);
+        }
+        session.connect(peer, luck.below(world.workload().budgets().loops()));
+        if (session.maySend() && luck.chance(0.3)) {
+            sendPipeline();
+        }
+    }
+
+    /** Returns null if no server suits. A local session usually returns to its own server, where it can continue. */
+    private SimPeer chooseServer() {
         boolean anyServer = world.workload().isDisturbed() && luck.chance(0.1);
         List<SimPeer> peers = world.workload().peers().values().stream()
-                .filter(anyServer ? SimPeer::isUp : SimPeer::serves)
+                .filter(anyServer ? SimPeer::isUp : peer -> peer.serves() || (allowsReadOnly && isReadOnly(peer)))
                 .toList();
-        if (!peers.isEmpty()) {
-            session.connect(
-                    peers.get(luck.below(peers.size())),
-                    luck.below(world.workload().budgets().loops()));
-            if (session.maySend() && luck.chance(0.3)) {
-                sendPipeline();
-            }
+        if (!session.scope().isGlobal() && peers.stream().anyMatch(session.scope()::isHome) && luck.chance(0.8)) {
+            peers = peers.stream().filter(session.scope()::isHome).toList();
         }
+        return peers.isEmpty() ? null : peers.get(luck.below(peers.size()));
+    }
+
+    private static boolean isReadOnly(SimPeer peer) {
+        return peer.isUp() && peer.process().clientPort().periods().isReadOnly();
     }
 
     /** A client gives up a connection only here, and only during faults: a timeout would hide a request without a response. */
@@ -198,7 +237,9 @@ final class SimClient {
             sendPipeline();
         }
         session.disconnect();
-        if (luck.chance(0.7)) {
+        if (luck.chance(0.15)) {
+            awayUntilMs = now() + luck.between(0, timeoutMs * 3L / 2); // It misses events, or loses its session.
+        } else if (luck.chance(0.7)) {
             connect(); // At once, as client libraries do: the last requests may still be in flight.
         }
     }
@@ -215,7 +256,9 @@ final class SimClient {
         }
         int requests = luck.chance(0.15) ? (int) luck.between(2, PIPELINE_MAX) : 1;
         for (int i = 0; i < requests; i++) {
-            if (extensions != null && luck.chance(0.35)) {
+            if (acls != null && luck.chance(0.4)) {
+                acls.send(session, !fillsTree);
+            } else if (extensions != null && luck.chance(0.35)) {
                 sendExtension();
             } else if (luck.chance(0.5)) {
                 sendWrite();
@@ -313,23 +356,27 @@ final class SimClient {
         }
     }
 
-    /** A write that is refused without a transaction does not bring its server up to date, so a read cannot rely on writes in flight. */
+    /**
+     * A read cannot always rely on the writes that have no response. A write that is refused without a transaction does not bring its server up to date, and neither does the
+     * reconnect of a local session.
+     */
     private Operation invokePlainRead(Call call) {
-        return fillsTree
+        return fillsTree || !session.scope().isGlobal() || world.workload().sessionScope() != SessionScope.GLOBAL
                 ? history.invokeReadBehindSync(session.id(), call, loggedWriteMs, now())
                 : history.invokePlainRead(session.id(), call, now());
     }
 
     private void sync() {
-        session.send(new Sync(Path.ROOT), response -> answers++);
+        session.send(new Sync(Path.ROOT), response -> answers += session.isReadOnly() ? 0 : 1);
         String path = ZNODES[luck.below(ZNODES.length)];
         getData(path, false, history.invokeReadBehindSync(session.id(), new Call.Get(path), now(), now()));
     }
 
     private void getData(String path, boolean watch, Operation operation) {
         session.send(new GetData(Path.of(path), watch), response -> {
-            if (world.workload().committed().hasEnded(operation.session(), response.zxid())) {
-                // The search puts the end of a session after all its operations. C4 has checked this response.
+            if (session.isReadOnly() || world.workload().committed().hasEnded(operation.session(), response.zxid())) {
+                // The search knows no stale servers, and puts the end of a session after all its operations. C4 has
+                // checked this response.
                 history.forget(operation);
             } else if (response.body() instanceof ServerReply.DataReply read) {
                 versions.put(path, read.stat().version());
@@ -404,16 +451,27 @@ final class SimClient {
         Operation operation = history.invoke(session.id(), call, now());
         long sentMs = now();
         CommittedHistory.Write write = session.send(body, response -> {
+            if (session.isReadOnly()) {
+                return;
+            }
             answers++;
             loggedWriteMs = response.isRefusalWithoutTxn() ? loggedWriteMs : sentMs;
             int err = response.errOfAnyPart();
-            if (err == ErrorCode.SESSION_EXPIRED.code() || err == ErrorCode.QUOTA_EXCEEDED.code()) {
+            if (err == ErrorCode.SESSION_EXPIRED.code()
+                    || err == ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code()
+                    || err == ErrorCode.QUOTA_EXCEEDED.code()) {
                 history.forget(operation);
-            } else {
+            } else if (!isAfterEndOfSession(response)) {
                 history.answer(operation, result(response), now());
             }
         });
         world.workload().recorded(write, operation);
+    }
+
+    /** With local sessions, a write can succeed after the end of its session. The search allows that only for a write without a response. */
+    private boolean isAfterEndOfSession(Response response) {
+        return world.workload().sessionScope() != SessionScope.GLOBAL
+                && world.workload().committed().hasEnded(session.id(), response.zxid() - 1);
     }
 
     private static Result result(Response response) {

@@ -2,6 +2,8 @@ package io.paddock.simulation;
 
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Oracle;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.peer.ZabOptions;
@@ -158,6 +160,16 @@ final class Simulation {
             simulation.space = new SpaceFaults(simulation, limits);
             simulation.space.start();
         }
+        Luck modes = new Luck(seed ^ 0x10ca1);
+        if (simulation.space == null && !simulation.peer(1).isStandalone() && modes.chance(0.35)) {
+            simulation
+                    .world
+                    .workload()
+                    .useSessionScope(modes.chance(0.7) ? SessionScope.LOCAL_UNTIL_EPHEMERAL : SessionScope.LOCAL);
+        }
+        if (!simulation.peer(1).isStandalone() && modes.chance(0.3)) {
+            simulation.allowReadOnlyMode();
+        }
         return simulation;
     }
 
@@ -251,6 +263,13 @@ final class Simulation {
     void clients(int count, ClientBudgets budgets, double largeValueChance) {
         world.workload().useClientPorts(budgets);
         world.workload().start(count, largeValueChance, luck.fork(), world);
+    }
+
+    /** Call it before the servers start. */
+    void allowReadOnlyMode() {
+        peers.values()
+                .forEach(peer -> peer.serveWith(
+                        new ServingOptions(true, true, world.zabOptions().tickMs())));
     }
 
     void bootAll() {
@@ -557,6 +576,8 @@ final class Simulation {
     /** One that comes back to an ensemble in which nobody writes any more stays, and so do the others. */
     private void comeBackToRest() {
         run(2 * LONGEST_SESSION_MS); // The sessions that were left end in transactions.
+        requireExpired(
+                world.workload().clients().stream().map(SimClient::session).toList());
         SimPeer back = any();
         back.kill("to come back");
         agenda.after(luck.between(20, 3_000), back::boot);
@@ -569,6 +590,23 @@ final class Simulation {
                 throw new Broken("L8", peer + " was " + role + " and is " + peer.replicaRole() + ", in peace");
             }
         });
+    }
+
+    /** These sessions have been silent for longer than their timeouts. The local ones among them must have expired (LS3). */
+    void requireExpired(List<ClientSession> sessions) {
+        for (ClientSession session : sessions) {
+            SimPeer home = peers.values().stream()
+                    .filter(session.scope()::isHome)
+                    .findFirst()
+                    .orElse(null);
+            if (home != null && !session.isExpired() && !session.scope().isGlobal()) {
+                session.connect(home, 0);
+                awaitResponses(List.of(session));
+                if (session.isEstablished()) {
+                    throw new Broken("LS3", session + " resumes a local session long after its timeout");
+                }
+            }
+        }
     }
 
     /** Whether one copy of the data could have given all the answers that clients got. */

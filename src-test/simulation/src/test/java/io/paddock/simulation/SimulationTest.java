@@ -6,6 +6,7 @@ import io.paddock.testsupport.Seeds;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -14,6 +15,17 @@ class SimulationTest {
     private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 60 : 15);
 
     private static final int THREADS = 2;
+
+    /** These need a client that stays away, or a long partition. Few runs have that in their first seconds. */
+    private static final Set<RarePath> LATE_PATHS = Set.of(
+            RarePath.ACL_MASKED,
+            RarePath.EVENT_AFTER_AUTHENTICATION,
+            RarePath.LOCAL_SESSION_CLOSED,
+            RarePath.LOCAL_SESSION_EXPIRED,
+            RarePath.READ_ONLY_READ,
+            RarePath.READ_ONLY_REFUSAL,
+            RarePath.READ_ONLY_UNCOMMITTED,
+            RarePath.READ_ONLY_CONNECTION_CLOSED);
 
     @Test
     void whatWasAcknowledgedSurvivesAndEverybodyServesAgainWhenFaultsEnd() throws InterruptedException {
@@ -49,10 +61,21 @@ class SimulationTest {
         missing.remove(RarePath.REJOINED_WITH_WRITES);
         // This needs a thousand sessions. A scenario requires it.
         missing.remove(RarePath.REFUSED_FOR_SESSIONS);
-        for (long seed = 1; seed <= 100 && !missing.isEmpty(); seed++) {
+        missing.removeAll(LATE_PATHS);
+        requireReached(missing, 10_000);
+    }
+
+    @Test
+    @Tag("long")
+    void wholeRunsReachTheLatePaths() {
+        requireReached(EnumSet.copyOf(LATE_PATHS), 60_000);
+    }
+
+    private static void requireReached(Set<RarePath> missing, long runMs) {
+        for (long seed = 1; seed <= 300 && !missing.isEmpty(); seed++) {
             Simulation simulation = Simulation.of(seed, Trace.Told.NOTHING);
             simulation.bootAll();
-            simulation.run(10_000);
+            simulation.run(runMs);
             simulation.world().workload().committed().catchUp();
             missing.removeAll(simulation.world().workload().reached());
         }

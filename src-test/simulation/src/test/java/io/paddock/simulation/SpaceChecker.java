@@ -62,7 +62,6 @@ final class SpaceChecker {
         }
     }
 
-    /** Whether a full disk is a reason to refuse the request. */
     static boolean storesData(ClientRequest request) {
         return request instanceof Multi multi
                 ? multi.ops().stream().anyMatch(SpaceChecker::storesData)

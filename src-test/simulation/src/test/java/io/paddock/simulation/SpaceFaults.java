@@ -202,7 +202,7 @@ final class SpaceFaults {
     private boolean tryDeleteAllAndCreate() {
         SimWorld world = simulation.world();
         ClientSession operator =
-                new ClientSession("the operator", world, luck.fork(), OPERATOR_SESSION_MS, ClientSession.ANYBODY);
+                new ClientSession("the operator", world, luck.fork(), OPERATOR_SESSION_MS, ClientSession.SUPER);
         operator.connect(simulation.peer(luck.between(1, peers.size())), 0);
         simulation.awaitResponses(List.of(operator));
         world.workload().committed().catchUp();

@@ -126,6 +126,7 @@ final class TrackedWrites {
     }
 
     private void repeat() {
+        workload.committed().catchUp();
         for (Sent sent : toRepeat) {
             if (losses.merge(sent.body, 1, Integer::sum) >= LOSSES_MAX) {
                 fates.add(Fate.SKIPPED);

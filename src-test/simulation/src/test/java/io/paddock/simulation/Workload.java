@@ -60,6 +60,7 @@ final class Workload {
     /** Sets the kind of new sessions on all servers. Call it before they start. */
     void useSessionScope(SessionScope scope) {
         sessionScope = scope;
+        committed.acceptEndedSessions(scope != SessionScope.GLOBAL);
     }
 
     SessionScope sessionScope() {
