@@ -67,16 +67,16 @@ class RoomsTest {
             """);
 
     private static final Map<String, Set<String>> EDGES = arrows("""
-            config     -> ensemble
-            metrics    -> config
             storage    -> ensemble, flow, space, tree, txn, zab
+            config     -> ensemble, access, session, zab, storage
+            metrics    -> config
             buffers    -> flow, storage
             auth       -> access, config, metrics
             tls        -> metrics
             clientport -> flow, replica, session, access, auth, tls, buffers, config, metrics
             peerport   -> space, zab, election, ensemble, storage, auth, tls, buffers, config, metrics
             export     ->
-            admin      -> space, export, ensemble, replica, tls, config, metrics
+            admin      -> space, export, ensemble, zab, replica, tls, config, metrics
             toolkit    -> storage, tree, txn
             backup     -> storage, tree, txn, export
             """);

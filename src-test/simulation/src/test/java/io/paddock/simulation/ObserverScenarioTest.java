@@ -13,7 +13,6 @@ import io.paddock.server.zab.Following;
 import io.paddock.server.zab.InSync;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.Synchronizing;
-import io.paddock.server.zab.peer.ObserverOptions;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -212,7 +211,7 @@ class ObserverScenarioTest {
     }
 
     private SimPeer observerWithoutALog() {
-        stage = Stage.of(Members.majority(3, 1), 1, new Variant(new ObserverOptions(false, false), 0));
+        stage = Stage.of(Members.majority(3, 1), 1, new Variant(Variant.observerOptions(false, false), 0));
         stage.boot(1, 2, 3, 4);
         stage.leaderOf(1, 2, 3, 4);
         SimPeer observer = stage.peer(4);

@@ -13,10 +13,16 @@ import java.util.List;
 record Variant(ObserverOptions observers, long favourite) {
 
     static final Variant USUAL = new Variant(ObserverOptions.DEFAULTS, 0);
-    static final Variant OBSERVER_MASTERS = new Variant(new ObserverOptions(true, true), 0);
+    static final Variant OBSERVER_MASTERS = new Variant(observerOptions(true, true), 0);
 
     static Variant of(Luck luck, boolean pair) {
-        return new Variant(new ObserverOptions(luck.chance(0.5), luck.chance(0.7)), pair ? luck.below(3) : 0);
+        return new Variant(observerOptions(luck.chance(0.5), luck.chance(0.7)), pair ? luck.below(3) : 0);
+    }
+
+    /** The simulated network has no ports, so any number turns observer masters on. */
+    static ObserverOptions observerOptions(boolean masters, boolean logs) {
+        ObserverOptions defaults = ObserverOptions.DEFAULTS;
+        return new ObserverOptions(masters ? 1 : 0, logs, defaults.snapSyncsMax(), defaults.diffSyncsMax());
     }
 
     Oracle oracle(long sid) {

@@ -50,7 +50,7 @@ public final class Following implements InSync {
         this.toAck = toAck;
         this.leader = new FollowedLeader(self, master, link, epoch, info, nowMs);
         this.observers = new ObserverMaster(self, leader, nowMs);
-        this.takesObservers = self.observers().masters();
+        this.takesObservers = self.observers().hasMasters();
         ackDurable(effects);
     }
 

@@ -85,7 +85,7 @@ public final class MasterSearch {
     }
 
     private List<Long> candidates(long leader) {
-        if (self.voter() || !self.observers().masters()) {
+        if (self.voter() || !self.observers().hasMasters()) {
             return List.of();
         }
         return self.configuration().current().voters().stream()

@@ -317,7 +317,7 @@ class RequestThrottleTest {
     }
 
     private ShardBench throttled(
-            int requestsMax, boolean dropStale, boolean whenLate, boolean whenGone, long throttledAfterMs) {
+            int requestsMax, boolean dropStale, boolean whenLate, boolean whenGone, int throttledAfterMs) {
         RequestThrottleOptions options =
                 new RequestThrottleOptions(requestsMax, dropStale, whenLate, whenGone, throttledAfterMs);
         return ShardBench.delivering(new ShardSettings().throttle(options).listener(heard));

@@ -1,6 +1,7 @@
 package io.paddock.server.auth;
 
 import io.paddock.server.auth.provider.AuthProvider;
+import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.keys.Keys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,7 +77,7 @@ public record ProviderCheck(String name, String className, Verdict verdict, Stri
     }
 
     private static ProviderCheck check(String name, String className, ClassLoader loader) {
-        if (BuiltInProviders.isBuiltIn(className)) {
+        if (AccessConfig.BUILT_IN_PROVIDERS.contains(className)) {
             return new ProviderCheck(name, className, Verdict.BUILT_IN, null);
         }
         Verdict verdict = Verdict.UNUSABLE;

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import io.paddock.server.access.AuthOptions;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Settings;
@@ -7,55 +8,64 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Who may do what (server semantics, section 8; operations, section 3.4).
+ * Authentication and ACL checks (server semantics, section 8; operations, section 3.4).
  *
- * @param skipAcl no permission is checked
  * @param eagerAclCheck the connected server refuses what its own tree forbids
- * @param digestScheme the scheme {@code digest} exists
- * @param digestAlgorithm name of the hash of that scheme
- * @param superDigest {@code super:<hash>} of the superuser of that scheme, or null
- * @param trustForwardedFor the admin server takes the client address from {@code X-Forwarded-For}
- * @param x509SuperUser subject of the superuser's certificate, or null
- * @param saslSuperUsers user names that are super in scheme {@code sasl}
+ * @param trustForwardedFor the AdminServer takes the client address from {@code X-Forwarded-For}
  * @param providers classes of further schemes, and the options of custom providers, by the suffix of their key
- * @param requiredSchemes one of these must have authenticated a client before its first request; empty: none needed
- * @param anySaslUserId an id in ACLs that every user of scheme {@code sasl} matches, or null
- * @param ensembleNames names that scheme {@code ensemble} accepts; empty: all
  * @param providerTimeoutMs how long a client waits for a custom provider
  */
 public record AccessConfig(
-        boolean skipAcl,
+        AuthOptions options,
         boolean eagerAclCheck,
-        boolean digestScheme,
-        String digestAlgorithm,
-        String superDigest,
         boolean trustForwardedFor,
-        String x509SuperUser,
-        List<String> saslSuperUsers,
         SortedMap<String, String> providers,
-        List<String> requiredSchemes,
-        String anySaslUserId,
-        List<String> ensembleNames,
         int providerTimeoutMs) {
 
-    static AccessConfig read(Settings settings) {
-        return new AccessConfig(
+    private static final String PROVIDERS = "org.apache.zookeeper.server.auth.";
+    private static final String SASL_PROVIDER = PROVIDERS + "SASLAuthenticationProvider";
+    private static final String X509_PROVIDER = PROVIDERS + "X509AuthenticationProvider";
+    private static final String ENSEMBLE_PROVIDER = PROVIDERS + "EnsembleAuthenticationProvider";
+
+    /** The names of ZooKeeper's provider classes, which stand for built-in schemes. */
+    public static final Set<String> BUILT_IN_PROVIDERS = Set.of(
+            SASL_PROVIDER,
+            X509_PROVIDER,
+            ENSEMBLE_PROVIDER,
+            PROVIDERS + "DigestAuthenticationProvider",
+            PROVIDERS + "IPAuthenticationProvider");
+
+    static AccessConfig read(Settings settings, TlsConfig tls) {
+        SortedMap<String, String> providers = settings.allUnder(Keys.AUTH_PROVIDER);
+        AuthOptions options = new AuthOptions(
                 settings.text(Keys.SKIP_ACL).equals("yes"),
-                settings.flag(Keys.EAGER_ACL),
                 settings.flag(Keys.DIGEST_SCHEME),
                 digestAlgorithm(settings),
                 settings.text(Keys.SUPER_DIGEST),
-                settings.flag(Keys.FORWARDED_FOR),
-                settings.text(Keys.X509_SUPER_USER),
+                providers.containsValue(SASL_PROVIDER),
                 saslSuperUsers(settings),
-                settings.allUnder(Keys.AUTH_PROVIDER),
-                requiredSchemes(settings),
                 settings.text(Keys.ANY_SASL_USER),
+                tls.clients() != null || providers.containsValue(X509_PROVIDER),
+                tls.clientName() == null,
+                settings.text(Keys.X509_SUPER_USER),
+                providers.containsValue(ENSEMBLE_PROVIDER),
                 commaList(settings.text(Keys.ENSEMBLE_NAMES)),
+                requiredSchemes(settings));
+        return new AccessConfig(
+                options,
+                settings.flag(Keys.EAGER_ACL),
+                settings.flag(Keys.FORWARDED_FOR),
+                providers,
                 providerTimeoutMs(settings));
+    }
+
+    /** A client must authenticate with one of these before its first request. Empty if authentication is optional. */
+    public List<String> requiredSchemes() {
+        return options.enforcedSchemes();
     }
 
     private static int providerTimeoutMs(Settings settings) {
@@ -109,7 +119,7 @@ public record AccessConfig(
 
     static List<String> commaList(String text) {
         List<String> words = new ArrayList<>();
-        for (String word : text.split(",")) {
+        for (String word : text.split(",", -1)) {
             if (!word.isBlank()) {
                 words.add(word.trim());
             }

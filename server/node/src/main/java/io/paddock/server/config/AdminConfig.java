@@ -65,7 +65,7 @@ public record AdminConfig(
                 settings.text(Keys.ADMIN_ADDRESS),
                 settings.isSet(Keys.ADMIN_ADDRESS),
                 settings.int32(Keys.ADMIN_PORT),
-                idleMs(settings),
+                settings.positive(Keys.ADMIN_IDLE, "The idle timeout must be positive; using %s ms", "1 or more"),
                 commandUrl(settings),
                 settings.flag(Keys.ADMIN_SNAPSHOT),
                 settings.flag(Keys.ADMIN_RESTORE),
@@ -131,19 +131,6 @@ public record AdminConfig(
                 at == null ? Setting.missing(problem.key(), settings.file()) : at,
                 problem.text() + "; " + result,
                 problem.expected());
-    }
-
-    private static int idleMs(Settings settings) {
-        int idleMs = settings.int32(Keys.ADMIN_IDLE);
-        if (idleMs > 0) {
-            return idleMs;
-        }
-        String fallback = Keys.ADMIN_IDLE.fallback();
-        settings.warn(
-                settings.find(Keys.ADMIN_IDLE),
-                "The idle timeout must be positive; using " + fallback + " ms",
-                "1 or more");
-        return Integer.parseInt(fallback);
     }
 
     private static String commandUrl(Settings settings) {

@@ -9,6 +9,7 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.zab.peer.ObserverOptions;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public record EnsembleConfig(
         long leaderSilenceMs,
         long newEnsembleWaitMs,
         long catchUpBytesMax,
-        ObserverConfig observers,
+        ObserverOptions observers,
         Path oracle,
         boolean syncAsksQuorum,
         boolean followersCommit,
@@ -89,11 +90,32 @@ public record EnsembleConfig(
                 Math.max(1, settings.int64(Keys.LEADER_SILENCE)),
                 settings.int64(Keys.NEW_ENSEMBLE_WAIT),
                 settings.int64(Keys.CATCH_UP_BYTES),
-                ObserverConfig.read(settings),
+                observers(settings),
                 oracle(settings, ensemble),
                 settings.flag(Keys.SYNC_ASKS_QUORUM),
                 settings.flag(Keys.FOLLOWERS_COMMIT),
                 settings.flag(Keys.KEEP_CONNECTIONS));
+    }
+
+    private static ObserverOptions observers(Settings settings) {
+        int port = settings.int32(Keys.OBSERVER_MASTER_PORT);
+        if (port < 0 || port > Settings.PORT_MAX) {
+            settings.warn(
+                    settings.find(Keys.OBSERVER_MASTER_PORT),
+                    "This is not a valid port; observers connect to the leader",
+                    "1 to 65535, or 0 for no observer masters");
+            port = 0;
+        }
+        boolean inFile = settings.flag(Keys.SYNC_ENABLED);
+        return new ObserverOptions(
+                port,
+                settings.isSet(Keys.OBSERVER_SYNC_ENABLED) ? settings.flag(Keys.OBSERVER_SYNC_ENABLED) : inFile,
+                syncsMax(settings, Keys.SNAP_SYNCS),
+                syncsMax(settings, Keys.DIFF_SYNCS));
+    }
+
+    private static int syncsMax(Settings settings, Key key) {
+        return settings.positive(key, "With this limit no observer could sync; using %s", "1 or more");
     }
 
     private static Path oracle(Settings settings, Ensemble ensemble) {

@@ -22,7 +22,7 @@ final class Ineffective {
                 inform(settings, key, NOTHING_THERE + ": in ZooKeeper it is " + key.meaning());
             }
         }
-        if (config.requestThrottle().requestsMax() <= 0) {
+        if (config.limits().requestThrottle().requestsMax() <= 0) {
             inform(
                     settings,
                     Keys.THROTTLED_OP_WAIT,

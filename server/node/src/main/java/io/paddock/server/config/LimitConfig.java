@@ -4,6 +4,7 @@ import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.limits.ClientConfig;
 import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.config.parse.Settings;
+import io.paddock.server.session.pipeline.RequestThrottleOptions;
 
 /**
  * How much clients may take (server semantics, section 12). Zero or less means no limit where that is said.
@@ -16,6 +17,7 @@ import io.paddock.server.config.parse.Settings;
  * @param largeRequestBytes length from which a request is large; -1: none is
  * @param largeRequestsBytesMax sum of the large requests in work
  * @param sessionlessMsMax how long a connection may exist without a session
+ * @param shutdownMsMax how long a stop waits for outstanding requests
  */
 public record LimitConfig(
         int connectionsPerAddressMax,
@@ -27,7 +29,9 @@ public record LimitConfig(
         long largeRequestsBytesMax,
         int sessionlessMsMax,
         ClientConfig clients,
-        SpaceConfig space) {
+        SpaceConfig space,
+        RequestThrottleOptions requestThrottle,
+        long shutdownMsMax) {
 
     static LimitConfig read(Settings settings) {
         int recordBytesMax = settings.int32(Keys.JUTE_MAXBUFFER);
@@ -39,9 +43,19 @@ public record LimitConfig(
                 settings.int32(Keys.OUTSTANDING_LIMIT),
                 largeRequestBytes(settings),
                 largeRequestsBytesMax(settings),
-                sessionlessMsMax(settings),
+                settings.positive(
+                        Keys.SESSIONLESS_TIMEOUT,
+                        "sessionlessCnxnTimeout must be positive; the default %s is used",
+                        "milliseconds, 1 or more"),
                 ClientConfig.read(settings),
-                SpaceConfig.read(settings));
+                SpaceConfig.read(settings),
+                new RequestThrottleOptions(
+                        settings.int32(Keys.THROTTLE_REQUESTS),
+                        settings.flag(Keys.THROTTLE_DROP_STALE),
+                        settings.flag(Keys.STALE_LATENCY),
+                        settings.flag(Keys.STALE_CONNECTION),
+                        settings.int32(Keys.THROTTLED_OP_WAIT)),
+                settings.int64(Keys.THROTTLE_SHUTDOWN));
     }
 
     private static int connectionsMax(Settings settings) {
@@ -75,18 +89,5 @@ public record LimitConfig(
                 "largeRequestThreshold must be positive or -1; no request counts as large",
                 "bytes, 1 or more, or -1");
         return -1;
-    }
-
-    private static int sessionlessMsMax(Settings settings) {
-        int ms = settings.int32(Keys.SESSIONLESS_TIMEOUT);
-        if (ms > 0) {
-            return ms;
-        }
-        String fallback = Keys.SESSIONLESS_TIMEOUT.fallback();
-        settings.warn(
-                settings.find(Keys.SESSIONLESS_TIMEOUT),
-                "sessionlessCnxnTimeout must be positive; the default " + fallback + " is used",
-                "milliseconds, 1 or more");
-        return Integer.parseInt(fallback);
     }
 }

@@ -15,7 +15,7 @@ public record ServerConfig(
         StorageConfig storage,
         SessionConfig sessions,
         LimitConfig limits,
-        RequestThrottleConfig requestThrottle,
+
         ConnectionThrottleConfig connectionThrottle,
         FeatureConfig features,
         AccessConfig access,

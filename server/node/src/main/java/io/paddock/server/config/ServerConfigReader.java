@@ -133,16 +133,17 @@ public final class ServerConfigReader {
         checkClassNames(settings);
         Members members = Members.read(settings);
         OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId());
-        AccessConfig access = AccessConfig.read(settings);
+        ListenConfig listen = ListenConfig.read(settings, own);
+        TlsConfig tls = TlsConfig.read(settings, members, own);
+        AccessConfig access = AccessConfig.read(settings, tls);
         ServerConfig config = new ServerConfig(
                 text,
                 members.serverId(),
-                ListenConfig.read(settings, own),
-                TlsConfig.read(settings, members, own),
+                listen,
+                tls,
                 StorageConfig.read(settings),
                 SessionConfig.read(settings),
                 LimitConfig.read(settings),
-                RequestThrottleConfig.read(settings),
                 ConnectionThrottleConfig.read(settings),
                 FeatureConfig.read(settings),
                 access,

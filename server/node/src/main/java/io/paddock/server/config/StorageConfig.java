@@ -3,6 +3,7 @@ package io.paddock.server.config;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
+import io.paddock.server.storage.snapshot.Compression;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -52,13 +53,6 @@ public record StorageConfig(
         boolean trustMissingAcls) {
 
     private static final double SNAPSHOT_SIZE_FACTOR = 0.33;
-
-    /** How snapshots are compressed. */
-    public enum Compression {
-        NONE,
-        GZIP,
-        SNAPPY
-    }
 
     static StorageConfig read(Settings settings) {
         Path dataDir = settings.directory(Keys.DATA_DIR);
@@ -138,7 +132,7 @@ public record StorageConfig(
 
     private static Compression compression(String method) {
         return switch (method.toLowerCase(Locale.ROOT)) {
-            case "gz" -> Compression.GZIP;
+            case "gz" -> Compression.GZ;
             case "snappy" -> Compression.SNAPPY;
             default -> Compression.NONE;
         };

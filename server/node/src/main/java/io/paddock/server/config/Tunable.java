@@ -83,11 +83,11 @@ public enum Tunable {
             case DROP_INCREASE -> config.connectionThrottle().dropIncrease();
             case DROP_DECREASE -> config.connectionThrottle().dropDecrease();
             case DECREASE_RATIO -> config.connectionThrottle().decreaseRatio();
-            case THROTTLE_REQUESTS -> config.requestThrottle().requestsMax();
-            case DROP_STALE -> config.requestThrottle().dropStale();
-            case STALE_WHEN_LATE -> config.requestThrottle().staleWhenLate();
-            case STALE_WHEN_DISCONNECTED -> config.requestThrottle().staleWhenDisconnected();
-            case THROTTLED_AFTER -> config.requestThrottle().throttledAfterMs();
+            case THROTTLE_REQUESTS -> config.limits().requestThrottle().requestsMax();
+            case DROP_STALE -> config.limits().requestThrottle().dropStale();
+            case STALE_WHEN_LATE -> config.limits().requestThrottle().staleWhenLate();
+            case STALE_WHEN_DISCONNECTED -> config.limits().requestThrottle().staleWhenDisconnected();
+            case THROTTLED_AFTER -> config.limits().requestThrottle().throttledAfterMs();
         };
     }
 }

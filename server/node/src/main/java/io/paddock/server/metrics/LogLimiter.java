@@ -50,7 +50,7 @@ public final class LogLimiter {
         this(intervalSeconds, suffixFormat, 0);
     }
 
-    /** @param suffixFormat ends a line that follows suppressed lines; {@code %s} is their number */
+    /** The suffix ends a line that follows suppressed lines, and {@code %s} is their number. */
     public LogLimiter(long intervalSeconds, String suffixFormat, int causesMax) {
         this.intervalNanos = TimeUnit.SECONDS.toNanos(intervalSeconds);
         this.suffixFormat = suffixFormat;

@@ -120,7 +120,7 @@ public final class PaddockServer {
     }
 
     private void assemble() throws IOException {
-        access = Access.of(config.access(), config.sasl(), config.tls());
+        access = Access.of(config.access(), config.sasl());
         if (!access.missingSchemes().isEmpty()) {
             throw new UnavailableScheme(access.missingSchemes().get(0));
         }

@@ -252,9 +252,9 @@ class ServerConfigReaderTest {
         assertThat(config.limits().connectionsPerAddressMax()).isEqualTo(7);
         assertThat(config.admin().words()).containsExactly("stat", "ruok", "mntr");
         assertThat(config.admin().httpEnabled()).isFalse();
-        assertThat(config.access().skipAcl()).isTrue();
+        assertThat(config.access().options().skipAcl()).isTrue();
         assertThat(config.access().providers()).containsEntry("1", "org.example.Provider");
-        assertThat(config.access().saslSuperUsers()).containsExactly("root", "admin");
+        assertThat(config.access().options().saslSuperUsers()).containsExactly("root", "admin");
     }
 
     @Test
@@ -315,7 +315,7 @@ class ServerConfigReaderTest {
     void theHeadingsOfTheGuideAreAliasesOfTheRealNames() throws IOException {
         ServerConfig config = accepted(SMALLEST + "connectionMaxTokens=5\nrequestThrottleLimit=6\n");
         assertThat(config.connectionThrottle().tokens()).isEqualTo(5);
-        assertThat(config.requestThrottle().requestsMax()).isEqualTo(6);
+        assertThat(config.limits().requestThrottle().requestsMax()).isEqualTo(6);
         config = accepted(SMALLEST + "connection_throttle_tokens=7\nconnectionMaxTokens=5\n");
         assertThat(config.connectionThrottle().tokens()).isEqualTo(7);
     }

@@ -1,7 +1,9 @@
 package io.paddock.server.session.pipeline;
 
 /**
- * @param requestsMax requests of one shard that may be admitted and not yet answered; 0 or less turns the throttle off
+ * The request throttle of a server, or the share of one shard (server semantics, section 12).
+ *
+ * @param requestsMax requests that may be admitted and not yet answered; 0 or less turns the throttle off
  * @param dropStale a stale request is not carried out, and its connection is closed
  * @param staleWhenLate a request that has waited longer than its session timeout is stale
  * @param staleWhenDisconnected a request whose connection is gone is stale
@@ -12,7 +14,7 @@ public record RequestThrottleOptions(
         boolean dropStale,
         boolean staleWhenLate,
         boolean staleWhenDisconnected,
-        long throttledAfterMs) {
+        int throttledAfterMs) {
 
     public static final RequestThrottleOptions OFF = new RequestThrottleOptions(0, true, false, true, 0);
 }

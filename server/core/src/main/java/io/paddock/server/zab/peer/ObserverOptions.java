@@ -1,12 +1,18 @@
 package io.paddock.server.zab.peer;
 
 /**
- * What is configured about observers (specification, quorum protocol 14).
+ * How observers are served, and what they keep (quorum protocol, section 14).
  *
- * @param masters followers serve observers, and observers go to followers
- * @param logs an observer writes what it is told into its log
+ * @param masterPort where followers serve observers, the same number on all servers; 0 if observers connect to the leader
+ * @param logs an observer writes a transaction log and snapshots
+ * @param snapSyncsMax how many observers may receive a snapshot at the same time
+ * @param diffSyncsMax how many observers may receive transactions from the log at the same time
  */
-public record ObserverOptions(boolean masters, boolean logs) {
+public record ObserverOptions(int masterPort, boolean logs, int snapSyncsMax, int diffSyncsMax) {
 
-    public static final ObserverOptions DEFAULTS = new ObserverOptions(false, true);
+    public static final ObserverOptions DEFAULTS = new ObserverOptions(0, true, 10, 100);
+
+    public boolean hasMasters() {
+        return masterPort != 0;
+    }
 }

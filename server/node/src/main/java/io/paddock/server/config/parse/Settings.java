@@ -106,6 +106,16 @@ public final class Settings {
         return whole(key, Long.parseLong(key.fallback()), Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
+    /** Returns the default, with a warning, if the value is not positive. In {@code problem}, {@code %s} is the default. */
+    public int positive(Key key, String problem, String expected) {
+        int value = int32(key);
+        if (value > 0) {
+            return value;
+        }
+        warn(find(key), problem.formatted(key.fallback()), expected);
+        return Integer.parseInt(key.fallback());
+    }
+
     private long whole(Key key, long fallback, long min, long max) {
         Setting at = find(key);
         if (at == null) {

@@ -294,7 +294,7 @@ public final class ClientService {
     /** Lets in what the request throttle holds back. */
     public void drain() throws InterruptedException {
         if (port != null && tuning().int32(Tunable.THROTTLE_REQUESTS) > 0) {
-            port.drain(config.requestThrottle().shutdownMs());
+            port.drain(config.limits().shutdownMsMax());
         }
     }
 

@@ -21,6 +21,7 @@ import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.NewestSnapshot;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -84,7 +85,7 @@ public final class Database {
     /** Throws what the storage room says about a directory or a database that cannot be used. */
     public RecoveredState load() throws IOException {
         createDirectories();
-        boolean compresses = config.storage().compression() != StorageConfig.Compression.NONE;
+        boolean compresses = config.storage().compression() != Compression.NONE;
         space = new DiskSpace(disk, directories, config.limits().space().diskReserveBytes(), compresses);
         space.releaseForSmallFiles();
         FullDiskStart fullDisk = new FullDiskStart(disk, directories, space);

@@ -18,7 +18,6 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
-import io.paddock.server.zab.peer.ObserverOptions;
 import io.paddock.server.zab.peer.OwnCapacity;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Proposal;
@@ -72,8 +71,7 @@ final class MemberParts {
                 recovered.fresh() && epochs.accepted() == 0
                         ? History.fresh(recent)
                         : new History(epochs.accepted(), epochs.current(), recovered.lastZxid(), recent),
-                new ObserverOptions(
-                        member.observers().hasMasters(), member.observers().logs()),
+                member.observers(),
                 member.oracle() == null ? Oracle.NONE : new Oracle(config.serverId(), new OracleFile(member.oracle())),
                 new OwnCapacity());
     }

@@ -1,6 +1,5 @@
 package io.paddock.server.runtime.member;
 
-import io.paddock.server.config.ObserverConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.PeerPort;
@@ -15,6 +14,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.Lack;
+import io.paddock.server.zab.peer.ObserverOptions;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -61,7 +61,7 @@ final class PeerNetwork {
         return parts.replicaThread().replica();
     }
 
-    private ObserverConfig observers() {
+    private ObserverOptions observers() {
         return parts.config().ensemble().observers();
     }
 

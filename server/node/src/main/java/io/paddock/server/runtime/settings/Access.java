@@ -5,12 +5,10 @@ import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
 import io.paddock.server.access.Decision;
-import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.config.AccessConfig;
 import io.paddock.server.config.SaslConfig;
-import io.paddock.server.config.TlsConfig;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.tree.AclRules;
@@ -37,8 +35,8 @@ public record Access(
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
 
     /** Logs each mistake in the authentication setup. A mistake never admits a client. The caller must stop the {@link #providers}. */
-    public static Access of(AccessConfig config, SaslConfig sasl, TlsConfig tls) {
-        AuthOptions options = BuiltInProviders.options(config, tls.clients() != null, tls.clientName() == null);
+    public static Access of(AccessConfig config, SaslConfig sasl) {
+        AuthOptions options = config.options();
         CustomProviders providers = CustomProviders.start(config);
         AuthPackets packets = new AuthPackets(options, providers.schemes());
         List<String> missingSchemes = packets.unavailableEnforcedSchemes();

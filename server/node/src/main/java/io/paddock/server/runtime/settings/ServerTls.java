@@ -3,7 +3,6 @@ package io.paddock.server.runtime.settings;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.http.Https;
-import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.CertificateLogin;
 import io.paddock.server.auth.CertificateName;
 import io.paddock.server.clientport.ClientTls;
@@ -112,8 +111,7 @@ public final class ServerTls implements AutoCloseable {
     public CertificateLogin login() {
         return new CertificateLogin(
                 new CertificateName(config.tls().clientName()),
-                new Identities(BuiltInProviders.options(
-                        config.access(), true, config.tls().clientName() == null)));
+                new Identities(config.access().options()));
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.paddock.server.config.StorageConfig;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.log.TxnLogOptions;
 import io.paddock.server.storage.recovery.RecoveryOptions;
-import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 
 /** What the configuration means to the storage room. */
@@ -42,11 +41,7 @@ public final class StorageSettings {
 
     public static SnapshotOptions snapshots(ServerConfig config) {
         StorageConfig storage = config.storage();
-        Compression compression = switch (storage.compression()) {
-            case NONE -> Compression.NONE;
-            case GZIP -> Compression.GZ;
-            case SNAPPY -> Compression.SNAPPY;
-        };
-        return new SnapshotOptions(compression, storage.digests(), storage.lastZxidInSnapshot());
+
+        return new SnapshotOptions(storage.compression(), storage.digests(), storage.lastZxidInSnapshot());
     }
 }

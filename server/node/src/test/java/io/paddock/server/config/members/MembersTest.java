@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.config.ConfigResult;
 import io.paddock.server.config.ListenConfig;
-import io.paddock.server.config.ObserverConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ServerConfigReader;
 import io.paddock.server.config.parse.Problem;
 import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.zab.peer.ObserverOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -241,7 +241,7 @@ public class MembersTest {
                 read(MEMBER + members(3, 0) + "maxConcurrentSnapSyncs=3\nleader.maxConcurrentDiffSyncs=0\n");
 
         assertThat(((ConfigResult.Accepted) result).config().ensemble().observers())
-                .isEqualTo(new ObserverConfig(0, true, 3, 100));
+                .isEqualTo(new ObserverOptions(0, true, 3, 100));
         assertThat(result.problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.sentence()).contains("maxConcurrentDiffSyncs=0", "1 or more"));

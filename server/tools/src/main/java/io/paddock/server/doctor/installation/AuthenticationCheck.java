@@ -3,7 +3,6 @@ package io.paddock.server.doctor.installation;
 import io.paddock.common.login.JaasSection;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.access.AuthPackets;
-import io.paddock.server.auth.BuiltInProviders;
 import io.paddock.server.auth.ProviderCheck;
 import io.paddock.server.config.PeerSaslConfig;
 import io.paddock.server.config.SaslConfig;
@@ -76,8 +75,7 @@ final class AuthenticationCheck {
             }
         }
         // A custom provider names its scheme only when it runs.
-        AuthOptions options = BuiltInProviders.options(
-                config.access(), config.tls().clients() != null, config.tls().clientName() == null);
+        AuthOptions options = config.access().options();
         for (String scheme : allBuiltIn ? new AuthPackets(options).unavailableEnforcedSchemes() : List.<String>of()) {
             report.add(
                     Severity.BLOCKER,
