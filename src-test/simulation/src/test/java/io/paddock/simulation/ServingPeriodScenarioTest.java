@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.common.protocol.AddWatch;
 import io.paddock.common.protocol.AddWatchMode;
+import io.paddock.common.protocol.GetData;
 import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.zab.Establishing;
@@ -83,6 +84,27 @@ class ServingPeriodScenarioTest {
         stage.simulation().expect("L4", 5_000, client::isEstablished, "server 1 has a quorum and refuses a client");
         client.send(set(A));
         clients.finish();
+    }
+
+    /** The period that the transfer has finished is still open when read-only mode starts. */
+    @Test
+    void readOnlyModeAfterAFailedTransferOutlastsAnAttemptToLead() {
+        stage.peer(3).serveWith(new ServingOptions(true, true, TICK_MS));
+        ClientStage clients = new ClientStage(stage.withoutMarkers());
+        stage.peer(3).process().clientPort().maintenance().transfer(1);
+        stage.await("the leader resigns", () -> !stage.peer(3).leads());
+        stage.peer(1).kill("before it leads");
+        stage.peer(2).kill("with the successor");
+        stage.await("server 3 is read-only", periods(3)::isReadOnly);
+        ClientSession reader = clients.newClient(30_000, ClientSession.ANYBODY);
+        reader.allowReadOnly();
+        clients.reconnect(reader, 3);
+
+        stage.boot(2);
+        stage.await("server 3 is elected", () -> stage.peer(3).replicaRole() instanceof Establishing);
+        stage.peer(2).kill("before it follows");
+        reader.send(new GetData(A, false));
+        clients.requireKept(reader);
     }
 
     @Test
