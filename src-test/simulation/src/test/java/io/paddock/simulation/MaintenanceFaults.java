@@ -1,7 +1,9 @@
 package io.paddock.simulation;
 
 import io.paddock.server.zab.LeaderTransfer;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** An operator who stops, drains and sheds random servers, and transfers the leadership, in the middle of the other faults. */
 final class MaintenanceFaults {
@@ -41,6 +43,21 @@ final class MaintenanceFaults {
             case 2 -> maintenance.shed((int) luck.between(1, 100));
             default -> maintenance.transfer(luck.chance(0.5) ? LeaderTransfer.ANY : luck.between(1, peers.size()));
         }
+    }
+
+    /** Asks each server that believes it leads for a transfer, often to a server that cannot lead. */
+    static void repeatTransfers(SimWorld world, Luck luck, long meanMs, BooleanSupplier faultsOn) {
+        world.agenda().after(luck.between(1, 2 * meanMs), () -> {
+            if (faultsOn.getAsBoolean()) {
+                Collection<SimPeer> all = world.workload().peers().values();
+                long successor = luck.chance(0.4) ? LeaderTransfer.ANY : luck.between(1, all.size());
+                all.stream()
+                        .filter(SimPeer::leads)
+                        .forEach(peer -> peer.deliver(
+                                () -> peer.replica().participation().transferLeadership(successor)));
+                repeatTransfers(world, luck, meanMs, faultsOn);
+            }
+        });
     }
 
     /** Ends all drains, and all processes that are stopping. The caller starts them again. */

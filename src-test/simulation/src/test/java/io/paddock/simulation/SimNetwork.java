@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -350,5 +351,20 @@ final class SimNetwork {
                 agenda.after(delayMs() * 5, () -> peers.get(sid).unlinked(link.number, "connection reset"));
             }
         }
+    }
+
+    /** Cuts random pairs of these servers, in one direction or both, and mends all cuts later. */
+    void partition(Set<Long> sids, Luck choice) {
+        for (long from : sids) {
+            for (long to : sids) {
+                if (from != to && choice.chance(0.3)) {
+                    cut(from, to);
+                    if (choice.chance(0.7)) {
+                        cut(to, from);
+                    }
+                }
+            }
+        }
+        agenda.after(choice.between(100, 6_000), this::mend);
     }
 }

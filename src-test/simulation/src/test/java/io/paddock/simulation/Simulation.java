@@ -5,7 +5,6 @@ import io.paddock.server.ensemble.Oracle;
 import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.zab.EnsembleRole;
-import io.paddock.server.zab.LeaderTransfer;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.testsupport.history.Linearizability;
 import io.paddock.testsupport.history.Verdict;
@@ -19,9 +18,7 @@ import java.util.function.BooleanSupplier;
 /** One run: an ensemble, its faults, its clients. Everything follows from the seed. */
 final class Simulation {
 
-    private static final long TICK_MS = 200;
-    private static final int INIT_LIMIT = 10;
-    private static final int SYNC_LIMIT = 5;
+    private static final long TICK_MS = ServerOptions.TICK_MS;
     private static final long LONGEST_SESSION_MS = 8_000;
     /** By a clock that is slow, and decided at a tick. */
     private static final long LONGEST_SILENCE_MS = LONGEST_SESSION_MS * 10 / 9 + 2 * TICK_MS;
@@ -66,41 +63,23 @@ final class Simulation {
     }
 
     private Simulation(long seed, Ensemble ensemble, Variant variant, Trace.Told told) {
-        this(seed, ensemble, 0, variant, options(new Luck(seed ^ 0x5eed)), told);
+        this(seed, ensemble, 0, variant, ServerOptions.draw(new Luck(seed ^ 0x5eed)), told);
     }
 
     /** With options of one's own instead of drawn ones. */
     Simulation(long seed, int voters, int observers, ZabOptions zab, Trace.Told told) {
-        this(seed, Members.majority(voters, observers), 0, Variant.USUAL, drawn(zab), told);
+        this(seed, Members.majority(voters, observers), 0, Variant.USUAL, ServerOptions.of(zab), told);
     }
 
     /** With joiners its members may change: so many servers are there from the start that are none yet. */
     static Simulation staged(
             long seed, Ensemble members, int joiners, Variant variant, ZabOptions zab, Trace.Told told) {
-        return new Simulation(seed, members, joiners, variant, drawn(zab), told);
-    }
-
-    private static Drawn drawn(ZabOptions zab) {
-        return new Drawn(zab, zab.recentMax(), 0, Long.MAX_VALUE);
-    }
-
-    /** What has no right value: how much is kept in memory, whether learners are cut. */
-    private record Drawn(ZabOptions zab, int recentMax, long recentBytesMax, long recentBytesMost) {}
-
-    private static Drawn options(Luck luck) {
-        int recentMax = luck.chance(0.5) ? 500 : (int) luck.between(1, 20);
-        long counterMax = luck.chance(0.3) ? luck.between(20, 200) : ZabOptions.COUNTER_MAX;
-        boolean truncate = luck.chance(0.5);
-        long silenceMs = luck.chance(0.5) ? ZabOptions.SILENCE_MS : luck.between(150, 400);
-        ZabOptions zab = new ZabOptions(
-                TICK_MS, TICK_MS * INIT_LIMIT, TICK_MS * SYNC_LIMIT, silenceMs, recentMax, counterMax, truncate);
-        long recentBytesMax = luck.chance(0.5) ? luck.between(1_000, 50_000) : 0;
-        long recentBytesMost = luck.chance(0.3) ? luck.between(500, 20_000) : Long.MAX_VALUE;
-        return new Drawn(zab, recentMax, recentBytesMax, recentBytesMost);
+        return new Simulation(seed, members, joiners, variant, ServerOptions.of(zab), told);
     }
 
     /** @param joiners servers beside the members; 0 for members that do not change */
-    private Simulation(long seed, Ensemble ensemble, int joiners, Variant variant, Drawn drawn, Trace.Told told) {
+    private Simulation(
+            long seed, Ensemble ensemble, int joiners, Variant variant, ServerOptions drawn, Trace.Told told) {
         this.luck = new Luck(seed);
         this.transfers = new Luck(seed ^ 0x74a5);
         this.trace = new Trace(agenda, told);
@@ -117,10 +96,10 @@ final class Simulation {
                 ensemble,
                 joiners > 0,
                 variant,
-                drawn.zab,
-                drawn.recentMax,
-                drawn.recentBytesMax,
-                drawn.recentBytesMost);
+                drawn.zab(),
+                drawn.recentMax(),
+                drawn.recentBytesMax(),
+                drawn.recentBytesMost());
         for (long sid = 1; sid <= ensemble.peers().size() + joiners; sid++) {
             peers.put(sid, new SimPeer(sid, world, luck.fork()));
         }
@@ -210,7 +189,7 @@ final class Simulation {
     private static Simulation changing(
             long seed, int voters, Variant variant, Luck change, Luck choice, Trace.Told told) {
         int joiners = 1 + change.below(3);
-        Drawn drawn = options(new Luck(seed ^ 0x5eed));
+        ServerOptions drawn = ServerOptions.draw(new Luck(seed ^ 0x5eed));
         Simulation simulation = new Simulation(seed, Members.majority(voters, 0), joiners, variant, drawn, told);
         simulation.faults(FaultPlan.of(choice.fork()));
         simulation.clients(choice);
@@ -323,7 +302,7 @@ final class Simulation {
             peer.rebootLater();
         });
         repeat(plan.breakMs(), world.network()::breakOne);
-        repeat(plan.partitionMs(), this::partition);
+        repeat(plan.partitionMs(), () -> world.network().partition(peers.keySet(), luck));
         repeat(
                 plan.pauseMs(),
                 () -> any().pause(luck.chance(0.8) ? luck.between(10, 1_500) : luck.between(1_500, 9_000)));
@@ -336,7 +315,7 @@ final class Simulation {
         repeat(plan.clockMs(), () -> any().clock().jumpWall(luck.between(-3_600_000, 3_600_000)));
         repeat(plan.snapshotMs(), this::snapshot);
         if (plan.killMs() > 0 && transfers.chance(0.5)) {
-            transferLater(transfers.between(300, 8_000));
+            MaintenanceFaults.repeatTransfers(world, transfers, transfers.between(300, 8_000), () -> faultsOn);
         }
         peers.values().forEach(peer -> peer.eagerSnapshot(plan.eagerSnapshot()));
         if (plan.clockMs() > 0) {
@@ -355,20 +334,6 @@ final class Simulation {
         }
     }
 
-    /** Asks each server that believes it leads for a transfer, often to a server that cannot lead. */
-    private void transferLater(long meanMs) {
-        agenda.after(transfers.between(1, 2 * meanMs), () -> {
-            if (faultsOn) {
-                long successor = transfers.chance(0.4) ? LeaderTransfer.ANY : transfers.between(1, peers.size());
-                peers.values().stream()
-                        .filter(SimPeer::leads)
-                        .forEach(peer -> peer.deliver(
-                                () -> peer.replica().participation().transferLeadership(successor)));
-                transferLater(meanMs);
-            }
-        });
-    }
-
     private SimPeer any() {
         return peers.get(luck.between(1, peers.size()));
     }
@@ -383,20 +348,6 @@ final class Simulation {
             peer.crash();
             peer.rebootLater();
         }
-    }
-
-    private void partition() {
-        for (long from : peers.keySet()) {
-            for (long to : peers.keySet()) {
-                if (from != to && luck.chance(0.3)) {
-                    world.network().cut(from, to);
-                    if (luck.chance(0.7)) {
-                        world.network().cut(to, from);
-                    }
-                }
-            }
-        }
-        agenda.after(luck.between(100, 6_000), world.network()::mend);
     }
 
     /** Two failures in a row can leave a disk that nobody should trust, so the others must be able to go on. */
