@@ -274,7 +274,7 @@
               <arg>-Werror</arg>
               <!-- The first concatenation of each shape would otherwise be linked when it is first met: in an election. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- RoomsTest asks for a package-info of every package, and sees classes only. -->
+              <!-- ArchitectureTest asks for a package-info of every package, and sees classes only. -->
               <arg>-Xpkginfo:always</arg>
             </compilerArgs>
           </configuration>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>paddock-repository-checks</artifactId>
   <name>Paddock repository checks</name>
-  <description>Checks of the manual's links, the public API, the advisories and the bill of materials.</description>
+  <description>Checks of the architecture, the manual's links, the public API, the advisories and the bill of materials.</description>
 
   <properties>
     <module.name>io.paddock.tests.repository</module.name>
@@ -47,6 +47,16 @@
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>0.33.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-tools</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- These tests need the distribution. -->

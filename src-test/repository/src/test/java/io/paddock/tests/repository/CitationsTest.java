@@ -1,4 +1,4 @@
-package io.paddock.server;
+package io.paddock.tests.repository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

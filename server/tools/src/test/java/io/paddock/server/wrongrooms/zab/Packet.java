@@ -1,4 +1,0 @@
-package io.paddock.server.wrongrooms.zab;
-
-/** Something that the tree may not know. */
-public record Packet(long zxid) {}
