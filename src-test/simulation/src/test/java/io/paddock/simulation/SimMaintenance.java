@@ -4,7 +4,7 @@ import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.serving.DrainState;
 import io.paddock.server.serving.Handover;
 import io.paddock.server.serving.MaintenanceTask;
-import io.paddock.server.session.Percentage;
+import io.paddock.server.serving.Percentage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package io.paddock.server.session;
+package io.paddock.server.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

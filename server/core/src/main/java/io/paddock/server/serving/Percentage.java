@@ -1,4 +1,4 @@
-package io.paddock.server.session;
+package io.paddock.server.serving;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
