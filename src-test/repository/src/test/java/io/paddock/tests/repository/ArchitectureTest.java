@@ -66,7 +66,7 @@ class ArchitectureTest {
             """;
 
     private static final String NODE = """
-            config     -> ensemble
+            config     -> ensemble access session zab storage
             metrics    -> config
             buffers    -> flow storage
             auth       -> access config metrics
@@ -74,7 +74,7 @@ class ArchitectureTest {
             clientport -> flow replica session access auth tls buffers config metrics
             peerport   -> space zab election ensemble storage auth tls buffers config metrics
             export     ->
-            admin      -> space export ensemble replica tls config metrics
+            admin      -> space export ensemble zab replica tls config metrics
             """;
 
     private static final String TOOLS = """
