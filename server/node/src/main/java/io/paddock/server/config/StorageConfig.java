@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.server.config.keys.Keys;
+import io.paddock.server.config.parse.Problem.Severity;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.storage.snapshot.Compression;
@@ -62,6 +63,11 @@ public record StorageConfig(
                     "dataDir is not set",
                     "the directory for snapshots and logs");
             dataDir = Path.of("");
+        }
+        Setting uncachedLog = settings.find(Keys.UNCACHED_LOG);
+        if (uncachedLog != null) {
+            settings.report(
+                    Severity.INFO, uncachedLog, "This setting has no effect; Paddock does not use direct I/O", null);
         }
         Path dataLogDir = settings.directory(Keys.DATA_LOG_DIR);
         return new StorageConfig(

@@ -143,6 +143,17 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void theDirectIoSettingIsAcceptedAndReportedAsIneffective() throws IOException {
+        systemProperties.setProperty("paddock.uncachedLog", "false");
+        ConfigResult result = read(SMALLEST);
+        assertThat(result).isInstanceOf(ConfigResult.Accepted.class);
+        assertThat(result.problems()).singleElement().satisfies(problem -> {
+            assertThat(problem.text()).isEqualTo("This setting has no effect; Paddock does not use direct I/O");
+            assertThat(problem.severity()).isEqualTo(Severity.INFO);
+        });
+    }
+
+    @Test
     void aPropertyOfTheCommandLineThatChangesNothingIsReportedToo() throws IOException {
         systemProperties.setProperty("zookeeper.nio.numWorkerThreads", "4");
         systemProperties.setProperty("zookeeper.flushDelay", "4");
