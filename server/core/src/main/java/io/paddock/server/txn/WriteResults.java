@@ -6,7 +6,6 @@ import io.paddock.common.protocol.GetWriteResult;
 import io.paddock.common.protocol.TrackedXid;
 import io.paddock.common.protocol.WriteStatus;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -44,10 +43,9 @@ public final class WriteResults {
     private static final int STAT_BYTES = 80;
     private static final int PATH_BYTES = 48;
 
-    private record Key(long sessionId, int xid) {}
-
     private static final class Result {
-        private final Key key;
+        private final Session session;
+        private final int xid;
         private final long zxid;
 
         /** Null if it is too large to keep, or is not the outcome that the leader decided. */
@@ -58,8 +56,13 @@ public final class WriteResults {
         /** The session's next result, or null. */
         private Result next;
 
-        private Result(Key key, long zxid, Outcome outcome, long bytes) {
-            this.key = key;
+        // The neighbours among the results of all sessions, in zxid order; null at the ends.
+        private Result older;
+        private Result newer;
+
+        private Result(Session session, int xid, long zxid, Outcome outcome, long bytes) {
+            this.session = session;
+            this.xid = xid;
             this.zxid = zxid;
             this.outcome = outcome;
             this.bytes = bytes;
@@ -68,21 +71,47 @@ public final class WriteResults {
 
     /** A session's results, as a linked queue. */
     private static final class Session {
+        private final long id;
         private Result oldest;
         private Result newest;
         private int count;
         private long bytes;
         private long completeAfterZxid;
+
+        /** Built by the first question after a change, so that writes pay for no hash table. Several readers may build it at once. */
+        private volatile Map<Integer, Result> byXid;
+
+        private Session(long id) {
+            this.id = id;
+        }
+
+        /** Returns the newest result with that xid, or null. */
+        private Result find(int xid) {
+            Map<Integer, Result> index = byXid;
+            if (index == null) {
+                index = new HashMap<>();
+                for (Result result = oldest; result != null; result = result.next) {
+                    index.put(result.xid, result);
+                }
+                byXid = index;
+            }
+            return index.get(xid);
+        }
+
+        private void onChanged() {
+            if (byXid != null) {
+                byXid = null;
+            }
+        }
     }
 
     private final long bytesMax;
 
-    /** In zxid order. */
-    private final Map<Key, Result> results = new LinkedHashMap<>();
-
     /** The sessions that have results. */
     private final Map<Long, Session> sessions = new HashMap<>();
 
+    private Result oldest;
+    private Result newest;
     private long bytes;
     private long completeAfterZxid;
     private long lastZxid;
@@ -96,7 +125,8 @@ public final class WriteResults {
 
     /** Forgets everything, because the tree was replaced by one at that zxid. */
     public void restart(long zxid) {
-        results.clear();
+        oldest = null;
+        newest = null;
         sessions.clear();
         bytes = 0;
         completeAfterZxid = zxid;
@@ -142,7 +172,7 @@ public final class WriteResults {
         } else if (TrackedXid.isTracked(header.cxid()) && outcome.err() != ErrorCode.SESSION_MOVED.code()) {
             // SessionMoved is the refusal of a fenced write, which counts as not executed.
             boolean original = txn.zxid() > distrustedZxid && Apply.fitted(txn.txn(), outcome);
-            add(new Key(header.sessionId(), header.cxid()), txn.zxid(), original ? outcome : null);
+            add(header.sessionId(), header.cxid(), txn.zxid(), original ? outcome : null);
         }
     }
 
@@ -156,22 +186,20 @@ public final class WriteResults {
         }
     }
 
-    private void add(Key key, long zxid, Outcome outcome) {
-        Session session = sessions.get(key.sessionId);
+    private void add(long sessionId, int xid, long zxid, Outcome outcome) {
+        Session session = sessions.get(sessionId);
         if (session == null) {
-            session = new Session();
-            sessions.put(key.sessionId, session);
+            session = new Session(sessionId);
+            sessions.put(sessionId, session);
             bytes += SESSION_BYTES;
         }
         long sessionBytesMax = bytesMax / SESSION_SHARE;
         long resultBytes = RESULT_BYTES + (outcome == null ? 0 : bytesOf(outcome));
         Result result = resultBytes <= sessionBytesMax
-                ? new Result(key, zxid, outcome, resultBytes)
-                : new Result(key, zxid, null, RESULT_BYTES);
+                ? new Result(session, xid, zxid, outcome, resultBytes)
+                : new Result(session, xid, zxid, null, RESULT_BYTES);
         while (session.oldest != null
-                && (session.count >= TrackedXid.window(key.xid)
-                        || session.bytes + result.bytes > sessionBytesMax
-                        || results.containsKey(key))) {
+                && (session.count >= TrackedXid.window(xid) || session.bytes + result.bytes > sessionBytesMax)) {
             dropOldest(session);
         }
         append(session, result);
@@ -204,27 +232,46 @@ public final class WriteResults {
         session.count++;
         session.bytes += result.bytes;
         bytes += result.bytes;
-        results.put(result.key, result);
+        session.onChanged();
+        link(newest, result);
+        link(result, null);
+    }
+
+    private void link(Result older, Result newer) {
+        if (older == null) {
+            oldest = newer;
+        } else {
+            older.newer = newer;
+        }
+        if (newer == null) {
+            newest = older;
+        } else {
+            newer.older = older;
+        }
     }
 
     private void dropOldest(Session session) {
         Result result = session.oldest;
         session.oldest = result.next;
-        result.next = null; // A dead object in the old generation would keep all its successors alive.
+        link(result.older, result.newer);
+        // A dead object in the old generation would keep its neighbours alive.
+        result.next = null;
+        result.older = null;
+        result.newer = null;
         session.count--;
         session.bytes -= result.bytes;
         session.completeAfterZxid = result.zxid;
         bytes -= result.bytes;
-        results.remove(result.key);
+        session.onChanged();
     }
 
     private void evictOldest() {
-        Result oldest = results.values().iterator().next();
-        Session session = sessions.get(oldest.key.sessionId);
+        Result evicted = oldest;
+        Session session = evicted.session;
         dropOldest(session);
         if (session.oldest == null) {
-            completeAfterZxid = oldest.zxid; // The session's own mark goes with the session.
-            forget(oldest.key.sessionId);
+            completeAfterZxid = evicted.zxid; // The session's own mark goes with the session.
+            forget(session.id);
         }
     }
 
@@ -233,14 +280,14 @@ public final class WriteResults {
      * missing transaction missing for ever.
      */
     public Report report(long sessionId, GetWriteResult write) {
-        Result result = results.get(new Key(sessionId, write.xid()));
+        Session session = sessions.get(sessionId);
+        Result result = session == null ? null : session.find(write.xid());
         if (result != null
                 && result.zxid > write.afterZxid()) { // An older result is of a write before the xids wrapped.
             return result.outcome == null
                     ? Report.UNKNOWN
                     : new Report(WriteStatus.EXECUTED, result.zxid, result.outcome, result.bytes);
         }
-        Session session = sessions.get(sessionId);
         boolean complete = write.afterZxid() >= completeAfterZxid
                 && (session == null || write.afterZxid() >= session.completeAfterZxid);
         return complete ? Report.NOT_EXECUTED : Report.UNKNOWN;
