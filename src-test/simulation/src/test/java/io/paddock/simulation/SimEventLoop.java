@@ -390,8 +390,11 @@ final class SimEventLoop {
             while (!closing && !buffered.isEmpty() && connection.credit().tryTakeFrame(buffered.peek().length)) {
                 byte[] frame = buffered.remove();
                 socket.onTaken();
+                boolean discarded = connection.phase() == Connection.Phase.CLOSING;
                 if (owner.onFrame(connection, frame, 0, frame.length) != null) {
                     close();
+                } else if (discarded) {
+                    peer.trace(() -> "discards a request of " + socket); // It uses no budget.
                 } else if (connectRead) {
                     account.onRequest(frame, connectAnswered);
                 }
