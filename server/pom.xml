@@ -13,6 +13,7 @@
   <description>Packs the four modules below this directory, the shell and the scripts into target/paddock and the archive.</description>
 
   <properties>
+    <!-- The build directory of node and tools, where contents.xml finds their jars. -->
     <module.target>target</module.target>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

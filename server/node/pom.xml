@@ -124,7 +124,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For lib. Earlier releases had one server jar, so a class path that names only this one must find the rest. -->
+            <!-- Only for lib, not for applications. Earlier releases had one server jar, so a class path that names only this one must find the rest. -->
             <id>distribution</id>
             <phase>package</phase>
             <goals>

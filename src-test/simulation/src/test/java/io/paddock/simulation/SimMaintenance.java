@@ -143,7 +143,7 @@ final class SimMaintenance {
         }
 
         @Override
-        public void reportHandover(Handover.Result result) {
+        public void reportHandover(Handover.Result result, boolean stopping) {
             peer.trace(() -> "ends its hand-over: " + result);
             if (result.failure() == null && isStopping()) {
                 workload.reached(RarePath.HANDED_OVER_BEFORE_STOP);

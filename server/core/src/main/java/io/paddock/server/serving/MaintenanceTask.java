@@ -18,7 +18,7 @@ public final class MaintenanceTask {
         void startHandover(Handover handover);
 
         /** For the log. */
-        void reportHandover(Handover.Result result);
+        void reportHandover(Handover.Result result, boolean stopping);
 
         /** Closes the listening sockets of the client port. */
         void stopListening();
@@ -114,7 +114,7 @@ public final class MaintenanceTask {
         handover = result;
         phase = Phase.DONE;
         if (!result.equals(Handover.Result.NOT_NEEDED)) {
-            host.reportHandover(result);
+            host.reportHandover(result, stops);
         }
         if (reason != null) {
             startClosing(nowMs);

@@ -426,7 +426,6 @@ public final class ClientPort {
 
     /** Reads no more requests, and waits for so long at most until those at the throttle have entered. */
     public void drain(long msMax) throws InterruptedException {
-        CountDownLatch stopped = new CountDownLatch(loopList.size());
         CountDownLatch admitted = new CountDownLatch(loopList.size());
         for (Loop loop : loopList) {
             execute(loop, () -> {
@@ -434,12 +433,20 @@ public final class ClientPort {
                     admitted.countDown();
                 }
                 loop.services.guarded(shard -> shard.stopReading(admitted::countDown));
-                stopped.countDown();
             });
         }
-        if (stopped.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS)) { // A stalled loop is not worth waiting for.
-            var unused = admitted.await(msMax, TimeUnit.MILLISECONDS);
+        // A stalled loop is not worth waiting for.
+        for (long leftMs = msMax; loopsRespond() && leftMs > 0; leftMs -= CLOSE_MS_MAX) {
+            if (admitted.await(Math.min(leftMs, CLOSE_MS_MAX), TimeUnit.MILLISECONDS)) {
+                return;
+            }
         }
+    }
+
+    private boolean loopsRespond() throws InterruptedException {
+        CountDownLatch responded = new CountDownLatch(loopList.size());
+        loopList.forEach(loop -> execute(loop, responded::countDown));
+        return responded.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS);
     }
 
     /** Closes all connections, without closing their sessions, and ends the loops. Does nothing the second time. */

@@ -49,6 +49,7 @@ final class MemberEffects implements PeerWorld {
         storage.onTransition(from, to);
         network.onTransition(from, to);
         periods.onTransition(replicaThread.replica(), from, to, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        reports.afterTransition();
         if (!from.serves() && to.serves()) {
             runExclusive(this::showConfiguration);
         }

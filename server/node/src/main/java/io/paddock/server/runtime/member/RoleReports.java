@@ -73,6 +73,13 @@ final class RoleReports {
         }
     }
 
+    /** Call after {@link ServingPeriods#onTransition}, which may have ended a read-only period because the tree is about to change. */
+    void afterTransition() {
+        if (mode == Mode.READ_ONLY && !periods.isReadOnly()) {
+            show(Mode.NOT_SERVING);
+        }
+    }
+
     /** Call after {@link ServingPeriods#afterStep}. Returns true if the server has joined a quorum in this step. */
     boolean afterStep(EnsembleRole role) {
         if (resumed != null) {

@@ -136,13 +136,13 @@ public final class ServerMaintenance implements Maintenance {
         }
 
         @Override
-        public void reportHandover(Handover.Result result) {
+        public void reportHandover(Handover.Result result, boolean stopping) {
             if (result.failure() == null) {
                 LOG.info("Leadership transfer finished: server {} is the leader", result.leader());
                 return;
             }
             LOG.warn(TRANSFER_FAILED + result.failure());
-            if (clients.drainState().isStopping()) {
+            if (stopping) {
                 LOG.info("Stopping without a leadership transfer");
             }
         }
