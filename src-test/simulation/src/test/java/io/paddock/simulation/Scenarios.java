@@ -39,6 +39,7 @@ final class Scenarios {
             SpaceScenarioTest.class,
             SpaceBypassScenarioTest.class,
             FullDiskScenarioTest.class,
+            DiskPolicyScenarioTest.class,
             OracleScenarioTest.class);
 
     private Scenarios() {}

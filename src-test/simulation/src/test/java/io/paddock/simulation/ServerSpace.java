@@ -14,6 +14,7 @@ final class ServerSpace {
     private final SimPeer peer;
     private SpaceOptions options = SpaceOptions.UNLIMITED;
     private DiskLevel disk = DiskLevel.NORMAL;
+    private DiskLevel measured = DiskLevel.NORMAL;
     private boolean olderRelease;
     private Runnable beforeStart = () -> {};
     private long refusals;
@@ -61,8 +62,22 @@ final class ServerSpace {
         peer.deliver(() -> peer.replica().onDiskLevel(capacity().disk()));
     }
 
+    /** The disk policy has published a level. */
+    void onMeasured(DiskLevel level) {
+        if (level != measured) {
+            peer.trace(() -> "measures the disk level " + level);
+        }
+        measured = level;
+    }
+
+    DiskLevel measured() {
+        return measured;
+    }
+
     Capacity capacity() {
-        return olderRelease ? Capacity.UNLIMITED : new Capacity(options.treeBytes(), disk);
+        return olderRelease
+                ? Capacity.UNLIMITED
+                : new Capacity(options.treeBytes(), measured.isWorseThan(disk) ? measured : disk);
     }
 
     /** Returns a packet as this server's release would send or read it. */

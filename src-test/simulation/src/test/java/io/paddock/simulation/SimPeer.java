@@ -9,6 +9,7 @@ import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.serving.ServingOptions;
 import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
@@ -264,7 +265,7 @@ final class SimPeer implements Party {
             trace(() -> "loses its power while it starts");
             storage.crash(world.survivesWithout(this) && luck.chance(0.3));
             rebootLater();
-        } catch (IOException e) {
+        } catch (IOException | StorageFailure e) {
             if (!storage.hadFailure()) {
                 throw new Broken("L5", this + " does not start: " + e.getMessage());
             }

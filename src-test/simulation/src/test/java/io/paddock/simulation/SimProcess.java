@@ -25,6 +25,7 @@ import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.storage.transfer.LogDiff;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
@@ -277,6 +278,9 @@ final class SimProcess implements PeerWorld {
             return;
         }
         space = driver.nextTickMs() == tickMs ? space : replica.space();
+        if (peer.isUp() && storage.policy() != null) {
+            storage.policy().afterStep(replica);
+        }
         // A leader that hands over may have committed something first.
         if (peer.isUp() && (peer.serves() || led || replica.holdsClients()) && !memoryRots) {
             boolean early = replica.tree().lastZxid() <= leaderAcked;
@@ -338,6 +342,14 @@ final class SimProcess implements PeerWorld {
 
     void receive(long link, QuorumPacket packet, SimSnapshot stream) {
         trace(() -> "< " + link + " " + packet);
+        if (storage.policy() != null
+                && !closed.contains(link)
+                && !storage.policy().admits(packet, stream, history)) {
+            world.witness().requestsSnapshot(peer);
+            unlink(link, LearnerSpace.REASON);
+            unlinked(link, LearnerSpace.REASON);
+            return;
+        }
         if (packet.type() == PacketType.LEADER_INFO) {
             offeredEpoch = Zxid.epoch(packet.zxid());
         } else if (packet.type() == PacketType.LEADER_ACK) {
@@ -624,7 +636,11 @@ final class SimProcess implements PeerWorld {
             driver.flushAppends();
             storage.snapshot(replica.tree());
         }
-        if (to instanceof Discovering && peer.space().capacity().disk() != DiskLevel.NORMAL && luck.chance(0.5)) {
+        if (to instanceof Discovering && storage.policy() != null) {
+            storage.policy().learnerSpace().onConnected();
+        } else if (to instanceof Discovering
+                && peer.space().capacity().disk() != DiskLevel.NORMAL
+                && luck.chance(0.5)) {
             world.witness().requestsSnapshot(peer);
             history.requestSnapshot(); // As a server does whose disk had no space for the last DIFF.
         }

@@ -5,21 +5,25 @@ import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.LogTask;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
+import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
-import io.paddock.server.storage.recovery.HistoryFiles;
+import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.MemberRecovery;
-import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
-import io.paddock.server.storage.recovery.Recovery;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.transfer.HistoryKeeper;
 import io.paddock.server.storage.transfer.LogDiff;
+import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.WriteResults;
@@ -30,14 +34,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** What the log thread of a peer does: production files on a simulated disk, one batch after the other. */
 final class SimStorage {
 
-    private static final Path DIRECTORY = Path.of("/peer/version-2");
-    private static final int LOG_HEADER_BYTES = 16;
+    static final Path DIRECTORY = Path.of("/peer/version-2");
+    static final DataDirs DIRECTORIES = new DataDirs(DIRECTORY, DIRECTORY);
+
     private static final TxnLogOptions LOG_OPTIONS = new TxnLogOptions(4096, true, Long.MAX_VALUE / 2_000_000, -1);
 
     private static final SimDisk.Loss[] MILD = {
@@ -50,19 +54,23 @@ final class SimStorage {
     private static final long DIFF_BYTES_MAX = 60_000;
 
     /** Something to do. */
-    private interface Task {
+    interface Task {
         void run() throws IOException;
     }
-
-    /** Whether the process began without any. */
-    private boolean withoutData;
 
     private final SimPeer peer;
     private final SimWorld world;
     private final Luck luck;
     private SimDisk disk;
     private TxnLog log;
-    private EpochFiles epochFiles;
+    private HistoryKeeper keeper;
+    private HistoryChanges changes;
+    /** Null on a disk of unknown size, and so is the policy. */
+    private SmallDisk small;
+
+    private SimDiskPolicy policy;
+    private long appendedBytes;
+    private boolean filesChanged;
     private final List<Task> tasks = new ArrayList<>();
 
     private long writeResultBytes = WriteResults.DEFAULT_BYTES;
@@ -121,6 +129,25 @@ final class SimStorage {
         full = false;
         disk = new SimDisk(luck.next());
         disk.createDirectories(DIRECTORY);
+        disk.fileSystem(small == null ? 0 : small.totalBytes());
+    }
+
+    void use(SmallDisk smallDisk) {
+        small = smallDisk;
+        disk.fileSystem(small.totalBytes());
+    }
+
+    SimDisk disk() {
+        return disk;
+    }
+
+    TxnLog log() {
+        return log;
+    }
+
+    /** Null on a disk of unknown size. */
+    SimDiskPolicy policy() {
+        return policy;
     }
 
     GhostNode durable() {
@@ -153,9 +180,25 @@ final class SimStorage {
                 writeResultBytes);
         boolean othersRestore = peer.ensemble().decidesWithout(peer.sid());
         boolean votes = peer.ensemble().isVoter(peer.sid());
+        changes = new HistoryChanges();
+        appendedBytes = 0;
+        policy = small == null
+                ? null
+                : new SimDiskPolicy(peer, small, changes, world.zabOptions().tickMs(), luck.fork());
         RecoveredState state = new MemberRecovery(disk, DIRECTORY, DIRECTORY, options, othersRestore, votes).run();
-        withoutData = state.lastZxid() == -1;
-        openLog(Math.max(0, state.lastZxid()));
+        if (policy != null) {
+            policy.onRecovered(state);
+        }
+        log = openLog(Math.max(0, state.lastZxid()));
+        keeper = new HistoryKeeper(
+                new HistoryKeeper.Options(
+                        peer.ensemble(), peer.sid(), false, SnapshotOptions.DEFAULTS, this::reloadOptions),
+                disk,
+                DIRECTORIES,
+                this::openLog,
+                this::runNow,
+                new Object(),
+                policy == null ? () -> {} : policy.space()::releaseForSmallFiles);
         return state;
     }
 
@@ -164,14 +207,16 @@ final class SimStorage {
         cutsAhead = 0;
     }
 
-    EpochFiles.Epochs loadEpochs(long lastZxid) throws IOException {
-        epochFiles = new EpochFiles(disk, DIRECTORY);
-        EpochFiles.Epochs epochs = epochFiles.load(lastZxid);
+    EpochFiles.Epochs loadEpochs(long lastZxid) {
+        EpochFiles.Epochs epochs = keeper.loadEpochs(lastZxid);
         if (epochs.accepted() < acceptedEpoch || epochs.current() < currentEpoch) {
             throw new Broken("S7", peer + " finds " + epochs + " after it had " + acceptedEpoch + ", " + currentEpoch);
         }
         acceptedEpoch = epochs.accepted();
         currentEpoch = epochs.current();
+        if (policy != null) {
+            policy.start();
+        }
         return epochs;
     }
 
@@ -205,40 +250,22 @@ final class SimStorage {
         full = false;
     }
 
-    /**
-     * One byte of the oldest log file rots, if there is another behind it: what rots at the very end cannot be told from what
-     * a crash has torn.
-     */
+    /** Corrupts a byte of the oldest log file, if another follows. Corruption at the very end looks like a torn write. */
     void rot() {
-        List<String> logs = new ArrayList<>();
         try {
-            for (String name : disk.list(DIRECTORY)) {
-                if (name.startsWith("log.")) {
-                    logs.add(name);
-                }
-            }
-            logs.sort(Comparator.comparingLong(name -> Long.parseLong(name.substring(4), 16)));
-            if (logs.size() > 1) {
-                Path oldest = DIRECTORY.resolve(logs.get(0));
-                long bytes = disk.size(oldest);
-                if (bytes > LOG_HEADER_BYTES) { // Its records, if it has any.
-                    disk.flip(oldest, luck.between(LOG_HEADER_BYTES, Math.min(600, bytes - 1)), 1 << luck.below(8));
-                }
+            List<LogFile> logs = LogFile.list(disk, DIRECTORY);
+            long bytes = logs.size() > 1 ? disk.size(logs.get(0).path()) : 0;
+            if (bytes > LogFormat.HEADER_BYTES) {
+                long position = luck.between(LogFormat.HEADER_BYTES, Math.min(600, bytes - 1));
+                disk.flip(logs.get(0).path(), position, 1 << luck.below(8));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** One byte of the oldest log file rots. */
     void damageLog(long position) throws IOException {
-        for (String name : disk.list(DIRECTORY)) {
-            if (name.startsWith("log.")) {
-                disk.flip(DIRECTORY.resolve(name), position, 1);
-                return;
-            }
-        }
-        throw new IllegalStateException(peer + " has no log");
+        disk.flip(LogFile.list(disk, DIRECTORY).get(0).path(), position, 1);
     }
 
     void forget() {
@@ -253,15 +280,7 @@ final class SimStorage {
 
     /** The process finds that its data is not that of the others. */
     void distrust(long zxid, String reason) {
-        try {
-            quarantine().declareDiverged(zxid, reason);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Quarantine quarantine() {
-        return new Quarantine(disk, DIRECTORY, DIRECTORY);
+        keeper.distrust(zxid, reason);
     }
 
     /** Null if it is too long, or the log does not have all of it. */
@@ -317,9 +336,9 @@ final class SimStorage {
         failureAhead = true;
     }
 
-    /** Whether a force was to fail since this was asked last. */
+    /** Whether a write was to fail since this was asked last. */
     boolean hadFailure() {
-        boolean had = failureAhead;
+        boolean had = failureAhead || (small != null && small.mayOverflow());
         failureAhead = full;
         return had;
     }
@@ -348,8 +367,12 @@ final class SimStorage {
     // Tasks.
 
     void append(Proposal proposal, GhostNode node) {
+        if (policy != null) {
+            policy.learnerSpace().onAppended(proposal.bytes());
+        }
         add(() -> {
             log.append(proposal.zxid(), proposal.payload());
+            appendedBytes += proposal.payload().length + LogFormat.FRAME_BYTES;
             unforced = node;
             unforcedZxid = proposal.zxid();
         });
@@ -357,23 +380,21 @@ final class SimStorage {
 
     void truncate(long zxid, GhostNode node, boolean reload) {
         cutsAhead++;
+        changes.begin();
         add(() -> {
             cutting = false;
             force();
-            log.close();
-            boolean done = new HistoryFiles(disk, DIRECTORY, DIRECTORY, false).truncate(zxid);
-            cutsAhead--;
-            if (!done) {
-                openLog(log.lastZxid());
-                peer.distrusts();
-                tell(() -> peer.replica().onTruncateRefused());
-                return;
-            }
-            Tree tree = reload ? reload() : null;
-            openLog(zxid);
-            durable = node;
-            world.witness().durableChanged();
-            tell(() -> peer.replica().onTruncated(zxid, tree));
+            keeper.truncate(zxid, reload, result -> {
+                cutsAhead--;
+                if (!result.done()) {
+                    peer.distrusts();
+                    tellChanged(() -> peer.replica().onTruncateRefused());
+                    return;
+                }
+                durable = node;
+                world.witness().durableChanged();
+                tellChanged(() -> peer.replica().onTruncated(zxid, result.tree()));
+            });
         });
         cutting = true;
     }
@@ -381,8 +402,7 @@ final class SimStorage {
     void persistEpochs(long accepted, long current) {
         add(() -> {
             force();
-            epochFiles.write(accepted, current);
-            quarantine().liftIfRestored();
+            keeper.persistEpochs(accepted, current, () -> {});
             if (restored || (currentEpoch == 0 && current > 0)) {
                 restored = false;
                 peer.hasDataAgain();
@@ -397,32 +417,23 @@ final class SimStorage {
 
     void saveSnapshot(long zxid, SimSnapshot snapshot, boolean ofOwnTree) {
         cutsAhead++;
+        changes.begin();
         add(() -> {
             force();
-            log.close();
-            if (withoutData && zxid != 0) {
-                quarantine().declare("it began without data");
-            }
-            withoutData = false;
             Tree tree = SnapshotReader.readFromLeader(
                             new ByteArrayInputStream(snapshot.bytes()),
                             luck.next(),
                             zxid,
                             RecoveryOptions.RECORD_BYTES_MAX)
                     .tree();
-            try (TreeCapture capture = tree.capture()) {
-                new HistoryFiles(disk, DIRECTORY, DIRECTORY, false)
-                        .replace(capture, null, SnapshotOptions.DEFAULTS, () -> {});
-            }
-            cutsAhead--;
-            openLog(zxid);
+            keeper.replace(tree, ReceivedSnapshot.NO_DRAFT, () -> {}, zxid, () -> cutsAhead--);
             durable = snapshot.node();
             if (zxid == 0) {
                 peer.hasDataAgain();
             }
             restored = zxid != 0;
             world.witness().durableChanged();
-            tell(
+            tellChanged(
                     ofOwnTree
                             ? () -> peer.replica().participation().onSnapshotSaved(zxid)
                             : () -> peer.replica().onSnapshotSaved(zxid, tree));
@@ -432,6 +443,9 @@ final class SimStorage {
     /** A snapshot of the tree as it is. */
     void snapshot(Tree tree) {
         if (cutting) {
+            return;
+        } else if (policy != null) {
+            policy.tryRequestSnapshot();
             return;
         }
         TreeCapture capture = tree.capture();
@@ -447,8 +461,8 @@ final class SimStorage {
         });
     }
 
-    private Tree reload() throws IOException {
-        RecoveryOptions options = new RecoveryOptions(
+    private RecoveryOptions reloadOptions() {
+        return new RecoveryOptions(
                 false,
                 true,
                 true,
@@ -459,11 +473,21 @@ final class SimStorage {
                 luck.next(),
                 SnapshotOptions.DEFAULTS,
                 false);
-        return new Recovery(disk, DIRECTORY, DIRECTORY, options).run().tree();
     }
 
-    private void openLog(long lastZxid) {
-        log = new TxnLog(disk, DIRECTORY, lastZxid, LOG_OPTIONS, TxnLogListener.NONE);
+    private TxnLog openLog(long lastZxid) {
+        return new TxnLog(
+                disk, DIRECTORY, lastZxid, LOG_OPTIONS, policy == null ? TxnLogListener.NONE : policy.logSpace());
+    }
+
+    /** The keeper is called from a task of the log thread already. */
+    private void runNow(LogTask task) {
+        try {
+            log = task.run(log);
+            filesChanged = true;
+        } catch (IOException e) {
+            throw new StorageFailure(e.getMessage(), e);
+        }
     }
 
     private void force() {
@@ -475,6 +499,9 @@ final class SimStorage {
             durable = node;
             world.witness().durableChanged();
             peer.afterwards(0, () -> peer.post(new ReplicaInput.LogSynced(zxid)));
+            if (policy != null) {
+                policy.afterBatch();
+            }
         }
     }
 
@@ -482,11 +509,23 @@ final class SimStorage {
         peer.afterwards(0, () -> peer.deliver(event));
     }
 
+    private void tellChanged(Runnable event) {
+        tell(() -> {
+            changes.end();
+            event.run();
+        });
+    }
+
     private void add(Task task) {
         if (cutting) {
             throw new Broken("S4", peer + " asks for more before it knows whether its log was cut");
         }
         tasks.add(task);
+        wake();
+    }
+
+    /** Makes the log thread run, also without a task. */
+    void wake() {
         if (!busy) {
             busy = true;
             work();
@@ -504,27 +543,55 @@ final class SimStorage {
             peer.afterwards(HANG_STEP_MS, this::finish);
             return;
         }
-        List<Task> batch = new ArrayList<>(tasks);
-        tasks.clear();
-        try {
-            for (Task task : batch) {
-                task.run();
-            }
-            force();
-        } catch (SimDisk.PowerLoss e) {
-            peer.crash();
-            peer.rebootLater();
-            return;
-        } catch (StorageFailure | IOException e) {
-            peer.kill(e.getMessage().lines().findFirst().orElse("")); // The machine goes on: hazard H41.
-            peer.rebootLater();
+        if (!survives(() -> runLogThread(false))) {
             return;
         }
-        if (tasks.isEmpty()) {
+        if (tasks.isEmpty() || (policy != null && policy.holdsLog())) {
             busy = false;
         } else {
             work();
         }
+    }
+
+    /** One batch, unless the disk policy holds the log, and then a step of the policy. */
+    void runLogThread(boolean measure) {
+        if (policy == null || !policy.holdsLog()) {
+            List<Task> batch = new ArrayList<>(tasks);
+            tasks.clear();
+            try {
+                for (Task task : batch) {
+                    task.run();
+                }
+            } catch (IOException e) {
+                throw new StorageFailure(e.getMessage(), e);
+            }
+            force();
+        }
+        if (policy != null) {
+            policy.step(appendedBytes, measure || filesChanged);
+            filesChanged = false;
+            if (!tasks.isEmpty() && !policy.holdsLog()) {
+                wake();
+            }
+        }
+    }
+
+    /** Runs work of a thread that writes. Returns false if the process has ended in it. */
+    boolean survives(Task work) {
+        try {
+            work.run();
+            return true;
+        } catch (SimDisk.PowerLoss e) {
+            peer.crash();
+        } catch (StorageFailure | IOException e) {
+            String reason = e.getMessage().lines().findFirst().orElse("");
+            if (small != null && !full && !small.mayOverflow() && reason.contains("No space left")) {
+                throw new Broken("Q11", peer + " has filled its own disk, and exits: " + reason);
+            }
+            peer.kill(reason); // The machine goes on: hazard H41.
+        }
+        peer.rebootLater();
+        return false;
     }
 
     @Override

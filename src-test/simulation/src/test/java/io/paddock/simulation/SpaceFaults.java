@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** Gives the servers of a run different space limits and changing disk levels, and checks how the ensemble recovers when the faults have stopped. */
+/** Gives the servers of a run different space limits and changing disk levels or {@link FillingDisks}, and checks how the ensemble recovers when the faults have stopped. */
 final class SpaceFaults {
 
     /** Enough for the empty tree, its configuration and a few sessions. */
@@ -37,14 +37,20 @@ final class SpaceFaults {
     private final long treeBytes;
     private final double olderReleaseChance;
     private final double countLimitChance;
+    private final boolean fillsDisks;
+    /** Null unless the disks really fill. */
+    private FillingDisks disks;
+
     private boolean healed;
 
     SpaceFaults(Simulation simulation, Luck luck) {
         this.simulation = simulation;
         this.peers = simulation.peers().values();
         this.luck = luck;
-        this.treeBytes = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
-        this.olderReleaseChance = luck.chance(0.4) ? 0.25 : 0;
+        this.fillsDisks = luck.chance(0.3);
+        long smallTree = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
+        this.treeBytes = fillsDisks ? FillingDisks.DISK_BYTES_MAX : smallTree;
+        this.olderReleaseChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
         this.countLimitChance = luck.chance(0.4) ? 0.7 : 0;
     }
 
@@ -57,6 +63,10 @@ final class SpaceFaults {
                     drawLimits(peer);
                 }
             });
+        }
+        if (fillsDisks) {
+            disks = new FillingDisks(simulation, luck.fork());
+            return;
         }
         if (luck.chance(0.7)) {
             changeDiskLater(luck.between(100, 4_000));
@@ -95,11 +105,17 @@ final class SpaceFaults {
 
     void heal() {
         healed = true;
+        if (disks != null) {
+            disks.heal();
+        }
         peers.forEach(peer -> peer.space().setDisk(DiskLevel.NORMAL));
     }
 
     /** Fills the disks of a healthy ensemble at random, and then frees the disks and the tree. Call it when no client is left. */
     void requireRecovery() {
+        if (disks != null) {
+            disks.requireNormalLevels();
+        }
         for (int round = 0; round < 2; round++) {
             peers.forEach(peer -> peer.space().setDisk(anyLevel()));
             requireAgreement(simulation);

@@ -50,6 +50,8 @@ public final class SimDisk implements Disk {
     private int era;
 
     private long capacityBytes = Long.MAX_VALUE;
+    private long totalBytes;
+    private long foreignBytes;
     private int forcesUntilFailure = -1;
     private int changesUntilPowerLoss = -1;
     private long forces;
@@ -61,7 +63,40 @@ public final class SimDisk implements Disk {
         random = new Random(seed);
     }
 
-    /** From now on all files together hold at most this many bytes. */
+    /** A copy of what a power loss would leave at least. */
+    public SimDisk durableCopy() {
+        SimDisk copy = new SimDisk(0);
+        copy.directories.addAll(directories);
+        platter.forEach((path, inode) -> {
+            Inode content = new Inode();
+            content.platterBytes = inode.platterBytes.clone();
+            copy.platter.put(path, content);
+        });
+        copy.crash(Loss.NOTHING_SURVIVES);
+        return copy;
+    }
+
+    /** Gives the file system a size, which it reports and enforces. */
+    public void fileSystem(long bytes) {
+        totalBytes = bytes;
+    }
+
+    /** Another program's file takes this much of the {@link #fileSystem}. */
+    public void foreignFile(long bytes) {
+        foreignBytes = bytes;
+    }
+
+    @Override
+    public long totalBytes(Path directory) {
+        return totalBytes;
+    }
+
+    @Override
+    public long freeBytes(Path directory) {
+        return totalBytes == 0 ? UNKNOWN_FREE_BYTES : Math.max(0, totalBytes - foreignBytes - usedBytes());
+    }
+
+    /** From now on all files together hold at most this many bytes, like a quota that {@link #freeBytes} does not show. */
     public void capacity(long bytes) {
         capacityBytes = bytes;
     }
@@ -400,6 +435,7 @@ public final class SimDisk implements Disk {
             needOpen();
             long growth = Math.max(0, position + from.remaining() - inode.size);
             long room = capacityBytes == Long.MAX_VALUE ? growth : capacityBytes - usedBytes();
+            room = growth == 0 ? room : Math.min(room, freeBytes(null));
             if (growth > room) {
                 int fits = (int) Math.max(0, from.remaining() - (growth - Math.max(0, room)));
                 inode.write((int) position, from, fits);

@@ -1,0 +1,376 @@
+package io.paddock.simulation;
+
+import static io.paddock.server.space.DiskLevel.DELETES_ONLY;
+import static io.paddock.server.space.DiskLevel.NORMAL;
+import static io.paddock.server.space.DiskLevel.NO_GROWTH;
+import static io.paddock.simulation.BulkWriter.Mode.DELETE;
+import static io.paddock.simulation.BulkWriter.Mode.IDLE;
+import static io.paddock.simulation.BulkWriter.Mode.LEAK;
+import static io.paddock.simulation.BulkWriter.Mode.OVERWRITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.common.Path;
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.io.ReserveFile;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The production disk policy on disks that fill. Every scenario also checks Q10 and Q11. */
+class DiskPolicyScenarioTest {
+
+    private static final long KB = 1 << 10;
+    private static final long DISK_BYTES = 1_536 * KB;
+    private static final int RETAIN = 3;
+
+    private Stage stage;
+    private ClientStage clients;
+    private SimPeer server;
+    private SmallDisk disk;
+    private BulkWriter writer;
+
+    /** Server 1 has the small disk. */
+    private void start(int voters, int retain, int snapCount) {
+        stage = ClientStage.stage(voters, 0, Variant.USUAL);
+        server = stage.peer(1);
+        disk = new SmallDisk(server, DISK_BYTES, retain);
+        disk.snapshotEvery(snapCount);
+        clients = new ClientStage(stage);
+        writer = newWriter(8_000, 2);
+    }
+
+    private void startOneServer(int retain) {
+        start(1, retain, Integer.MAX_VALUE);
+    }
+
+    private BulkWriter newWriter(int valueBytes, int window) {
+        return new BulkWriter(clients.world(), new Luck(1), valueBytes, window, 10);
+    }
+
+    private void write(BulkWriter.Mode mode, long bytes) {
+        long goal = writer.acceptedBytes() + bytes;
+        writer.switchTo(mode);
+        stage.await("the servers accept " + bytes + " bytes", () -> writer.acceptedBytes() >= goal);
+        pause();
+    }
+
+    private void writeUntilRefused(BulkWriter.Mode mode) {
+        long before = writer.refusals();
+        writer.switchTo(mode);
+        stage.await("a write is refused", () -> writer.refusals() > before);
+    }
+
+    private void pause() {
+        writer.switchTo(IDLE);
+        stage.await("all writes have a response", writer::isIdle);
+    }
+
+    private void deleteAll() {
+        pause();
+        writer.switchTo(DELETE);
+        stage.await("all leaked znodes are deleted", writer::hasDeletedAll);
+    }
+
+    private void awaitLevel(DiskLevel level) {
+        stage.await("the disk level is " + level, () -> server.space().measured() == level);
+    }
+
+    private void requireCreateSucceeds() {
+        awaitLevel(NORMAL);
+        stage.pass(100);
+        List<Integer> errors = new ArrayList<>();
+        ClientSession client = clients.connect(1);
+        client.send(ClientStage.createRequest(Path.of("/again")), response -> errors.add(response.err()));
+        clients.settle();
+        assertThat(errors).containsExactly(0);
+    }
+
+    private List<SnapshotFile> snapshots() {
+        try {
+            return SnapshotFile.list(server.storage().disk(), SimStorage.DIRECTORY);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void restart() {
+        server.kill("to restart");
+        server.boot();
+        assertThat(server.isUp()).as("the server starts").isTrue();
+        stage.leaderOf(1);
+    }
+
+    // The server's own writes.
+
+    @Test
+    void aLeakIsRefusedBeforeTheDiskIsFullAndDeletesReturnTheSpace() {
+        startOneServer(RETAIN);
+        writeUntilRefused(LEAK);
+        stage.pass(500);
+        assertThat(server.space().measured()).isEqualTo(NO_GROWTH);
+        assertThat(writer.acceptedBytes()).isGreaterThan(DISK_BYTES / 4);
+
+        deleteAll();
+        stage.await("most of the disk is free", () -> disk.freeBytes() > DISK_BYTES * 3 / 4);
+        requireCreateSucceeds();
+    }
+
+    @Test
+    void aBurstOfWritesCannotOvertakeTheDiskLevel() {
+        startOneServer(0);
+        writer = newWriter(8_000, 400);
+        writeUntilRefused(OVERWRITE);
+        pause();
+        assertThat(server.space().measured()).isEqualTo(DELETES_ONLY);
+    }
+
+    @Test
+    void overwritesWaitForAPurgeInsteadOfBeingRefused() {
+        startOneServer(RETAIN);
+        disk.slowDownSnapshotThread(30);
+        writer = newWriter(8_000, 16);
+        write(LEAK, 200 * KB);
+        write(OVERWRITE, 4 * DISK_BYTES);
+
+        assertThat(writer.refusals()).isZero();
+        assertThat(disk.holds()).isPositive();
+    }
+
+    @Test
+    void theLogWaitsOnlyBrieflyForASnapshotThreadThatIsStuck() {
+        startOneServer(RETAIN);
+        disk.slowDownSnapshotThread(120_000);
+        writeUntilRefused(OVERWRITE);
+        pause();
+        assertThat(disk.holds()).isPositive();
+    }
+
+    @Test
+    void aCompactionGoesOnWhenTheEndOfTheLogIsNeverCommitted() {
+        stage = ClientStage.stage(3, 0, Variant.USUAL);
+        server = stage.peer(3);
+        disk = new SmallDisk(server, DISK_BYTES, RETAIN);
+        clients = new ClientStage(stage);
+        writer = newWriter(8_000, 2);
+        write(OVERWRITE, 600 * KB);
+        clients.hangDisks(5_000, 1, 2);
+        writer.switchTo(OVERWRITE);
+        stage.await(
+                "the leader logs a write",
+                () -> server.durable().zxid > server.tree().lastZxid());
+        disk.leaveFree(350 * KB);
+
+        stage.pass(2_000);
+        assertThat(snapshots().get(0).zxid()).isPositive().isLessThan(server.durable().zxid);
+    }
+
+    @Test
+    void aCompactionWaitsUntilTheEndOfTheLogIsApplied() {
+        start(3, RETAIN, Integer.MAX_VALUE);
+        write(OVERWRITE, 600 * KB);
+        clients.hangDisks(5_000, 2, 3);
+        writer.switchTo(OVERWRITE);
+        stage.await(
+                "server 1 logs a write",
+                () -> server.durable().zxid > server.tree().lastZxid());
+        writer.switchTo(IDLE);
+        disk.beforeCompaction(() -> clients.hangDisks(50, 2, 3));
+        disk.leaveFree(350 * KB);
+
+        stage.pass(2_000);
+        assertThat(server.storage().files()).noneMatch(name -> name.startsWith("log."));
+    }
+
+    @Test
+    void withoutAutopurgeNothingIsRemovedAndDeletesStillFit() {
+        startOneServer(0);
+        write(LEAK, 100 * KB);
+        List<String> files = server.storage().files();
+        writeUntilRefused(OVERWRITE);
+        stage.pass(2_000);
+        assertThat(server.space().measured()).isEqualTo(DELETES_ONLY);
+
+        deleteAll();
+        assertThat(server.storage().files()).containsAll(files);
+    }
+
+    // Purges.
+
+    @Test
+    void aLowDiskKeepsTheConfiguredSnapshotsUntilWritesAreAtRisk() {
+        start(1, RETAIN, 8);
+        write(OVERWRITE, 500 * KB);
+        assertThat(snapshots()).hasSizeGreaterThan(RETAIN);
+
+        disk.leaveFree(400 * KB);
+        stage.pass(2_000);
+        assertThat(snapshots()).hasSize(RETAIN);
+
+        disk.leaveFree(200 * KB);
+        stage.pass(12_000);
+        assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void aPurgeNeverReliesOnACorruptSnapshot() {
+        startOneServer(RETAIN);
+        write(LEAK, 50 * KB);
+        disk.afterSnapshot(() -> {
+            try {
+                server.storage().disk().flip(snapshots().get(0).path(), 20_000, 1);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        writeUntilRefused(OVERWRITE);
+        pause();
+        assertThat(snapshots()).hasSizeGreaterThan(1);
+
+        long zxid = server.tree().lastZxid();
+        restart();
+        assertThat(server.tree().lastZxid()).isGreaterThanOrEqualTo(zxid);
+    }
+
+    @Test
+    void aPurgeLeavesTheOpenLogFile() {
+        startOneServer(RETAIN);
+        write(OVERWRITE, 20 * KB);
+        server.storage().snapshot(server.tree());
+        stage.pass(100);
+        disk.leaveFree(200 * KB);
+        stage.pass(2_000);
+        assertThat(snapshots()).hasSize(1);
+        disk.removeForeignFile();
+        requireCreateSucceeds();
+
+        restart();
+        assertThat(stage.has(server, "/again")).isTrue();
+    }
+
+    /** The witness checks at each start that nothing acknowledged is missing. */
+    @Test
+    void aPowerLossAtAnyPointOfACompactionLosesNothing() {
+        startOneServer(RETAIN);
+        write(LEAK, 100 * KB);
+        for (int changes = 0; changes < 24; changes++) {
+            int before = changes;
+            SimDisk device = server.storage().disk();
+            disk.beforeCompaction(() -> {
+                disk.beforeCompaction(() -> {});
+                device.losePowerAfter(before);
+            });
+            writer.switchTo(OVERWRITE);
+            stage.await("the power fails", () -> !server.isUp());
+            server.boot();
+            stage.leaderOf(1);
+        }
+        write(OVERWRITE, DISK_BYTES);
+    }
+
+    // Another program's writes.
+
+    @Test
+    void theReserveFileLetsAServerDeleteAndRestartOnADiskThatAnotherProgramHasFilled() {
+        startOneServer(0);
+        writer = newWriter(10, 20);
+        write(LEAK, 2_000);
+        disk.leaveFree(0);
+        awaitLevel(DELETES_ONLY);
+        SimProcess process = server.process();
+        deleteAll();
+        assertThat(server.process()).isSameAs(process);
+
+        disk.leaveFree(0);
+        restart();
+        disk.removeForeignFile();
+        requireCreateSucceeds();
+    }
+
+    @Test
+    void theReserveFileGrowsBackWhenSpaceReturns() throws IOException {
+        startOneServer(0);
+        java.nio.file.Path file = SimStorage.DIRECTORY.resolve(ReserveFile.NAME);
+        long bytes = server.storage().disk().size(file);
+        disk.leaveFree(0);
+        restart();
+        assertThat(server.storage().disk().size(file)).isLessThan(bytes);
+
+        disk.removeForeignFile();
+        stage.pass(12_000);
+        assertThat(server.storage().disk().size(file)).isEqualTo(bytes);
+    }
+
+    @Test
+    void aStartOnAFullDiskPurgesOldSnapshots() throws IOException {
+        start(1, RETAIN, 8);
+        write(OVERWRITE, 200 * KB);
+        server.kill("to restart");
+        server.storage().disk().delete(SimStorage.DIRECTORY.resolve(ReserveFile.NAME));
+        disk.leaveFree(0);
+
+        restart();
+        assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void theLevelDoesNotFlapAtTheReserve() {
+        startOneServer(0);
+        long freeBytes = 400 * KB;
+        for (; server.space().measured() == NORMAL; freeBytes -= 8 * KB) {
+            disk.leaveFree(freeBytes);
+            stage.pass(1_100);
+        }
+        disk.leaveFree(freeBytes + 24 * KB);
+        stage.pass(3_000);
+        assertThat(server.space().measured()).isEqualTo(NO_GROWTH);
+
+        disk.removeForeignFile();
+        requireCreateSucceeds();
+    }
+
+    @Test
+    void aSnapshotDoesNotBeginWithoutSpaceToSpare() {
+        startOneServer(0);
+        write(LEAK, 300 * KB);
+        disk.leaveFree(350 * KB);
+        stage.pass(1_100);
+        server.storage().snapshot(server.tree());
+        stage.pass(100);
+        assertThat(disk.freeBytes()).isEqualTo(350 * KB);
+    }
+
+    @Test
+    void aSnapshotIsAbortedWhenTheDiskFillsMeanwhile() {
+        startOneServer(0);
+        write(LEAK, 100 * KB);
+        stage.pass(1_100);
+        disk.duringSnapshot(() -> {
+            disk.duringSnapshot(() -> {});
+            disk.leaveFree(0);
+        });
+        server.storage().snapshot(server.tree());
+        stage.pass(100);
+        assertThat(snapshots()).hasSize(1);
+        deleteAll();
+    }
+
+    // A follower's disk.
+
+    @Test
+    void aFollowerWithoutSpaceLeavesTheQuorumAndRejoinsAfterTheDeletes() {
+        start(3, RETAIN, Integer.MAX_VALUE);
+        write(LEAK, DISK_BYTES * 5 / 4);
+        stage.pass(5_000);
+        assertThat(server.isUp()).isTrue();
+        assertThat(server.serves()).isFalse();
+        assertThat(writer.refusals()).isZero();
+
+        deleteAll();
+        stage.leaderOf(1, 2, 3);
+        requireCreateSucceeds();
+    }
+}

@@ -1,0 +1,347 @@
+package io.paddock.simulation;
+
+import static io.paddock.simulation.SimStorage.DIRECTORIES;
+import static io.paddock.simulation.SimStorage.DIRECTORY;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.replica.Replica;
+import io.paddock.server.space.DiskLevel;
+import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.io.StorageProblem;
+import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.RecoveredState;
+import io.paddock.server.storage.recovery.Recovery;
+import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.recovery.Retention;
+import io.paddock.server.storage.snapshot.SnapshotGuard;
+import io.paddock.server.storage.snapshot.SnapshotOptions;
+import io.paddock.server.storage.snapshot.SnapshotSchedule;
+import io.paddock.server.storage.snapshot.SnapshotWriter;
+import io.paddock.server.storage.space.DiskEffects;
+import io.paddock.server.storage.space.DiskEvent;
+import io.paddock.server.storage.space.DiskEvent.Result;
+import io.paddock.server.storage.space.DiskPolicy;
+import io.paddock.server.storage.space.DiskSpace;
+import io.paddock.server.storage.space.FullDiskStart;
+import io.paddock.server.storage.space.LearnerSpace;
+import io.paddock.server.storage.space.LogSpace;
+import io.paddock.server.storage.space.TreeSize;
+import io.paddock.server.storage.transfer.SnapshotIntake;
+import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.wire.PacketType;
+import io.paddock.server.zab.wire.QuorumPacket;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Runs the production disk policy and snapshot schedule for one process on a {@link SmallDisk}. It stands in for {@code DiskWatcher} and the snapshot
+ * thread, and checks that no purge takes what recovery needs (Q10).
+ */
+final class SimDiskPolicy implements DiskEffects {
+
+    private static final Set<PacketType> TRANSACTIONS =
+            EnumSet.of(PacketType.PROPOSAL, PacketType.INFORM, PacketType.INFORM_AND_ACTIVATE);
+
+    private final SimPeer peer;
+    private final SimStorage storage;
+    private final SmallDisk machine;
+    private final SimDisk disk;
+    private final Luck luck;
+    private final HistoryChanges changes;
+    private final DiskSpace space;
+    private final LogSpace logSpace;
+    private final Retention retention;
+    private final SnapshotWriter writer;
+    private final SnapshotSchedule schedule;
+    private final DiskPolicy policy;
+    private final LearnerSpace learnerSpace;
+    private final ArrayDeque<DiskEvent> events = new ArrayDeque<>();
+
+    /** The first task is in progress. */
+    private final ArrayDeque<SimStorage.Task> snapshotThread = new ArrayDeque<>();
+
+    private int snapshotsInFlight;
+    private long timerMs = Long.MAX_VALUE;
+    private long awaitedZxid = Long.MAX_VALUE;
+
+    /** Call before recovery. */
+    SimDiskPolicy(SimPeer peer, SmallDisk machine, HistoryChanges changes, long tickMs, Luck luck) {
+        this.peer = peer;
+        this.storage = peer.storage();
+        this.machine = machine;
+        this.disk = storage.disk();
+        this.luck = luck;
+        this.changes = changes;
+        this.space = new DiskSpace(disk, DIRECTORIES, 0, false);
+        this.logSpace = new LogSpace(space);
+        this.retention = new Retention(disk, DIRECTORY, DIRECTORY);
+        this.writer = new SnapshotWriter(disk, DIRECTORY, SnapshotOptions.DEFAULTS, new InterleavingGuard());
+        this.schedule = new SnapshotSchedule(
+                machine.snapCount(), 0, machine.snapCount() / 2, new Random(luck.next()), this::tryRequestSnapshot);
+        this.policy = new DiskPolicy(space, machine.retain(), tickMs, schedule::isAgreed, this);
+        this.learnerSpace = new LearnerSpace(space, policy, this::post);
+        space.releaseForSmallFiles();
+    }
+
+    DiskSpace space() {
+        return space;
+    }
+
+    LogSpace logSpace() {
+        return logSpace;
+    }
+
+    LearnerSpace learnerSpace() {
+        return learnerSpace;
+    }
+
+    void onRecovered(RecoveredState state) throws IOException {
+        new FullDiskStart(disk, DIRECTORIES, space)
+                .onRecovered(state.tree(), writer, retention, machine.retain() > 0, !peer.isStandalone());
+        schedule.onRecovered(state.statistics().replayed(), false);
+    }
+
+    void start() {
+        policy.start(peer.localMs());
+        storage.wake();
+    }
+
+    // The log thread.
+
+    boolean holdsLog() {
+        return policy.holdsLog();
+    }
+
+    void afterBatch() {
+        if (schedule.isDue(storage.log().recordsSinceRoll(), storage.log().bytesSinceRoll())) {
+            storage.log().roll();
+            schedule.onRolled(false);
+        }
+    }
+
+    void step(long appendedBytes, boolean afterTask) {
+        boolean held = policy.holdsLog();
+        while (!events.isEmpty()) {
+            policy.onEvent(events.remove(), peer.localMs());
+            afterTask = true; // In production, a task wakes the log thread for each event.
+        }
+        policy.step(peer.localMs(), appendedBytes, afterTask);
+        if (policy.holdsLog() && !held) {
+            peer.trace(() -> "holds its log to reclaim disk space");
+            machine.onHold();
+        }
+        long nextMs = policy.nextStepMs();
+        if (nextMs < timerMs) {
+            timerMs = nextMs;
+            peer.afterwards(Math.max(1, nextMs - peer.localMs()), () -> {
+                if (timerMs == nextMs) {
+                    timerMs = Long.MAX_VALUE;
+                    storage.wake();
+                }
+            });
+        }
+    }
+
+    private void post(DiskEvent event) {
+        events.add(event);
+        storage.wake();
+    }
+
+    // The replica thread.
+
+    void afterStep(Replica replica) {
+        if (replica.serves()) {
+            schedule.onAgreed();
+        } else {
+            schedule.onAgreementLost();
+        }
+        if (replica.tree().lastZxid() >= awaitedZxid) {
+            awaitedZxid = Long.MAX_VALUE;
+            post(Result.LOG_APPLIED);
+        }
+    }
+
+    /** Returns false if the disk has no space for what the leader sends. */
+    boolean admits(QuorumPacket packet, SimSnapshot stream, History history) {
+        if (stream == null) {
+            return packet.data() == null
+                    || !TRANSACTIONS.contains(packet.type())
+                    || learnerSpace.tryAccept(packet.data().length, history, peer.serves());
+        }
+        try {
+            learnerSpace
+                    .limit(SnapshotIntake.IN_MEMORY, false)
+                    .read(new ByteArrayInputStream(stream.bytes()), 0, packet.zxid(), RecoveryOptions.RECORD_BYTES_MAX);
+            return true;
+        } catch (IOException noSpace) {
+            return false;
+        }
+    }
+
+    private void onReplica(Consumer<Replica> action) {
+        peer.afterwards(0, () -> peer.deliver(() -> action.accept(peer.replica())));
+    }
+
+    @Override
+    public void publish(DiskLevel level, long uncommittedBytes) {
+        peer.space().onMeasured(level);
+        onReplica(replica -> {
+            replica.limitUncommitted(uncommittedBytes);
+            if (replica.space().own().disk() != peer.space().capacity().disk()) {
+                replica.onDiskLevel(peer.space().capacity().disk());
+                replica.onTick();
+            }
+            if (!changes.isUnderWay()) {
+                space.onTreeSize(TreeSize.of(replica.tree()));
+            }
+        });
+    }
+
+    @Override
+    public void endLogFile() {
+        peer.trace(() -> "ends its log file for a compaction");
+        machine.onCompaction();
+        storage.log().endFile();
+        long zxid = storage.log().lastZxid();
+        onReplica(replica -> awaitedZxid = zxid);
+    }
+
+    // The snapshot thread.
+
+    private void submit(SimStorage.Task task) {
+        snapshotThread.add(task);
+        if (snapshotThread.size() == 1) {
+            runNextLater();
+        }
+    }
+
+    private void runNextLater() {
+        peer.afterwards(luck.between(machine.snapshotThreadMs() / 2, machine.snapshotThreadMs()), () -> {
+            if (storage.survives(snapshotThread.element())) {
+                snapshotThread.remove();
+                if (!snapshotThread.isEmpty()) {
+                    runNextLater();
+                }
+            }
+        });
+    }
+
+    @Override
+    public void growReserveFiles() {
+        submit(() -> {
+            space.growReserveFiles(Long.MAX_VALUE);
+            post(Result.RESERVE_FILES_GROWN);
+        });
+    }
+
+    @Override
+    public void takeSnapshot() {
+        snapshot(this::post);
+    }
+
+    boolean tryRequestSnapshot() {
+        if (snapshotsInFlight > 0) {
+            return false;
+        }
+        snapshot(result -> {});
+        return true;
+    }
+
+    private void snapshot(Consumer<Result> done) {
+        snapshotsInFlight++;
+        long history = changes.current();
+        onReplica(replica -> {
+            TreeCapture capture = replica.mayBeRead() && !peer.process().skipsLog()
+                    ? replica.tree().capture()
+                    : null;
+            submit(() -> {
+                try (capture) {
+                    boolean written = capture != null && changes.isStill(history) && tryWrite(capture);
+                    snapshotsInFlight--;
+                    done.accept(written ? Result.SNAPSHOT_WRITTEN : Result.FAILED);
+                }
+            });
+        });
+    }
+
+    private boolean tryWrite(TreeCapture capture) {
+        try {
+            Path file = writer.write(capture);
+            peer.trace(() -> "writes " + file.getFileName());
+            retention.onWritten(file);
+            machine.onSnapshotWritten();
+            return true;
+        } catch (IOException e) {
+            peer.trace(() -> "cannot write a snapshot: " + e.getMessage());
+            return false;
+        }
+    }
+
+    /** Lets the log thread and other programs run between two writes of a snapshot. */
+    private final class InterleavingGuard implements SnapshotGuard {
+        @Override
+        public void beforeSnapshot() throws IOException {
+            space.beforeSnapshot();
+        }
+
+        @Override
+        public void beforeWrite(int bytes) throws IOException {
+            machine.onSnapshotWrite();
+            if (!changes.isUnderWay()) { // Such a change would wait for the snapshot.
+                storage.runLogThread(luck.chance(0.5));
+            }
+            space.beforeWrite(bytes);
+        }
+
+        @Override
+        public void afterSnapshot(boolean complete) {
+            space.afterSnapshot(complete);
+        }
+    }
+
+    @Override
+    public void purge(int keep) {
+        submit(() -> {
+            List<Path> removable = keep == 0 || changes.isUnderWay()
+                    ? List.of()
+                    : retention.removableForSpace(keep, logSpace::isClosed);
+            if (!removable.isEmpty()) {
+                peer.trace(() -> "keeps " + keep + " snapshots and removes " + removable);
+                SimDisk before = disk.durableCopy();
+                retention.remove(removable);
+                requireRecoverable(before, removable);
+            }
+            post(new DiskEvent.Purged(!removable.isEmpty(), retention.inventory()));
+        });
+    }
+
+    /** Other faults may have corrupted the files, so only a loss that the purge has caused counts. */
+    private void requireRecoverable(SimDisk before, List<Path> removed) {
+        long forced = storage.log().forcedZxid();
+        long recovered = recoverableZxid(disk.durableCopy());
+        if (recovered < forced && recovered < recoverableZxid(before)) {
+            throw new Broken(
+                    "Q10",
+                    peer + " has logged " + Zxid.toHex(forced) + ", but recovers only to " + Zxid.toHex(recovered)
+                            + " without " + removed);
+        }
+    }
+
+    private static long recoverableZxid(SimDisk copy) {
+        try {
+            return new Recovery(copy, DIRECTORY, DIRECTORY, RecoveryOptions.defaults(0))
+                    .run()
+                    .lastZxid();
+        } catch (IOException | StorageProblem e) {
+            return -1;
+        }
+    }
+}

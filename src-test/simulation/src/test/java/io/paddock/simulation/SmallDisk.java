@@ -1,0 +1,133 @@
+package io.paddock.simulation;
+
+import io.paddock.server.storage.SimDisk;
+
+/** The file system of a machine whose server runs the disk policy, and the server's settings for it. Outlives the processes. */
+final class SmallDisk {
+
+    /** So large that nothing in a run comes near the reserve. */
+    private static final long ENLARGED_BYTES = 1L << 40;
+
+    private final SimPeer peer;
+    private final int retain;
+    private long totalBytes;
+    private int snapCount = Integer.MAX_VALUE;
+    private long snapshotThreadMs = 3;
+    private boolean mayOverflow;
+    private Runnable beforeCompaction = () -> {};
+    private Runnable duringSnapshot = () -> {};
+    private Runnable afterSnapshot = () -> {};
+    private long holds;
+
+    /**
+     * Call before the server's first start.
+     *
+     * @param retain {@code autopurge.snapRetainCount}, or 0 without autopurge
+     */
+    SmallDisk(SimPeer peer, long totalBytes, int retain) {
+        this.peer = peer;
+        this.totalBytes = totalBytes;
+        this.retain = retain;
+        peer.storage().use(this);
+    }
+
+    private SimDisk disk() {
+        return peer.storage().disk();
+    }
+
+    long totalBytes() {
+        return totalBytes;
+    }
+
+    long freeBytes() {
+        return disk().freeBytes(SimStorage.DIRECTORY);
+    }
+
+    int retain() {
+        return retain;
+    }
+
+    /** Another program's file grows or shrinks until that much is free, as far as it can. */
+    void leaveFree(long bytes) {
+        allowOverflow();
+        disk().foreignFile(Math.max(0, totalBytes - disk().usedBytes() - bytes));
+        peer.trace(() -> "has " + freeBytes() + " bytes free beside another program's file");
+    }
+
+    void removeForeignFile() {
+        disk().foreignFile(0);
+    }
+
+    /** An operator ends every shortage. */
+    void enlarge() {
+        totalBytes = ENLARGED_BYTES;
+        disk().fileSystem(totalBytes);
+        removeForeignFile();
+    }
+
+    /**
+     * Whether a failed write breaks no promise. Another program can take the space that the server has counted on. Without autopurge, the sessions and
+     * failed deletes of a random run can use up the floor.
+     */
+    boolean mayOverflow() {
+        return mayOverflow;
+    }
+
+    void allowOverflow() {
+        mayOverflow = true;
+    }
+
+    /** Applies from the next start. */
+    void snapshotEvery(int transactions) {
+        snapCount = transactions;
+    }
+
+    int snapCount() {
+        return snapCount;
+    }
+
+    /** Each task of the snapshot thread takes up to that long. */
+    void slowDownSnapshotThread(long ms) {
+        snapshotThreadMs = ms;
+    }
+
+    long snapshotThreadMs() {
+        return snapshotThreadMs;
+    }
+
+    // Hooks for faults.
+
+    void beforeCompaction(Runnable action) {
+        beforeCompaction = action;
+    }
+
+    /** The action runs before each write of a snapshot. */
+    void duringSnapshot(Runnable action) {
+        duringSnapshot = action;
+    }
+
+    void afterSnapshot(Runnable action) {
+        afterSnapshot = action;
+    }
+
+    void onCompaction() {
+        beforeCompaction.run();
+    }
+
+    void onSnapshotWrite() {
+        duringSnapshot.run();
+    }
+
+    void onSnapshotWritten() {
+        afterSnapshot.run();
+    }
+
+    void onHold() {
+        holds++;
+    }
+
+    /** How often the policy has held the log. */
+    long holds() {
+        return holds;
+    }
+}
