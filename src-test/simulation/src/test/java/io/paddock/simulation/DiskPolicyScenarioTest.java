@@ -284,8 +284,14 @@ class DiskPolicyScenarioTest {
         deleteAll();
         assertThat(server.process()).isSameAs(process);
 
+        server.kill("to restart");
         disk.leaveFree(0);
-        restart();
+        server.boot();
+        process = server.process();
+        disk.leaveFree(0); // The program also takes what the start has freed.
+        stage.leaderOf(1);
+        assertThat(server.process()).isSameAs(process);
+
         disk.removeForeignFile();
         requireCreateSucceeds();
     }
@@ -297,6 +303,7 @@ class DiskPolicyScenarioTest {
         long bytes = server.storage().disk().size(file);
         disk.leaveFree(0);
         restart();
+        stage.pass(1_000);
         assertThat(server.storage().disk().size(file)).isLessThan(bytes);
 
         disk.removeForeignFile();

@@ -123,7 +123,7 @@ final class SimDiskPolicy implements DiskEffects {
     void afterBatch() {
         if (schedule.isDue(storage.log().recordsSinceRoll(), storage.log().bytesSinceRoll())) {
             storage.log().roll();
-            schedule.onRolled(false);
+            schedule.onRolled();
         }
     }
 

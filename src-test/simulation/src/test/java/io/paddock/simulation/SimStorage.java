@@ -1,6 +1,5 @@
 package io.paddock.simulation;
 
-import io.paddock.common.Zxid;
 import io.paddock.server.replica.ReplicaInput;
 import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.SimDisk;
@@ -71,6 +70,9 @@ final class SimStorage {
     private SimDiskPolicy policy;
     private long appendedBytes;
     private boolean filesChanged;
+    /** An observer without a log that gains a vote exits if its tree does not fit, which Q11 allows. */
+    private boolean savesOwnTree;
+
     private final List<Task> tasks = new ArrayList<>();
 
     private long writeResultBytes = WriteResults.DEFAULT_BYTES;
@@ -220,10 +222,7 @@ final class SimStorage {
         return epochs;
     }
 
-    /**
-     * The power fails. The worst kind of loss, where of what was not forced any part may survive, leaves logs that look
-     * damaged, as if acknowledged transactions were missing; see {@link SimPeer#boot}.
-     */
+    /** The power fails. At worst any unsynced sectors survive, and the log then looks corrupt; see {@link SimPeer#boot}. */
     void crash(boolean worst) {
         stop();
         if (worst) {
@@ -323,6 +322,7 @@ final class SimStorage {
         log = null;
         hangsUntilMs = 0;
         cutting = false;
+        savesOwnTree = false;
         disk.losePowerAfter(-1);
     }
 
@@ -426,7 +426,9 @@ final class SimStorage {
                             zxid,
                             RecoveryOptions.RECORD_BYTES_MAX)
                     .tree();
+            savesOwnTree = ofOwnTree;
             keeper.replace(tree, ReceivedSnapshot.NO_DRAFT, () -> {}, zxid, () -> cutsAhead--);
+            savesOwnTree = false;
             durable = snapshot.node();
             if (zxid == 0) {
                 peer.hasDataAgain();
@@ -585,17 +587,12 @@ final class SimStorage {
             peer.crash();
         } catch (StorageFailure | IOException e) {
             String reason = e.getMessage().lines().findFirst().orElse("");
-            if (small != null && !full && !small.mayOverflow() && reason.contains("No space left")) {
+            if (small != null && !full && !savesOwnTree && !small.mayOverflow() && reason.contains("No space left")) {
                 throw new Broken("Q11", peer + " has filled its own disk, and exits: " + reason);
             }
             peer.kill(reason); // The machine goes on: hazard H41.
         }
         peer.rebootLater();
         return false;
-    }
-
-    @Override
-    public String toString() {
-        return "durable " + durable + " epochs " + acceptedEpoch + ", " + currentEpoch + " " + Zxid.toHex(unforcedZxid);
     }
 }
