@@ -2,6 +2,7 @@ package io.paddock.server.backup;
 
 import io.paddock.server.storage.recovery.DataDirs;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -151,7 +152,7 @@ record BackupCall(
         if (zxid != null) {
             return Moment.ofZxid(zxid);
         }
-        return time == null ? Moment.LATEST : Moment.ofTime(time, BackupMain.zone());
+        return time == null ? Moment.LATEST : Moment.ofTime(time, ZoneId.systemDefault());
     }
 
     private static int number(CommandLine call, String name, int otherwise) throws Misuse {

@@ -21,18 +21,12 @@ import java.util.stream.Stream;
  * A folder of backups, each in a folder that is named after the time at which it was begun. What is unfinished has another
  * name, and is removed by the next one who writes.
  */
-final class BackupFolder {
+record BackupFolder(Path folder) {
 
     private static final String UNFINISHED = "unfinished-";
     private static final String LOCK = "backup.lock";
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-
-    private final Path folder;
-
-    BackupFolder(Path folder) {
-        this.folder = folder;
-    }
 
     /** All that are complete, the oldest first. A folder that is a backup itself has that one. */
     List<Backup> backups() throws BackupProblem, IOException {

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 
@@ -211,10 +210,5 @@ public final class BackupMain {
         Files.move(unfinished, file);
         out.println("Wrote " + count + " znodes of " + Zxid.toHex(rebuilt.tree().lastZxid()) + ", "
                 + Manifest.timeOf(new Manifest.Point(rebuilt.tree().lastZxid(), rebuilt.timeMs())) + ", to " + file);
-    }
-
-    /** Times without a zone are those of this machine. */
-    static ZoneId zone() {
-        return ZoneId.systemDefault();
     }
 }

@@ -94,11 +94,8 @@ final class SubtreeExport implements NodeVisitor {
     }
 
     private boolean isBelowRoot(byte[] path, int length) {
-        for (int i = 0; i < root.length; i++) {
-            if (i >= length || path[i] != root[i]) {
-                return false;
-            }
-        }
-        return length == root.length || path[root.length] == '/';
+        return length >= root.length
+                && Arrays.equals(path, 0, root.length, root, 0, root.length)
+                && (length == root.length || path[root.length] == '/');
     }
 }

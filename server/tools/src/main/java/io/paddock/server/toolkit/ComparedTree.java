@@ -29,11 +29,7 @@ record ComparedTree(SnapshotReader.Inspected snapshot, TreeSums sums, TreeLayers
         text.append("Total size: ").append(sums.bytes(0)).append('\n');
         text.append("Max depth: ").append(layers.count()).append('\n');
         for (int depth = 0; depth < layers.count(); depth++) {
-            text.append("Count of nodes at depth ")
-                    .append(depth)
-                    .append(": ")
-                    .append(layers.at(depth).length)
-                    .append('\n');
+            text.append("Count of nodes at depth " + depth + ": " + layers.at(depth).length + "\n");
         }
         return text.toString();
     }

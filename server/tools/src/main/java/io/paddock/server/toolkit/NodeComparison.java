@@ -2,34 +2,19 @@ package io.paddock.server.toolkit;
 
 import java.io.IOException;
 
-/** Compares sorted znodes of two trees, and shows those that differ by more than is of no interest. */
-final class NodeComparison {
-
-    private final TextOutput out;
-    private final ComparedTree left;
-    private final ComparedTree right;
-    private final long bytesMax;
-    private final long countMax;
-    private final boolean showSteps;
-    private final boolean showAll;
-
-    /** @param debug shows each step of the comparison, and like {@code interactive} also what does not differ */
-    NodeComparison(
-            TextOutput out,
-            ComparedTree left,
-            ComparedTree right,
-            int bytesMax,
-            int countMax,
-            boolean debug,
-            boolean interactive) {
-        this.out = out;
-        this.left = left;
-        this.right = right;
-        this.bytesMax = bytesMax;
-        this.countMax = countMax;
-        this.showSteps = debug;
-        this.showAll = debug || interactive;
-    }
+/**
+ * Compares sorted znodes of two trees, and shows those that differ by more than is of no interest.
+ *
+ * @param debug shows each step of the comparison, and like {@code interactive} also what does not differ
+ */
+record NodeComparison(
+        TextOutput out,
+        ComparedTree left,
+        ComparedTree right,
+        int bytesMax,
+        int countMax,
+        boolean debug,
+        boolean interactive) {
 
     void compare(int[] leftNodes, int[] rightNodes) throws IOException {
         int l = 0;
@@ -64,7 +49,7 @@ final class NodeComparison {
             return leftLabel == null ? 1 : -1;
         }
         int order = leftLabel.compareTo(rightLabel);
-        if (showSteps) {
+        if (debug) {
             out.line("Comparing " + leftLabel + " to " + rightLabel);
             out.line(order == 0 ? "same" : order < 0 ? "left is less" : "right is less");
         }
@@ -77,7 +62,7 @@ final class NodeComparison {
         if (bytes > bytesMax || count > countMax) {
             out.line("Node " + label + " found only in " + side + " tree. Descendant size: " + bytes
                     + ". Descendant count: " + count);
-        } else if (showAll) {
+        } else if (debug || interactive) {
             out.line("Filtered " + side + " node " + label + " of size " + bytes);
         }
     }
@@ -89,7 +74,7 @@ final class NodeComparison {
         if (Math.abs(rightBytes - leftBytes) > bytesMax || Math.abs(count) > countMax) {
             out.line("Node " + label + " found in both trees. Delta: " + (rightBytes - leftBytes) + " bytes, " + count
                     + " descendants");
-        } else if (showAll) {
+        } else if (debug || interactive) {
             out.line("Filtered node " + label + " of left size " + leftBytes + ", right size " + rightBytes);
         }
     }

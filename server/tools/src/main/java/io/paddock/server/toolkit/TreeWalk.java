@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 
 /**
@@ -35,20 +36,7 @@ final class TreeWalk {
     }
 
     /** A znode whose children are being visited. */
-    private static final class Open {
-        private final int node;
-        private final String pathBefore;
-        private final int[] children;
-        private final String[] names;
-        private int next;
-
-        Open(int node, String pathBefore, int count) {
-            this.node = node;
-            this.pathBefore = pathBefore;
-            children = new int[count];
-            names = new String[count];
-        }
-    }
+    private record Open(int node, String pathBefore, Iterator<Map.Entry<String, Integer>> children) {}
 
     /** @param path of the first znode, as it shall be shown */
     void from(int first, String path, Visitor visitor) throws IOException {
@@ -58,13 +46,14 @@ final class TreeWalk {
         }
         while (!open.isEmpty()) {
             Open parent = open.element();
-            if (parent.next == parent.children.length) {
+            if (!parent.children.hasNext()) {
                 open.pop();
                 visitor.leave(parent.node);
                 continue;
             }
-            int child = parent.children[parent.next];
-            String childPath = parent.pathBefore + parent.names[parent.next++];
+            Map.Entry<String, Integer> next = parent.children.next();
+            int child = next.getValue();
+            String childPath = parent.pathBefore + next.getKey();
             if (visitor.enter(child, childPath, open.size()) && tree.childCount(child) > 0) {
                 open.push(open(child, childPath));
             }
@@ -72,18 +61,12 @@ final class TreeWalk {
     }
 
     private Open open(int node, String path) {
-        int count = tree.childCount(node);
         WireOutput names = new WireOutput();
         tree.writeChildren(node, names);
         WireInput in = new WireInput(names.array(), 4, names.size());
         Map<String, Integer> order = new HashMap<>(FIRST_CAPACITY);
         tree.forEachChild(node, child -> order.put(in.string(), child));
-        Open open = new Open(node, path.equals("/") ? path : path + "/", count);
-        int i = 0;
-        for (Map.Entry<String, Integer> child : order.entrySet()) {
-            open.names[i] = child.getKey();
-            open.children[i++] = child.getValue();
-        }
-        return open;
+        return new Open(
+                node, path.equals("/") ? path : path + "/", order.entrySet().iterator());
     }
 }

@@ -1,9 +1,7 @@
 package io.paddock.server.toolkit;
 
 import io.paddock.common.Acl;
-import io.paddock.common.AuthId;
 import io.paddock.common.OpCode;
-import io.paddock.common.Path;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.server.txn.LoggedTxn;
@@ -13,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.text.DateFormat;
 import java.util.Date;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A transaction as a line of the original's tool (operations, section 7.5). Two forms are mixed in it: what has data shows
@@ -70,7 +70,7 @@ final class TxnText {
             text.append(create.path()).append(',');
             appendData(text, create.data());
             text.append(',');
-            appendList(text, create.acl());
+            text.append(create.acl() == null ? "null" : join(create.acl(), ", ", "[", "]", acl -> entry(acl) + "\n"));
             if (create.type() == OpCode.CREATE || create.type() == OpCode.CREATE2) {
                 text.append(',').append(create.ephemeral());
             }
@@ -83,43 +83,22 @@ final class TxnText {
             appendData(text, set.data());
             text.append(',').append(set.version());
         } else if (txn instanceof Txn.SetAcl set) {
-            appendQuoted(text, set.path().toString());
-            text.append(",v{");
-            String comma = "";
-            for (Acl entry : set.acl() == null ? List.<Acl>of() : set.acl()) {
-                text.append(comma).append("s{");
-                appendEntry(text, entry);
-                text.append('}');
-                comma = ",";
-            }
-            text.append("},").append(set.aversion());
+            List<Acl> acl = set.acl() == null ? List.of() : set.acl();
+            text.append(quoted(set.path().toString())).append(',');
+            text.append(join(acl, ",", "v{", "}", one -> "s{" + entry(one) + "}"));
+            text.append(',').append(set.aversion());
         } else if (txn instanceof Txn.Delete delete) {
-            appendQuoted(text, delete.path().toString());
+            text.append(quoted(delete.path().toString()));
         } else if (txn instanceof Txn.Check check) {
-            appendQuoted(text, check.path().toString());
-            text.append(',').append(check.version());
+            text.append(quoted(check.path().toString())).append(',').append(check.version());
         } else if (txn instanceof Txn.CreateSession session) {
             text.append(session.timeoutMs());
         } else if (txn instanceof Txn.Failure failure) {
             text.append(failure.err());
-        } else if (txn instanceof Txn.CloseSession session) {
-            appendPaths(text, session.paths());
+        } else if (txn instanceof Txn.CloseSession session && session.paths() != null) {
+            // The paths are null if the server that wrote the log does not list them.
+            text.append(join(session.paths(), ",", "v{", "}", path -> quoted(path.toString())));
         }
-    }
-
-    /** Null where the server that wrote it lists none. */
-    private static void appendPaths(StringBuilder text, List<Path> paths) {
-        if (paths == null) {
-            return;
-        }
-        text.append("v{");
-        String comma = "";
-        for (Path path : paths) {
-            text.append(comma);
-            appendQuoted(text, path.toString());
-            comma = ",";
-        }
-        text.append('}');
     }
 
     /** The parts of a multi are not decoded: what stands there is their record, path, data and all. */
@@ -142,36 +121,22 @@ final class TxnText {
         }
     }
 
-    private static void appendList(StringBuilder text, List<Acl> acl) {
-        if (acl == null) {
-            text.append("null");
-            return;
-        }
-        String separator = "[";
-        for (Acl entry : acl) {
-            text.append(separator);
-            appendEntry(text, entry);
-            text.append('\n');
-            separator = ", ";
-        }
-        text.append(acl.isEmpty() ? "[]" : "]");
+    private static <T> String join(
+            List<T> items, String separator, String open, String close, Function<T, String> show) {
+        return items.stream().map(show).collect(Collectors.joining(separator, open, close));
     }
 
-    private static void appendEntry(StringBuilder text, Acl entry) {
-        AuthId id = entry.id();
-        text.append(entry.perms()).append(",s{");
-        appendQuoted(text, id.scheme());
-        text.append(',');
-        appendQuoted(text, id.id());
-        text.append('}');
+    private static String entry(Acl entry) {
+        return entry.perms() + ",s{" + quoted(entry.id().scheme()) + ","
+                + quoted(entry.id().id()) + "}";
     }
 
     /** With a quote in front, and what would end it written as a number. */
-    private static void appendQuoted(StringBuilder text, String value) {
+    private static String quoted(String value) {
         if (value == null) {
-            return;
+            return "";
         }
-        text.append('\'');
+        StringBuilder text = new StringBuilder("'");
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             switch (c) {
@@ -184,6 +149,7 @@ final class TxnText {
                 default -> text.append(c);
             }
         }
+        return text.toString();
     }
 
     private static String name(OpCode type) {

@@ -19,17 +19,7 @@ import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginException;
 
 /** Checks authentication providers and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
-final class AuthenticationCheck {
-
-    private final ServerConfig config;
-    private final ClassLoader loader;
-    private final Report report;
-
-    private AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
-        this.config = config;
-        this.loader = loader;
-        this.report = report;
-    }
+record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
 
     /** The properties and the loader are those that the server would have. */
     static void run(ServerConfig config, Properties properties, ClassLoader loader, Report report) {
@@ -66,8 +56,7 @@ final class AuthenticationCheck {
                         "Start a test server with this provider and its options.");
             }
             if (provider.problem() != null) {
-                report.add(
-                        Severity.BLOCKER,
+                report.blocker(
                         Check.CUSTOM_PROVIDER,
                         Keys.AUTH_PROVIDER + provider.name(),
                         "Paddock cannot use " + provider.subject() + ": " + provider.problem() + ".",
@@ -77,8 +66,7 @@ final class AuthenticationCheck {
         // A custom provider names its scheme only when it runs.
         AuthOptions options = config.access().options();
         for (String scheme : allBuiltIn ? new AuthPackets(options).unavailableEnforcedSchemes() : List.<String>of()) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.CONFIG,
                     Keys.ENFORCE_SCHEMES.name(),
                     "Clients must authenticate with the scheme " + scheme + ", but no provider has that scheme.",
@@ -100,8 +88,7 @@ final class AuthenticationCheck {
                 section(peers.ownSection(), Severity.BLOCKER);
             }
         } catch (LoginException e) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.JAAS,
                     JaasSection.file(),
                     e.getMessage() + ".",
@@ -134,11 +121,8 @@ final class AuthenticationCheck {
 
     private void module(JaasSection section, AppConfigurationEntry module) {
         String className = module.getLoginModuleName();
-        try {
-            Class.forName(className, false, loader);
-        } catch (ClassNotFoundException | LinkageError e) {
-            report.add(
-                    Severity.BLOCKER,
+        if (!LoggingCheck.canLoad(className, loader)) {
+            report.blocker(
                     Check.JAAS,
                     section.where(),
                     "Paddock cannot load the login module " + className + ".",
@@ -146,8 +130,7 @@ final class AuthenticationCheck {
         }
         if (module.getOptions().get("keyTab") instanceof String keytab
                 && !new File(keytab.replaceFirst("^(?i)file:", "")).canRead()) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.JAAS,
                     section.where(),
                     "The keytab " + keytab + " is missing or unreadable.",

@@ -28,18 +28,17 @@ final class ConfigProblems {
         String remedy =
                 problem.expected() == null ? "Correct or remove the setting." : "Expected " + problem.expected() + ".";
         if (CLASS_KEYS.contains(key) && problem.severity().compareTo(Problem.Severity.WARN) < 0) {
-            report.add(Severity.BLOCKER, Check.CUSTOM_PROVIDER, subject, message, remedy);
+            report.blocker(Check.CUSTOM_PROVIDER, subject, message, remedy);
         } else if (problem.severity().refuses()) {
-            report.add(Severity.BLOCKER, Check.CONFIG, subject, message, remedy);
+            report.blocker(Check.CONFIG, subject, message, remedy);
         } else if (problem.text().endsWith(TlsConfig.REFUSES_ALL)) {
-            report.add(Severity.BLOCKER, Check.TLS, subject, message, remedy);
+            report.blocker(Check.TLS, subject, message, remedy);
         } else if (problem.severity() != Problem.Severity.INFO) {
             boolean ignored =
                     problem.text().startsWith("Unknown key") || problem.text().contains("no effect");
             boolean voters =
                     key.startsWith(Keys.SERVER) && problem.text().matches(".*(odd number of|at least 3) servers.*");
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     ignored ? Check.NO_EFFECT : voters ? Check.VOTERS : Check.CONFIG,
                     subject,
                     message,

@@ -4,7 +4,6 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.probe.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.history.DatabaseLoader;
 import io.paddock.server.storage.Disk;
@@ -84,12 +83,8 @@ final class DataCheck {
             }
             List<Object> failure = List.of(problem, names(directories.snapshots()), names(directories.logs()));
             if (failure.equals(previous)) {
-                report.add(
-                        Severity.BLOCKER,
-                        Check.DATA,
-                        directories.snapshots(),
-                        problem + (problem.endsWith(".") ? "" : "."),
-                        remedy);
+                report.blocker(
+                        Check.DATA, directories.snapshots(), problem + (problem.endsWith(".") ? "" : "."), remedy);
                 report.skip(
                         Check.HEAP,
                         directories.snapshots(),
@@ -126,8 +121,7 @@ final class DataCheck {
     }
 
     private void reportNoData(Path directory, String message) {
-        report.add(
-                Severity.WARNING,
+        report.warning(
                 Check.DATA,
                 directory,
                 message,
@@ -165,8 +159,7 @@ final class DataCheck {
             new EpochFiles(disk, directories.snapshots()).load(state.lastZxid());
         }
         if (state.statistics().digestMismatches() > 0) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.DATA,
                     directories.logs(),
                     "The loaded tree does not match the digests in the snapshot or the transaction log.",
@@ -187,8 +180,7 @@ final class DataCheck {
             }
         } catch (IOException e) {
             if (Files.exists(snapshot.path())) {
-                report.add(
-                        Severity.WARNING,
+                report.warning(
                         Check.DATA,
                         snapshot.path(),
                         "The snapshot is unusable, so Paddock would load an older one: " + e.getMessage() + ".",

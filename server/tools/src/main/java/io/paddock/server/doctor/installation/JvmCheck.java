@@ -3,7 +3,6 @@ package io.paddock.server.doctor.installation;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.runtime.Main;
 import java.io.File;
 import java.io.IOException;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>Neither step gets an agent, or a property that starts one. {@link JvmFileCheck} checks the files that the JVM did not see.
  */
-final class JvmCheck {
+record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
 
     private static final int TIMEOUT_S = 30;
     private static final int REFUSED_FLAGS_MAX = 50;
@@ -56,16 +55,6 @@ final class JvmCheck {
     private static final Pattern NOISE = Pattern.compile(
             "Picked up .*|Error: Could not create the Java.*|Error: A fatal exception.*|Error occurred during init.*"
                     + "|Caused by: .*|.* VM warning: .*|\\[.*\\[(warning|info) *].*|");
-
-    private final ServerJvm jvm;
-    private final Path scratch;
-    private final Report report;
-
-    private JvmCheck(ServerJvm jvm, Path scratch, Report report) {
-        this.jvm = jvm;
-        this.scratch = scratch;
-        this.report = report;
-    }
 
     static void run(ServerJvm jvm, Report report) throws InterruptedException {
         // For an old Java, the Java of this process tells which flags an upgrade would break.
@@ -95,8 +84,7 @@ final class JvmCheck {
             if (!version.find() || Integer.parseInt(version.group(2)) >= 17) {
                 return false;
             }
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.ENVIRONMENT,
                     "JAVA_HOME",
                     home + " is Java " + version.group(1) + ".",
@@ -141,7 +129,7 @@ final class JvmCheck {
             if (failure == null) {
                 return true;
             } else if (failure.startsWith("Unrecognized") && !failure.contains("=")) { // No value can correct it.
-                report.add(Severity.BLOCKER, Check.ENVIRONMENT, SUBJECT, message(failure), REMEDY);
+                report.blocker(Check.ENVIRONMENT, SUBJECT, message(failure), REMEDY);
             } else {
                 jvm.reportRefusal(SUBJECT, message(failure), REMEDY, report);
             }

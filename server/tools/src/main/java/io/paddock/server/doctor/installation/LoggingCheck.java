@@ -87,8 +87,7 @@ final class LoggingCheck {
             parsers.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             parsers.newSAXParser().parse(file, new Elements(file));
         } catch (IOException | SAXException | ParserConfigurationException e) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.LOGGING,
                     file,
                     "The file is unreadable or not well-formed XML, so the server would lose its log: "
@@ -110,8 +109,7 @@ final class LoggingCheck {
                         "The class name " + use.className() + " has a variable without a known value.",
                         "Name the class itself.");
             } else if (!canLoad(use.className(), loader)) {
-                report.add(
-                        Severity.BLOCKER,
+                report.blocker(
                         Check.LOGGING,
                         use.file(),
                         "Paddock cannot load the class " + use.className() + ", so log output would be lost.",
@@ -120,7 +118,7 @@ final class LoggingCheck {
         }
     }
 
-    private static boolean canLoad(String name, ClassLoader loader) {
+    static boolean canLoad(String name, ClassLoader loader) {
         try {
             Class.forName(name, false, loader);
             return true;

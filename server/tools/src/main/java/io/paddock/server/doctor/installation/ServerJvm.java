@@ -92,12 +92,7 @@ final class ServerJvm {
                         "Add --source-env, which runs the file as zkServer.sh does.");
             }
         } catch (IOException e) {
-            report.add(
-                    Severity.BLOCKER,
-                    Check.ENVIRONMENT,
-                    file,
-                    "Cannot read the file: " + e + ".",
-                    InstallationDoctor.READABLE);
+            report.blocker(Check.ENVIRONMENT, file, "Cannot read the file: " + e + ".", InstallationDoctor.READABLE);
         }
     }
 

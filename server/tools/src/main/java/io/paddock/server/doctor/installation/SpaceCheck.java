@@ -7,7 +7,6 @@ import io.paddock.server.config.limits.SpaceConfig;
 import io.paddock.server.doctor.probe.HeapNeed;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.storage.Disk;
@@ -79,14 +78,13 @@ final class SpaceCheck {
         String usage =
                 "The tree would take " + SizeText.usage(treeBytes, limit) + " of the limit that this setting gives it.";
         if (treeBytes >= limit && fatal) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.HEAP,
                     subject,
                     usage + " Paddock would refuse writes that grow the tree, or run out of memory.",
                     remedy);
         } else if (treeBytes >= SpaceReport.WARN_SHARE * limit) {
-            report.add(Severity.WARNING, Check.HEAP, subject, usage, remedy);
+            report.warning(Check.HEAP, subject, usage, remedy);
         }
     }
 
@@ -103,17 +101,15 @@ final class SpaceCheck {
                     "The file system does not report its size.",
                     "Check its free space with its own tools.");
         } else if (free < limits.reserveBytes()) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.DISK,
                     directory,
                     message + " Paddock refuses growth below " + SizeText.of(limits.reserveBytes()) + ".",
                     remedy);
         } else if (free < START_BYTES) {
-            report.add(
-                    Severity.BLOCKER, Check.DISK, directory, message + " The server cannot write its files.", remedy);
+            report.blocker(Check.DISK, directory, message + " The server cannot write its files.", remedy);
         } else if (free < limits.warnBytes()) {
-            report.add(Severity.WARNING, Check.DISK, directory, message, remedy);
+            report.warning(Check.DISK, directory, message, remedy);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.probe.CertificateExpiry;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.authentication.MemberCertificates;
@@ -45,8 +44,7 @@ final class StoreCheck {
             try {
                 new MemberCertificates(ensemble, servers.reverseNames()).check(certificate, "");
             } catch (CertificateException e) {
-                report.add(
-                        Severity.BLOCKER,
+                report.blocker(
                         Check.CERTIFICATE,
                         servers.keyStore().location(),
                         "Paddock servers would reject this certificate: " + e.getMessage() + ".",

@@ -2,7 +2,6 @@ package io.paddock.server.doctor.installation;
 
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,8 +66,7 @@ final class UnreadFiles {
             }
         });
         if (!lost.isEmpty()) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.ENVIRONMENT,
                     file,
                     "Paddock's scripts do not read this file, so these settings have no effect: "

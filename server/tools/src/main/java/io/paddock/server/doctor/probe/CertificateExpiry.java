@@ -2,7 +2,6 @@ package io.paddock.server.doctor.probe;
 
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,35 +20,29 @@ public final class CertificateExpiry {
         Instant end = certificate.getNotAfter().toInstant();
         String name = "The certificate " + certificate.getSubjectX500Principal();
         if (end.isBefore(now)) {
-            report.add(Severity.BLOCKER, Check.CERTIFICATE, subject, name + " expired at " + end + ".", REMEDY);
+            report.blocker(Check.CERTIFICATE, subject, name + " expired at " + end + ".", REMEDY);
         } else if (start.isAfter(now)) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.CERTIFICATE,
                     subject,
                     name + " is not valid before " + start + ".",
                     "Check this machine's clock.");
         } else if (Duration.between(now, end).toDays() < WARN_DAYS) {
-            report.add(Severity.WARNING, Check.CERTIFICATE, subject, name + " expires at " + end + ".", REMEDY);
+            report.warning(Check.CERTIFICATE, subject, name + " expires at " + end + ".", REMEDY);
         }
     }
 
     /** For a server's own figure, which covers all its stores. It is negative while a store is unusable. */
     public static void checkDaysLeft(long days, Object subject, Report report) {
         if (days < 0) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.CERTIFICATE,
                     subject,
                     "A certificate of the server has expired, or a store cannot be loaded.",
                     "Run zkDoctor.sh with the zoo.cfg of that server.");
         } else if (days < WARN_DAYS) {
-            report.add(
-                    Severity.WARNING,
-                    Check.CERTIFICATE,
-                    subject,
-                    "A certificate of the server expires in " + days + " days.",
-                    REMEDY);
+            report.warning(
+                    Check.CERTIFICATE, subject, "A certificate of the server expires in " + days + " days.", REMEDY);
         }
     }
 }

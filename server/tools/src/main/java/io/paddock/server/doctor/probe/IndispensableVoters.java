@@ -2,7 +2,6 @@ package io.paddock.server.doctor.probe;
 
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.ensemble.Ensemble;
 import java.util.stream.Collectors;
 
@@ -22,8 +21,7 @@ public final class IndispensableVoters {
             return false;
         }
         int count = ensemble.voters().size();
-        report.add(
-                Severity.WARNING,
+        report.warning(
                 Check.VOTERS,
                 "ensemble",
                 "The ensemble has " + count + (count == 1 ? " voter" : " voters") + ", and loses its quorum if "

@@ -4,7 +4,6 @@ import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.Version;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,8 +70,7 @@ public record Status(Server server, String response, IOException failure) {
     public void checkVersion(Report report) {
         Matcher version = VERSION.matcher(response);
         if (version.find() && isOlderThan39()) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.VERSION,
                     server,
                     "The server runs ZooKeeper " + version.group(1)

@@ -35,6 +35,14 @@ public final class Report {
                 new Finding(severity, check, withoutSecrets(subject), withoutSecrets(message), withoutSecrets(remedy)));
     }
 
+    public void blocker(Check check, Object subject, String message, String remedy) {
+        add(Severity.BLOCKER, check, subject, message, remedy);
+    }
+
+    public void warning(Check check, Object subject, String message, String remedy) {
+        add(Severity.WARNING, check, subject, message, remedy);
+    }
+
     public void skip(Check check, Object subject, String reason, String remedy) {
         skipped.add(new Skipped(check, withoutSecrets(subject), withoutSecrets(reason), remedy));
     }

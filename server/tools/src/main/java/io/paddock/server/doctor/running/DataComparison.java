@@ -6,7 +6,6 @@ import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares the node counts and the digests of an ensemble's servers. Only values at the same zxid are compared. */
-final class DataComparison {
+record DataComparison(Probe probe, Report report) {
 
     private static final int ROUNDS_MAX = 10;
     private static final long POLL_MS = 100;
@@ -30,14 +29,6 @@ final class DataComparison {
     private static final Pattern DIGEST = Pattern.compile("(?m)^([0-9a-f]{1,16}): (-?\\d{1,19})$");
 
     private record Count(Server server, long zxid, long znodes) {}
-
-    private final Probe probe;
-    private final Report report;
-
-    private DataComparison(Probe probe, Report report) {
-        this.probe = probe;
-        this.report = report;
-    }
 
     static void run(List<RunningServer> servers, Probe probe, Report report) throws InterruptedException {
         // An older ZooKeeper may not know hash, and takes an unknown command for a length.
@@ -140,8 +131,7 @@ final class DataComparison {
         Map<String, List<Server>> byValue = values.keySet().stream()
                 .collect(Collectors.groupingBy(values::get, LinkedHashMap::new, Collectors.toList()));
         if (byValue.size() > 1) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.DATA,
                     what,
                     "The servers have different data at zxid " + Zxid.toHex(zxid) + ". The " + what + " is "

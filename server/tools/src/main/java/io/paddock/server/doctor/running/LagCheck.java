@@ -6,7 +6,6 @@ import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -45,8 +44,7 @@ final class LagCheck {
             Thread.sleep(POLL_MS);
         }
         for (Status status : behind) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.LAG,
                     status.server(),
                     status.isServing()

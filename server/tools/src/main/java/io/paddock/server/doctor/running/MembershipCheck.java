@@ -41,8 +41,7 @@ final class MembershipCheck {
                 .filter(server -> server.status().mode().matches("leader|standalone"))
                 .toList();
         if (leaders.size() > 1) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.AVAILABILITY,
                     "ensemble",
                     "Each of these servers leads or is standalone, so they do not share their data: "
@@ -83,8 +82,7 @@ final class MembershipCheck {
             String values = serversByValue.entrySet().stream()
                     .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
                     .collect(Collectors.joining("; "));
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.CONFIG_MISMATCH,
                     key,
                     "The value differs between servers: " + values + ".",
@@ -128,8 +126,7 @@ final class MembershipCheck {
         int voters = members.voters().size();
         boolean fragile = IndispensableVoters.report(members, report);
         if (!fragile && voters % 2 == 0 && members.groups().isEmpty()) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.VOTERS,
                     "ensemble",
                     "The ensemble has " + voters + " voters, which tolerate no more failures than " + (voters - 1)
@@ -142,8 +139,7 @@ final class MembershipCheck {
         Matcher quorum = IN_SYNC.matcher(leader.quorum());
         double inSync = quorum.find() ? Integer.parseInt(quorum.group(1)) : leader.metric("synced_followers") + 1;
         if (inSync < voters) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.AVAILABILITY,
                     "ensemble",
                     "Only " + (int) inSync + " of " + voters + " voters are in sync with the leader " + leader.address()

@@ -6,7 +6,6 @@ import io.paddock.server.doctor.probe.HeapNeed;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.space.SizeText;
 import io.paddock.server.tree.Footprint;
 import java.io.IOException;
@@ -33,8 +32,7 @@ record ServerCheck(RunningServer server, Report report) {
     void run(Probe probe, long scannedTreeBytes) {
         server.status().checkVersion(report);
         if (server.status().mode().equals("read-only")) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     Check.AVAILABILITY,
                     server.address(),
                     "The server is read-only because it has no quorum.",
@@ -72,8 +70,7 @@ record ServerCheck(RunningServer server, Report report) {
         double count = server.metric("cnt_fsynctime", "fsynctime_count");
         double meanMs = server.metric("sum_fsynctime", "fsynctime_sum") / count;
         if (count >= FSYNC_SAMPLES_MIN && meanMs > FSYNC_MS_MAX) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.FSYNC,
                     server.address(),
                     "An fsync of the transaction log has taken " + Math.round(meanMs) + " ms on average, over "
@@ -93,8 +90,7 @@ record ServerCheck(RunningServer server, Report report) {
             boolean disk = row.group(1).startsWith("Disk");
             double percentMax = row.group(1).startsWith("Heap") ? HEAP_PERCENT_MAX : 100 * SpaceReport.WARN_SHARE;
             if (Integer.parseInt(row.group(2)) >= percentMax) {
-                report.add(
-                        Severity.WARNING,
+                report.warning(
                         disk ? Check.DISK : Check.HEAP,
                         server.address(),
                         row.group() + ".",
@@ -103,8 +99,7 @@ record ServerCheck(RunningServer server, Report report) {
         });
         Matcher full = OUT_OF_SPACE.matcher(server.space());
         if (full.find()) {
-            report.add(
-                    Severity.BLOCKER,
+            report.blocker(
                     full.group().contains("disk") || !isTreeNearLimit() ? Check.DISK : Check.HEAP,
                     server.address(),
                     full.group(),
@@ -132,8 +127,7 @@ record ServerCheck(RunningServer server, Report report) {
                 + server.metric("znode_count") * Footprint.ofZnode(0, 0, false));
         long treeBytes = Math.max(scannedTreeBytes, fromMetrics);
         if (treeBytes >= SpaceReport.WARN_SHARE * HeapNeed.treeLimit(heapBytes, 1)) {
-            report.add(
-                    Severity.WARNING,
+            report.warning(
                     Check.HEAP,
                     server.address(),
                     "The tree takes about " + SizeText.of(treeBytes) + " of a heap of " + SizeText.of(heapBytes)

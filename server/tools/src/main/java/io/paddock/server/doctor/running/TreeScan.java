@@ -7,7 +7,6 @@ import io.paddock.common.ErrorCode;
 import io.paddock.common.Stat;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
-import io.paddock.server.doctor.report.Severity;
 import io.paddock.server.storage.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -91,12 +90,7 @@ final class TreeScan {
         try {
             Optional<Stat> stat = client.blocking().await(client.exists(root));
             if (stat.isEmpty()) {
-                report.add(
-                        Severity.WARNING,
-                        Check.ZNODES,
-                        root,
-                        "The chroot does not exist.",
-                        "Correct the connect string.");
+                report.warning(Check.ZNODES, root, "The chroot does not exist.", "Correct the connect string.");
                 return;
             }
             onStat(root, stat.get());
@@ -105,8 +99,7 @@ final class TreeScan {
             if (e.is(ErrorCode.NO_AUTH) || e.reason().contains("requires authentication")) {
                 denied.add(root);
             } else {
-                report.add(
-                        Severity.WARNING,
+                report.warning(
                         Check.ZNODES,
                         root,
                         "The scan stopped after " + checks.znodes() + " znodes: " + e.getMessage() + ".",

@@ -137,8 +137,7 @@ final class ZnodeChecks {
         void report(Report report) {
             hits.forEach(hit -> report.add(hit.severity(), check, hit.path(), hit.message(), remedy));
             if (omitted > 0) {
-                report.add(
-                        Severity.WARNING,
+                report.warning(
                         check,
                         omitted + " more znodes",
                         "Only the first " + SHOWN_PER_CHECK + " znodes with this problem are listed.",
