@@ -3,8 +3,12 @@ package io.paddock.server.admin;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.EnsembleText;
+import io.paddock.server.ensemble.Peer;
+import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The word {@code conf}: how the server is set up. */
 final class ConfigurationText {
@@ -32,28 +36,29 @@ final class ConfigurationText {
         if (config.ensemble() == null) {
             line(text, "serverId", 0); // A server that is alone has no number.
         } else {
-            member(
-                    text,
-                    config.serverId(),
-                    config.ensemble().withMembers(server.member().members()));
+            member(text, config.serverId(), config.ensemble(), server.member().members());
         }
         return text.toString();
     }
 
     /** Ends without a newline, and there is a blank behind "membership:" (operations, section 9.2). */
-    private static void member(StringBuilder text, long serverId, EnsembleConfig config) {
+    private static void member(StringBuilder text, long serverId, EnsembleConfig config, Ensemble members) {
         line(text, "serverId", serverId);
         line(text, "initLimit", config.initLimit());
         line(text, "syncLimit", config.syncLimit());
         line(text, "electionAlg", 3);
-        line(text, "electionPort", ports(config.electionPorts(serverId)));
-        line(text, "quorumPort", ports(config.quorumPorts(serverId)));
-        line(text, "peerType", config.isVoter(serverId) ? 0 : 1);
-        text.append("membership: \n").append(config.members());
+        line(text, "electionPort", ports(members.peer(serverId), Peer.Address::electionPort));
+        line(text, "quorumPort", ports(members.peer(serverId), Peer.Address::quorumPort));
+        line(text, "peerType", members.isVoter(serverId) ? 0 : 1);
+        text.append("membership: \n").append(EnsembleText.write(members));
     }
 
-    private static String ports(IntStream ports) {
-        return ports.mapToObj(Integer::toString).collect(Collectors.joining("|"));
+    /** Empty for a server that is no longer a member. */
+    private static String ports(Peer self, ToIntFunction<Peer.Address> port) {
+        List<Peer.Address> addresses = self == null ? List.of() : self.addresses();
+        return addresses.stream()
+                .map(at -> Integer.toString(port.applyAsInt(at)))
+                .collect(Collectors.joining("|"));
     }
 
     private static void line(StringBuilder text, String key, Object value) {

@@ -42,11 +42,7 @@ final class ConnectionText {
 
     private static String globalSessions(SortedMap<Long, Integer> timeouts) {
         StringBuilder text = new StringBuilder("Global Sessions(" + timeouts.size() + "):\n");
-        timeouts.forEach((id, timeoutMs) -> text.append("0x")
-                .append(Long.toHexString(id))
-                .append('\t')
-                .append(timeoutMs)
-                .append("ms\n"));
+        timeouts.forEach((id, timeoutMs) -> text.append(Listing.session(id) + "\t" + timeoutMs + "ms\n"));
         return text.toString();
     }
 
@@ -88,17 +84,9 @@ final class ConnectionText {
         }
 
         String text(String title) {
-            StringBuilder text = new StringBuilder(title);
-            text.append(" (")
-                    .append(linesByEndMs.size())
-                    .append(")/(")
-                    .append(size)
-                    .append("):\n");
+            StringBuilder text = new StringBuilder(title + " (" + linesByEndMs.size() + ")/(" + size + "):\n");
             linesByEndMs.forEach((endMs, lines) -> {
-                text.append(lines.size())
-                        .append(" expire at ")
-                        .append(new Date(endMs))
-                        .append(":\n");
+                text.append(lines.size() + " expire at " + new Date(endMs) + ":\n");
                 lines.forEach(line -> text.append('\t').append(line).append('\n'));
             });
             return text.toString();

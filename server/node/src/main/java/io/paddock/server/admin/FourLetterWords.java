@@ -74,11 +74,6 @@ public final class FourLetterWords {
     }
 
     /** The same in one piece. */
-    public String answer(Word word) {
-        return answer(word, traceMask.get());
-    }
-
-    /** @param argument what followed the word, for {@link Word#STMK} */
     public String answer(Word word, long argument) {
         StringBuilder text = new StringBuilder();
         inPieces(word, argument).forEachRemaining(text::append);
@@ -199,10 +194,7 @@ public final class FourLetterWords {
     private static String hash(List<DigestHistory.Mark> digests) {
         StringBuilder text = new StringBuilder();
         for (DigestHistory.Mark digest : digests) {
-            text.append(Long.toHexString(digest.zxid()))
-                    .append(": ")
-                    .append(digest.digest())
-                    .append('\n');
+            text.append(Long.toHexString(digest.zxid()) + ": " + digest.digest() + "\n");
         }
         return text.toString();
     }

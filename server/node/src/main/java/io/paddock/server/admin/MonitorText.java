@@ -49,8 +49,11 @@ final class MonitorText {
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("version", Version.full());
         values.put("server_state", mode.text());
-        if (mode.peerState() != null) {
-            values.put("peer_state", mode.peerState());
+        switch (mode) {
+            case LEADER -> values.put("peer_state", "leading - broadcast");
+            case FOLLOWER -> values.put("peer_state", "following - broadcast");
+            case OBSERVER -> values.put("peer_state", "observing - broadcast");
+            case NOT_SERVING, STANDALONE, READ_ONLY -> {} // These take no part in an ensemble.
         }
         if (mode == Mode.OBSERVER) {
             EnsembleView ensemble = server.member().ensemble();

@@ -4,37 +4,35 @@ import java.util.Locale;
 
 /** The four-letter words (operations, section 9). Their four bytes are the name in lower case. */
 public enum Word {
-    RUOK(true),
-    ISRO(true),
-    ENVI(true),
-    GTMK(true),
-    STMK(true),
-    SRVR(false),
-    STAT(false),
-    CONF(false),
-    CONS(false),
-    CRST(false),
-    DUMP(false),
-    DIRS(false),
-    HASH(false),
-    MNTR(false),
-    SRST(false),
-    WCHS(false),
-    WCHC(false),
-    WCHP(false),
+    RUOK,
+    ISRO,
+    ENVI,
+    GTMK,
+    STMK,
+    SRVR,
+    STAT,
+    CONF,
+    CONS,
+    CRST,
+    DUMP,
+    DIRS,
+    HASH,
+    MNTR,
+    SRST,
+    WCHS,
+    WCHC,
+    WCHP,
     /** Ours. */
-    PEER(false),
+    PEER,
     /** Paddock only. */
-    USED(false);
+    USED;
 
     /** What telnet sends when its user interrupts; closes the connection without an answer. */
     public static final int TELNET_INTERRUPT = 0xfff4fffd;
 
-    private final boolean alwaysAnswered;
     private final int code;
 
-    Word(boolean alwaysAnswered) {
-        this.alwaysAnswered = alwaysAnswered;
+    Word() {
         String text = text();
         this.code = text.charAt(0) << 24 | text.charAt(1) << 16 | text.charAt(2) << 8 | text.charAt(3);
     }
@@ -66,6 +64,6 @@ public enum Word {
 
     /** True if it has an answer of its own while the server does not serve. */
     boolean isAlwaysAnswered() {
-        return alwaysAnswered;
+        return this == RUOK || this == ISRO || this == ENVI || this == GTMK || this == STMK;
     }
 }

@@ -53,7 +53,7 @@ final class ClientSaslSetup {
 
     /** True if an authentication may wait for a file or a KDC. */
     boolean isSlow() {
-        return acceptor == null || acceptor.isSlow();
+        return acceptor == null || acceptor.isKerberos();
     }
 
     boolean usesPasswords() {

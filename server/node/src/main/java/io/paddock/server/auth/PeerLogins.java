@@ -55,7 +55,7 @@ public final class PeerLogins {
         try {
             return tryOpen(config, renewalPauseMs, hosts);
         } catch (LoginException unusable) {
-            throw new UnusableLogin(unusable);
+            throw new UnusableLogin(unusable.getMessage(), unusable);
         }
     }
 

@@ -32,11 +32,7 @@ public final class SaslAcceptor {
         this.names = names;
     }
 
-    /** True if a step may take long, as with Kerberos: not for event loops. */
-    public boolean isSlow() {
-        return isKerberos();
-    }
-
+    /** A step of Kerberos may take long, so it must not run on an event loop. */
     boolean isKerberos() {
         return login.isKerberos();
     }

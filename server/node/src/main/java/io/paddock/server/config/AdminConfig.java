@@ -6,7 +6,6 @@ import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.keys.TlsKeys;
-import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import java.util.List;
 
@@ -55,7 +54,7 @@ public record AdminConfig(
         TlsSettings tls = forced || both ? tls(settings, forced, needsCertificate) : null;
         if (needsCertificate && !forced) {
             settings.warn(
-                    settings.find(Keys.ADMIN_CLIENT_AUTH),
+                    Keys.ADMIN_CLIENT_AUTH,
                     "The AdminServer still accepts plain HTTP requests, which need no certificate",
                     "admin.forceHttps=true as well");
         }
@@ -91,7 +90,7 @@ public record AdminConfig(
             return true;
         }
         String text = "port out of range:" + port + "; " + NOT_STARTED;
-        settings.warn(settings.find(Keys.ADMIN_PORT), text, "0 to " + Settings.PORT_MAX);
+        settings.warn(Keys.ADMIN_PORT, text, "0 to " + Settings.PORT_MAX);
         return false;
     }
 
@@ -111,7 +110,7 @@ public record AdminConfig(
                     false);
             if (words.keyStore() == null && words.supplierClass() == null) {
                 settings.warn(
-                        settings.find(forced ? Keys.ADMIN_FORCE_HTTPS : Keys.ADMIN_UNIFICATION),
+                        forced ? Keys.ADMIN_FORCE_HTTPS : Keys.ADMIN_UNIFICATION,
                         "HTTPS requires a certificate; " + result,
                         prefix + "keyStore.location with the private key and the certificate of this server");
                 return null;
@@ -126,11 +125,7 @@ public record AdminConfig(
     }
 
     private static void warn(Settings settings, TlsProblem problem, String result) {
-        Setting at = settings.find(Key.under("", problem.key()));
-        settings.warn(
-                at == null ? Setting.missing(problem.key(), settings.file()) : at,
-                problem.text() + "; " + result,
-                problem.expected());
+        settings.warn(TlsConfig.place(settings, problem), problem.text() + "; " + result, problem.expected());
     }
 
     private static String commandUrl(Settings settings) {
@@ -138,7 +133,7 @@ public record AdminConfig(
         if (!url.startsWith("/")) {
             String fallback = Keys.ADMIN_URL.fallback();
             settings.warn(
-                    settings.find(Keys.ADMIN_URL),
+                    Keys.ADMIN_URL,
                     "The command URL is not an absolute path; using " + fallback,
                     "a path that begins with /");
             return fallback;

@@ -6,15 +6,11 @@ import io.paddock.server.config.members.MemberFiles;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;
-import io.paddock.server.ensemble.Peer;
 import io.paddock.server.zab.peer.ObserverOptions;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * What a member of an ensemble needs to know beside what every server does (operations, sections 2.2, 3.3 and 4).
@@ -101,7 +97,7 @@ public record EnsembleConfig(
         int port = settings.int32(Keys.OBSERVER_MASTER_PORT);
         if (port < 0 || port > Settings.PORT_MAX) {
             settings.warn(
-                    settings.find(Keys.OBSERVER_MASTER_PORT),
+                    Keys.OBSERVER_MASTER_PORT,
                     "This is not a valid port; observers connect to the leader",
                     "1 to 65535, or 0 for no observer masters");
             port = 0;
@@ -145,62 +141,10 @@ public record EnsembleConfig(
         }
     }
 
-    /** The same with the members that have come and gone since. */
-    public EnsembleConfig withMembers(Ensemble now) {
-        return new EnsembleConfig(
-                now,
-                now,
-                votersMin,
-                files,
-                initLimit,
-                syncLimit,
-                listenOnAllAddresses,
-                connectMsMax,
-                identifyMsMax,
-                keepAlive,
-                electionPortBindRetries,
-                leaderServes,
-                leaderSilenceMs,
-                newEnsembleWaitMs,
-                catchUpBytesMax,
-                observers,
-                oracle,
-                syncAsksQuorum,
-                followersCommit,
-                keepConnections);
-    }
-
-    /** Of each address of a member, in the order of its line; none of a server that is no member any more. */
-    public IntStream quorumPorts(long sid) {
-        return addresses(sid).stream().mapToInt(Peer.Address::quorumPort);
-    }
-
-    /** As {@link #quorumPorts}. */
-    public IntStream electionPorts(long sid) {
-        return addresses(sid).stream().mapToInt(Peer.Address::electionPort);
-    }
-
-    private List<Peer.Address> addresses(long sid) {
-        Peer peer = ensemble.peer(sid);
-        return peer == null ? List.of() : peer.addresses();
-    }
-
-    public boolean isVoter(long sid) {
-        return ensemble.isVoter(sid);
-    }
-
-    /** The members as operators see them: the text that {@code /zookeeper/config} holds. */
-    public String members() {
-        return EnsembleText.write(ensemble);
-    }
-
     private static int limit(Settings settings, Key key, int sampleTicks) {
         int ticks = settings.int32(key);
         if (ticks < 0) {
-            settings.warn(
-                    settings.find(key),
-                    key.name() + " is negative; using " + sampleTicks,
-                    "a number of ticks, 1 or more");
+            settings.warn(key, key.name() + " is negative; using " + sampleTicks, "a number of ticks, 1 or more");
             return sampleTicks;
         } else if (ticks == 0) {
             settings.refuse(settings.find(key), key.name() + " is not set", "a number of ticks, 1 or more");

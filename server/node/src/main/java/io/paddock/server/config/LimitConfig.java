@@ -37,7 +37,7 @@ public record LimitConfig(
         int recordBytesMax = settings.int32(Keys.JUTE_MAXBUFFER);
         return new LimitConfig(
                 settings.int32(Keys.MAX_CLIENT_CNXNS),
-                connectionsMax(settings),
+                settings.atLeast(Keys.MAX_CNXNS, 0, "maxCnxns is negative; no limit is set", "0 or more"),
                 recordBytesMax,
                 settings.int32(Keys.JUTE_EXTRASIZE, recordBytesMax),
                 settings.int32(Keys.OUTSTANDING_LIMIT),
@@ -58,14 +58,6 @@ public record LimitConfig(
                 settings.int64(Keys.THROTTLE_SHUTDOWN));
     }
 
-    private static int connectionsMax(Settings settings) {
-        int connections = settings.int32(Keys.MAX_CNXNS);
-        if (connections < 0) {
-            settings.warn(settings.find(Keys.MAX_CNXNS), "maxCnxns is negative; no limit is set", "0 or more");
-        }
-        return Math.max(0, connections);
-    }
-
     private static long largeRequestsBytesMax(Settings settings) {
         long bytes = settings.int64(Keys.LARGE_REQUEST_BYTES);
         if (bytes > 0) {
@@ -73,7 +65,7 @@ public record LimitConfig(
         }
         String fallback = Keys.LARGE_REQUEST_BYTES.fallback();
         settings.warn(
-                settings.find(Keys.LARGE_REQUEST_BYTES),
+                Keys.LARGE_REQUEST_BYTES,
                 "largeRequestMaxBytes must be positive; the default " + fallback + " is used",
                 "bytes, 1 or more");
         return Long.parseLong(fallback);
@@ -85,7 +77,7 @@ public record LimitConfig(
             return bytes;
         }
         settings.warn(
-                settings.find(Keys.LARGE_REQUEST_THRESHOLD),
+                Keys.LARGE_REQUEST_THRESHOLD,
                 "largeRequestThreshold must be positive or -1; no request counts as large",
                 "bytes, 1 or more, or -1");
         return -1;

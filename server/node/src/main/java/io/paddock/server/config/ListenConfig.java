@@ -37,8 +37,7 @@ public record ListenConfig(
         if (ioThreads < 0
                 || (settings.isSet(Keys.IO_THREADS)
                         && settings.text(Keys.IO_THREADS).equals("0"))) {
-            settings.warn(
-                    settings.find(Keys.IO_THREADS), "numSelectorThreads must be at least 1; using the default", null);
+            settings.warn(Keys.IO_THREADS, "numSelectorThreads must be at least 1; using the default", null);
             ioThreads = 0;
         }
         return new ListenConfig(

@@ -25,7 +25,7 @@ public record PurgeConfig(int retainSnapshots, Duration interval, boolean asked)
         int retain = settings.int32(Keys.PURGE_RETAIN);
         if (retain < RETAIN_MIN) {
             settings.warn(
-                    settings.find(Keys.PURGE_RETAIN),
+                    Keys.PURGE_RETAIN,
                     "Invalid autopurge.snapRetainCount: " + retain + ". Defaulting to " + RETAIN_MIN,
                     RETAIN_MIN + " or more");
         }

@@ -81,7 +81,7 @@ public final class ServerConfigReader {
             entries.add(new Setting(keys.get(i), values.get(i), name, i + 1));
         }
         List<Problem> problems = new ArrayList<>();
-        return read(new Settings(name, entries, systemProperties, problems), problems, "");
+        return read(new Settings(name, null, entries, systemProperties, problems), problems, "");
     }
 
     /**
@@ -106,7 +106,7 @@ public final class ServerConfigReader {
         }
         List<Problem> problems = new ArrayList<>();
         exportProperties(entries, systemProperties);
-        return read(new Settings("configuration", entries, systemProperties, problems), problems, "");
+        return read(new Settings("configuration", null, entries, systemProperties, problems), problems, "");
     }
 
     private static ConfigResult read(Settings settings, List<Problem> problems, String text) {
@@ -123,13 +123,8 @@ public final class ServerConfigReader {
         return refused ? new ConfigResult.Refused(all) : new ConfigResult.Accepted(config, List.copyOf(ports), all);
     }
 
-    /** Reads every key that has an effect. */
-    static ServerConfig config(Settings settings, String text) {
-        return config(settings, text, new ArrayList<>());
-    }
-
-    /** Also adds the ports that the server binds to the list. */
-    private static ServerConfig config(Settings settings, String text, List<ListeningPort> ports) {
+    /** Reads every key that has an effect, and adds the ports that the server binds to the list. */
+    static ServerConfig config(Settings settings, String text, List<ListeningPort> ports) {
         checkClassNames(settings);
         Members members = Members.read(settings);
         OwnPorts own = OwnPorts.read(settings, members.lines(), members.serverId());
@@ -174,7 +169,7 @@ public final class ServerConfigReader {
         }
         if (!watches.contains(settings.text(Keys.WATCH_MANAGER))) {
             settings.warn(
-                    settings.find(Keys.WATCH_MANAGER),
+                    Keys.WATCH_MANAGER,
                     "Custom watch managers are not supported; using the built-in watch manager",
                     null);
         }

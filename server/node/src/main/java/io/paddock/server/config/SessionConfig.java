@@ -26,8 +26,7 @@ public record SessionConfig(
         int tickMs = settings.int32(Keys.TICK_TIME);
         if (tickMs < 0) {
             tickMs = Integer.parseInt(Keys.TICK_TIME.fallback());
-            settings.warn(
-                    settings.find(Keys.TICK_TIME), "tickTime is negative; using " + tickMs, "milliseconds, 1 or more");
+            settings.warn(Keys.TICK_TIME, "tickTime is negative; using " + tickMs, "milliseconds, 1 or more");
         } else if (tickMs == 0) {
             settings.refuse(settings.find(Keys.TICK_TIME), "tickTime is not set", "milliseconds, 1 or more");
         }

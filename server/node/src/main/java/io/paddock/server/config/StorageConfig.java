@@ -73,7 +73,8 @@ public record StorageConfig(
         return new StorageConfig(
                 dataDir,
                 dataLogDir == null ? dataDir : dataLogDir,
-                snapshotTxns(settings),
+                settings.atLeast(
+                        Keys.SNAP_COUNT, 2, "SnapCount should be 2 or more. Now, snapCount is reset to 2", "2 or more"),
                 settings.int64(Keys.SNAP_SIZE_LIMIT),
                 compression(settings.text(Keys.SNAPSHOT_COMPRESSION)),
                 settings.int64(Keys.PREALLOC_SIZE),
@@ -87,29 +88,10 @@ public record StorageConfig(
                 settings.flag(Keys.SERIALIZE_LAST_ZXID),
                 settings.flag(Keys.CLOSE_SESSION_TXN),
                 Math.max(0, settings.int32(Keys.MAX_BATCH_SIZE)),
-                commitLogTxns(settings),
+                settings.atLeast(Keys.COMMIT_LOG_COUNT, 500, "commitLogCount is reset to 500", "500 or more"),
                 commitLogBytes(settings),
                 snapshotSizeFactor(settings),
                 settings.flag(Keys.TRUST_MISSING_ACLS));
-    }
-
-    private static int snapshotTxns(Settings settings) {
-        int txns = settings.int32(Keys.SNAP_COUNT);
-        if (txns < 2) {
-            settings.warn(
-                    settings.find(Keys.SNAP_COUNT),
-                    "SnapCount should be 2 or more. Now, snapCount is reset to 2",
-                    "2 or more");
-        }
-        return Math.max(2, txns);
-    }
-
-    private static int commitLogTxns(Settings settings) {
-        int txns = settings.int32(Keys.COMMIT_LOG_COUNT);
-        if (txns < 500) {
-            settings.warn(settings.find(Keys.COMMIT_LOG_COUNT), "commitLogCount is reset to 500", "500 or more");
-        }
-        return Math.max(500, txns);
     }
 
     /** Who sets the number of transactions means that number. */
@@ -130,7 +112,7 @@ public record StorageConfig(
             return factor;
         }
         settings.warn(
-                settings.find(Keys.SNAPSHOT_SIZE_FACTOR),
+                Keys.SNAPSHOT_SIZE_FACTOR,
                 "snapshotSizeFactor is reset to " + SNAPSHOT_SIZE_FACTOR,
                 "a number up to 1; a negative number turns off syncing from the transaction log");
         return SNAPSHOT_SIZE_FACTOR;

@@ -87,8 +87,7 @@ public record TlsConfig(
         String name = settings.text(Keys.TLS_ENGINE);
         boolean wanted = name.equalsIgnoreCase("OPENSSL") || name.equalsIgnoreCase("OPENSSL_REFCNT");
         if (!wanted && !name.equalsIgnoreCase("JDK")) {
-            settings.warn(
-                    settings.find(Keys.TLS_ENGINE), "Unknown TLS provider " + name + "; using JDK", "JDK or OPENSSL");
+            settings.warn(Keys.TLS_ENGINE, "Unknown TLS provider " + name + "; using JDK", "JDK or OPENSSL");
         }
         return wanted;
     }
@@ -195,7 +194,7 @@ public record TlsConfig(
         }
     }
 
-    private static Setting place(Settings settings, TlsProblem problem) {
+    static Setting place(Settings settings, TlsProblem problem) {
         Setting at = settings.find(Key.under("", problem.key()));
         return at == null ? Setting.missing(problem.key(), settings.file()) : at;
     }

@@ -4,7 +4,6 @@ import io.paddock.server.metrics.Family.Label;
 import io.paddock.server.metrics.Family.Sample;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** The metrics as families of Prometheus (operations, section 10.5). Belongs to the reader that made it. */
 final class Families {
@@ -38,14 +37,9 @@ final class Families {
             case COUNTER -> families.add(counter(metric, name));
             case LATENCY -> metrics.total(metric).visitBounds(name, this::addGauge);
             case SIZES -> metrics.total(metric).visitSizes(name, this::addGauge);
-            case SUMMARY -> {
+            case SUMMARY, DETAILED -> {
                 List<Sample> samples = new ArrayList<>();
-                addSummary(samples, List.of(), metrics.total(metric), MEDIAN);
-                families.add(new Family(name, "summary", samples));
-            }
-            case DETAILED -> {
-                List<Sample> samples = new ArrayList<>();
-                addSummary(samples, List.of(), metrics.total(metric), DETAILED);
+                addSummary(samples, List.of(), metrics.total(metric), metric);
                 families.add(new Family(name, "summary", samples));
             }
             case GAUGE_BY_KEY -> {
@@ -56,13 +50,12 @@ final class Families {
             }
             case COUNTER_BY_KEY -> {
                 List<Sample> samples = new ArrayList<>();
-                totals(metric).forEach((key, total) -> samples.add(new Sample("", key(key), total.sum())));
+                metrics.totalsByKey(metric).forEach((key, total) -> samples.add(new Sample("", key(key), total.sum())));
                 families.add(new Family(name, "counter", samples));
             }
             case SUMMARY_BY_KEY, DETAILED_BY_KEY -> {
-                double[] quantiles = metric.kind().hasPercentiles() ? DETAILED : MEDIAN;
                 List<Sample> samples = new ArrayList<>();
-                totals(metric).forEach((key, total) -> addSummary(samples, key(key), total, quantiles));
+                metrics.totalsByKey(metric).forEach((key, total) -> addSummary(samples, key(key), total, metric));
                 families.add(new Family(name, "summary", samples));
             }
         }
@@ -79,12 +72,8 @@ final class Families {
         return shownAsGauge ? Family.gauge(name, value) : Family.counter(name, value);
     }
 
-    private Map<String, Total> totals(Metric metric) {
-        return metrics.totalsByKey(metric);
-    }
-
-    private static void addSummary(List<Sample> samples, List<Label> labels, Total total, double[] quantiles) {
-        for (double quantile : quantiles) {
+    private static void addSummary(List<Sample> samples, List<Label> labels, Total total, Metric metric) {
+        for (double quantile : metric.kind().hasPercentiles() ? DETAILED : MEDIAN) {
             List<Label> all = new ArrayList<>(labels);
             all.add(new Label("quantile", Double.toString(quantile)));
             samples.add(new Sample("", List.copyOf(all), total.quantile(quantile)));

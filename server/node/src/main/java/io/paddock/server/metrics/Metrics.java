@@ -93,6 +93,7 @@ public final class Metrics {
     /** A server that leaves a role takes the gauges of that role away. */
     public void removeGauge(Metric gauge) {
         gauges.remove(gauge);
+        gaugesByKey.remove(gauge);
     }
 
     /** Registers who knows the values of a gauge that has keys. */
@@ -106,11 +107,6 @@ public final class Metrics {
             throw new IllegalArgumentException(gauge + " is no gauge with keys");
         }
         gaugesByKey.put(gauge, reading -> values.apply(reading.of(source)));
-    }
-
-    /** As {@link #removeGauge}. */
-    public void removeGaugeByKey(Metric gauge) {
-        gaugesByKey.remove(gauge);
     }
 
     /** Registers who knows keys of a metric that are shown even if nothing was recorded for them. Asked on any thread. */

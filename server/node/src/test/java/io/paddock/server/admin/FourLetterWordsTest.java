@@ -49,7 +49,7 @@ class FourLetterWordsTest {
         for (long ms : new long[] {0, 0, 7}) {
             counters.record(Metric.LATENCY, ms);
         }
-        assertThat(words.answer(Word.SRVR))
+        assertThat(words.answer(Word.SRVR, 0))
                 .matches("Zookeeper version: 3\\.9\\.5-[0-9a-f]{40}, built on "
                         + "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d UTC\n(.|\n)*")
                 .endsWith("""
@@ -66,12 +66,12 @@ class FourLetterWordsTest {
 
     @Test
     void anIdleServerHasAnAverageOfZeroPointZero() {
-        assertThat(words.answer(Word.SRVR)).contains("\nLatency min/avg/max: 0/0.0/0\n");
+        assertThat(words.answer(Word.SRVR, 0)).contains("\nLatency min/avg/max: 0/0.0/0\n");
     }
 
     @Test
     void statHasTheConnectionsBeforeTheNumbers() {
-        assertThat(words.answer(Word.STAT)).contains("""
+        assertThat(words.answer(Word.STAT, 0)).contains("""
              UTC
             Clients:
              /[0:0:0:0:0:0:0:1]:58592[1](queued=0,recved=43,sent=43)
@@ -84,15 +84,15 @@ class FourLetterWordsTest {
     @Test
     void aReadOnlyServerSaysSo() {
         server.mode = Mode.READ_ONLY;
-        assertThat(words.answer(Word.SRVR))
+        assertThat(words.answer(Word.SRVR, 0))
                 .contains(" UTC\nREAD-ONLY mode; serving only read-only clients\nLatency")
                 .contains("\nMode: read-only\n");
-        assertThat(words.answer(Word.ISRO)).isEqualTo("ro");
+        assertThat(words.answer(Word.ISRO, 0)).isEqualTo("ro");
     }
 
     @Test
     void consHasAllAboutConnectionsWithASession() {
-        assertThat(words.answer(Word.CONS)).isEqualTo("""
+        assertThat(words.answer(Word.CONS, 0)).isEqualTo("""
              /[0:0:0:0:0:0:0:1]:58592[1](queued=0,recved=43,sent=43,sid=0x10000180ece0003,lop=PING,\
             est=1795350590155,to=30000,lcxid=0xf,lzxid=0x5f,lresp=2020169,llat=0,minlat=0,avglat=2,maxlat=31)
              /127.0.0.1:42274[0](queued=0,recved=1,sent=0)
@@ -105,14 +105,14 @@ class FourLetterWordsTest {
         InetSocketAddress remote = new InetSocketAddress("127.0.0.1", 7);
         server.connections = List.of(new ConnectionView(
                 remote, 5, 1, 2, 3, 0, new ConnectionView.Session(1, "SESS", 4, 5, -2, 0, 6, 7, 8, 9, 10)));
-        assertThat(words.answer(Word.CONS))
+        assertThat(words.answer(Word.CONS, 0))
                 .isEqualTo(" /127.0.0.1:7[5](queued=1,recved=2,sent=3,sid=0x1,lop=SESS,est=4,to=5,lzxid=0x0,lresp=6,"
                         + "llat=7,minlat=8,avglat=9,maxlat=10)\n\n");
     }
 
     @Test
     void dumpGroupsWhatEndsByTick() {
-        assertThat(words.answer(Word.DUMP))
+        assertThat(words.answer(Word.DUMP, 0))
                 .isEqualTo("""
                     SessionTracker dump:
                     Session Sets (2)/(3):
@@ -138,7 +138,7 @@ class FourLetterWordsTest {
     @EnumSource(names = {"FOLLOWER", "OBSERVER"})
     void aLearnerDumpsTheSessionsOfAllWithTheirTimeouts(Mode learner) {
         server.mode = learner;
-        assertThat(words.answer(Word.DUMP)).startsWith("""
+        assertThat(words.answer(Word.DUMP, 0)).startsWith("""
             SessionTracker dump:
             Global Sessions(2):
             0x100002d38c20000	30000ms
@@ -147,7 +147,7 @@ class FourLetterWordsTest {
             Sessions with Ephemerals (1):
             """);
         server.mode = Mode.LEADER;
-        assertThat(words.answer(Word.DUMP)).startsWith("SessionTracker dump:\nSession Sets (2)/(3):\n");
+        assertThat(words.answer(Word.DUMP, 0)).startsWith("SessionTracker dump:\nSession Sets (2)/(3):\n");
     }
 
     @Test
@@ -156,7 +156,7 @@ class FourLetterWordsTest {
         server.connections = List.of(
                 new ConnectionView(remote, 1, 0, 0, 0, 10_001, null),
                 new ConnectionView(remote, 1, 0, 0, 0, 20_000, null));
-        assertThat(words.answer(Word.DUMP)).endsWith("""
+        assertThat(words.answer(Word.DUMP, 0)).endsWith("""
             Connections Sets (1)/(2):
             2 expire at %s:
             	ip: /127.0.0.1:7 sessionId: 0x0
@@ -168,7 +168,7 @@ class FourLetterWordsTest {
     @CsvSource({"1, 3881, 2881, 0", "4, 3885|3884, 2885|2884, 1"})
     void confOfAMemberTellsWhoTheOthersAre(long sid, String electionPort, String quorumPort, int peerType)
             throws IOException {
-        assertThat(member(sid).answer(Word.CONF)).endsWith("""
+        assertThat(member(sid).answer(Word.CONF, 0)).endsWith("""
             clientPortListenBacklog=-1
             serverId=%d
             initLimit=10
@@ -186,7 +186,7 @@ class FourLetterWordsTest {
 
     @Test
     void confHasTheTwelveLinesOfAServerThatIsAlone() {
-        assertThat(words.answer(Word.CONF)).isEqualTo("""
+        assertThat(words.answer(Word.CONF, 0)).isEqualTo("""
             clientPort=2182
             secureClientPort=-1
             dataDir=/opt/zk/data/version-2
@@ -204,37 +204,37 @@ class FourLetterWordsTest {
 
     @Test
     void theWatchWordsShowSessionsAndPaths() {
-        assertThat(words.answer(Word.WCHS)).isEqualTo("2 connections watching 2 paths\nTotal watches:3\n");
-        assertThat(words.answer(Word.WCHC)).isEqualTo("0x2\n\t/q10\n\t/zookeeper\n0x1\n\t/q10\n\n");
-        assertThat(words.answer(Word.WCHP)).isEqualTo("/q10\n\t0x2\n\t0x1\n/zookeeper\n\t0x2\n\n");
+        assertThat(words.answer(Word.WCHS, 0)).isEqualTo("2 connections watching 2 paths\nTotal watches:3\n");
+        assertThat(words.answer(Word.WCHC, 0)).isEqualTo("0x2\n\t/q10\n\t/zookeeper\n0x1\n\t/q10\n\n");
+        assertThat(words.answer(Word.WCHP, 0)).isEqualTo("/q10\n\t0x2\n\t0x1\n/zookeeper\n\t0x2\n\n");
         server.watches.clear();
-        assertThat(words.answer(Word.WCHS)).isEqualTo("0 connections watching 0 paths\nTotal watches:0\n");
-        assertThat(words.answer(Word.WCHC)).isEqualTo("\n");
+        assertThat(words.answer(Word.WCHS, 0)).isEqualTo("0 connections watching 0 paths\nTotal watches:0\n");
+        assertThat(words.answer(Word.WCHC, 0)).isEqualTo("\n");
     }
 
     @Test
     void smallAnswersAreExact() {
-        assertThat(words.answer(Word.RUOK)).isEqualTo("imok");
-        assertThat(words.answer(Word.ISRO)).isEqualTo("rw");
-        assertThat(words.answer(Word.DIRS)).isEqualTo("datadir_size: 650\nlogdir_size: 651\n");
-        assertThat(words.answer(Word.HASH)).isEqualTo("80: 280094058243\n100: 535607538821\n");
-        assertThat(words.answer(Word.GTMK)).isEqualTo("306");
+        assertThat(words.answer(Word.RUOK, 0)).isEqualTo("imok");
+        assertThat(words.answer(Word.ISRO, 0)).isEqualTo("rw");
+        assertThat(words.answer(Word.DIRS, 0)).isEqualTo("datadir_size: 650\nlogdir_size: 651\n");
+        assertThat(words.answer(Word.HASH, 0)).isEqualTo("80: 280094058243\n100: 535607538821\n");
+        assertThat(words.answer(Word.GTMK, 0)).isEqualTo("306");
         assertThat(words.answer(Word.STMK, 18)).isEqualTo("18");
-        assertThat(words.answer(Word.GTMK)).isEqualTo("18");
+        assertThat(words.answer(Word.GTMK, 0)).isEqualTo("18");
     }
 
     @Test
     void resetsReachTheServerAndTheMetrics() {
         counters.add(Metric.PACKETS_RECEIVED, 3);
-        assertThat(words.answer(Word.SRST)).isEqualTo("Server stats reset.\n");
+        assertThat(words.answer(Word.SRST, 0)).isEqualTo("Server stats reset.\n");
         assertThat(metrics.counter(Metric.PACKETS_RECEIVED)).isZero();
-        assertThat(words.answer(Word.CRST)).isEqualTo("Connection stats reset.\n");
+        assertThat(words.answer(Word.CRST, 0)).isEqualTo("Connection stats reset.\n");
         assertThat(server.resets).isEqualTo(1);
     }
 
     @Test
     void enviHasItsKeysInOrder() {
-        String text = words.answer(Word.ENVI);
+        String text = words.answer(Word.ENVI, 0);
         assertThat(text).startsWith("Environment:\nzookeeper.version=3.9.5-");
         assertThat(text.lines().skip(1).map(line -> line.substring(0, line.indexOf('='))))
                 .containsExactly(("zookeeper.version host.name java.version java.vendor java.home java.class.path"
@@ -249,7 +249,7 @@ class FourLetterWordsTest {
         metrics.gauge(Metric.ZNODE_COUNT, () -> 5L);
         counters.record(Metric.FSYNCTIME, 1);
         counters.record(Metric.FSYNCTIME, 2);
-        List<String> lines = words.answer(Word.MNTR).lines().toList();
+        List<String> lines = words.answer(Word.MNTR, 0).lines().toList();
         assertThat(lines.get(0)).startsWith("zk_version\t3.9.5-");
         assertThat(lines.get(1)).isEqualTo("zk_server_state\tstandalone");
         assertThat(lines)
@@ -268,11 +268,12 @@ class FourLetterWordsTest {
         server.mode = mode;
         server.ensemble = new EnsembleView(7, 2, 12, 3, 0, List.of());
         for (FourLetterWords each : List.of(words, prometheusWords())) {
-            assertThat(values(each.answer(Word.MNTR), "zk_peer_state")).isEqualTo(peerState);
-            assertThat(values(each.answer(Word.MNTR), "zk_observer_master_id")).isEqualTo(master);
+            assertThat(values(each.answer(Word.MNTR, 0), "zk_peer_state")).isEqualTo(peerState);
+            assertThat(values(each.answer(Word.MNTR, 0), "zk_observer_master_id"))
+                    .isEqualTo(master);
         }
         server.ensemble = null;
-        assertThat(values(words.answer(Word.MNTR), "zk_observer_master_id")).isEqualTo(master == null ? null : "-1");
+        assertThat(values(words.answer(Word.MNTR, 0), "zk_observer_master_id")).isEqualTo(master == null ? null : "-1");
     }
 
     private static String values(String text, String name) {
@@ -333,7 +334,9 @@ class FourLetterWordsTest {
                         new EnsembleView.Member(3, true, EnsembleView.Progress.ABSENT, 0),
                         new EnsembleView.Member(4, false, EnsembleView.Progress.SYNCHRONIZES, 0),
                         new EnsembleView.Member(5, false, EnsembleView.Progress.SERVES, 0)));
-        assertThat(words("").answer(Word.PEER)).as("zkServer.sh status asks it").isEqualTo("""
+        assertThat(words("").answer(Word.PEER, 0))
+                .as("zkServer.sh status asks it")
+                .isEqualTo("""
             Epoch: 7
             Leader: 2
             Quorum: 2 of 3 voters in sync
@@ -348,20 +351,20 @@ class FourLetterWordsTest {
     void aLearnerSaysHowFarItIsBehindItsLeader() {
         server.mode = Mode.OBSERVER;
         server.ensemble = new EnsembleView(7, 2, 12, 3, 0, List.of());
-        assertThat(words.answer(Word.PEER)).isEqualTo("Epoch: 7\nLeader: 2\nBehind: 12 transactions\n");
+        assertThat(words.answer(Word.PEER, 0)).isEqualTo("Epoch: 7\nLeader: 2\nBehind: 12 transactions\n");
         server.ensemble = null;
-        assertThat(words.answer(Word.PEER)).as("it has just lost it").startsWith("This ZooKeeper instance is not");
+        assertThat(words.answer(Word.PEER, 0)).as("it has just lost it").startsWith("This ZooKeeper instance is not");
         server.mode = Mode.STANDALONE;
-        assertThat(words.answer(Word.PEER)).isEqualTo("No ensemble: this server stands alone.\n");
+        assertThat(words.answer(Word.PEER, 0)).isEqualTo("No ensemble: this server stands alone.\n");
     }
 
     @Test
     void onlySrvrIsAnsweredUnlessTheWhitelistSaysMore() {
         FourLetterWords few = words("ruok, nonsense");
-        assertThat(few.answer(Word.RUOK)).isEqualTo("imok");
-        assertThat(few.answer(Word.SRVR)).startsWith("Zookeeper version");
-        assertThat(few.answer(Word.STAT)).isEqualTo("stat is not executed because it is not in the whitelist.\n");
-        assertThat(few.answer(Word.ISRO)).isEqualTo("isro is not executed because it is not in the whitelist.\n");
+        assertThat(few.answer(Word.RUOK, 0)).isEqualTo("imok");
+        assertThat(few.answer(Word.SRVR, 0)).startsWith("Zookeeper version");
+        assertThat(few.answer(Word.STAT, 0)).isEqualTo("stat is not executed because it is not in the whitelist.\n");
+        assertThat(few.answer(Word.ISRO, 0)).isEqualTo("isro is not executed because it is not in the whitelist.\n");
     }
 
     @Test

@@ -54,8 +54,8 @@ class KeysTest {
                 + "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n";
         List<Problem> problems = new ArrayList<>();
         Settings settings =
-                new Settings("file", PropertyLines.parse(text, "file", problems), new Properties(), problems);
-        ServerConfigReader.config(settings, text);
+                new Settings("file", null, PropertyLines.parse(text, "file", problems), new Properties(), problems);
+        ServerConfigReader.config(settings, text, new ArrayList<>());
         assertThat(Keys.all())
                 .filteredOn(key -> key.meaning() == null)
                 .allSatisfy(

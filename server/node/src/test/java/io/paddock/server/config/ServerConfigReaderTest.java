@@ -377,7 +377,7 @@ class ServerConfigReaderTest {
     void anUnusableCertificateIdIsRefusedOnlyWhenClientsUseTls(String type) {
         List<Problem> problems = new ArrayList<>();
         List<Setting> entries = List.of(new Setting("ssl.x509.clientCertIdType", type, "zoo.cfg", 1));
-        AlternativeNameConfig.read(new Settings("zoo.cfg", entries, systemProperties, problems), true);
+        AlternativeNameConfig.read(new Settings("zoo.cfg", null, entries, systemProperties, problems), true);
         assertThat(problems).extracting(Problem::severity).containsExactly(Severity.INVALID);
     }
 

@@ -9,6 +9,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.SetAcl;
+import io.paddock.common.protocol.SetData;
 import io.paddock.server.admin.BrowserGuard;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.admin.http.Answer;
@@ -221,12 +223,12 @@ public final class Console implements WebPages {
                         acl.isEmpty() ? Acl.OPEN : NodeFields.readAcl(acl),
                         mode(parameters.text("mode", "persistent")));
             }
-            case "data" -> visit.setData(parameters.path(), body, parameters.number("version", -1));
+            case "data" -> visit.update(new SetData(parameters.path(), body, parameters.number("version", -1)));
             case "acl" ->
-                visit.setAcl(
+                visit.update(new SetAcl(
                         parameters.path(),
                         NodeFields.readAcl(new String(body, StandardCharsets.UTF_8)),
-                        parameters.number("version", -1));
+                        parameters.number("version", -1)));
             case "import" ->
                 new ImportBatch(
                                 visit.requests(),

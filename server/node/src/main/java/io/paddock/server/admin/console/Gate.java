@@ -19,16 +19,10 @@ import io.paddock.server.admin.BrowserGuard;
  *
  * <p>Any thread.
  */
-final class Gate {
+record Gate(BrowserGuard browsers) {
 
     /** Has the token of a visit, or any value before there is one. */
     static final String HEADER = "x-paddock-console";
-
-    private final BrowserGuard browsers;
-
-    Gate(BrowserGuard browsers) {
-        this.browsers = browsers;
-    }
 
     /** Throws a {@link Refusal} if the server was called by a name that may be somebody else's. */
     void checkName(HttpRequest request) {

@@ -18,8 +18,6 @@ import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
-import io.paddock.common.protocol.SetAcl;
-import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatcherEvent;
 import io.paddock.common.protocol.WhoAmI;
 import io.paddock.server.admin.ServerView.SubtreeView;
@@ -243,15 +241,8 @@ final class Visit implements TreeClient.Listener {
                         Map.of("path", ((ServerReply.Create2Reply) reply).path().toString()));
     }
 
-    CompletableFuture<Map<String, Object>> setData(Path path, byte[] data, int version) {
-        return changed(new SetData(path, data, version));
-    }
-
-    CompletableFuture<Map<String, Object>> setAcl(Path path, List<Acl> acl, int version) {
-        return changed(new SetAcl(path, acl, version));
-    }
-
-    private CompletableFuture<Map<String, Object>> changed(ClientRequest request) {
+    /** Sends a request whose response is the new stat. */
+    CompletableFuture<Map<String, Object>> update(ClientRequest request) {
         return tree.ask(request).thenApply(reply -> Map.of("stat", NodeFields.stat(stat(reply))));
     }
 

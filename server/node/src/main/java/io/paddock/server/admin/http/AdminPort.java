@@ -27,6 +27,7 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -52,26 +53,13 @@ public final class AdminPort {
     private static final int MAINTENANCE_COMMANDS_MAX = 4;
 
     private final AdminConfig config;
-    private final WebPages pages;
     private final Https https;
     private final Counters counters;
     private final int dataBytesMax;
     private final Routes routes;
     private final RestoreCommand restore;
-    private final ExecutorService reports = new ThreadPoolExecutor(
-            1,
-            1,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(REPORTS_MAX),
-            new DefaultThreadFactory("paddock-admin-http-reports", true));
-    private final ExecutorService maintenanceThread = new ThreadPoolExecutor(
-            1,
-            1,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAINTENANCE_COMMANDS_MAX),
-            new DefaultThreadFactory("paddock-admin-maintenance", true));
+    private final ExecutorService reports = oneThread("paddock-admin-http-reports", REPORTS_MAX);
+    private final ExecutorService maintenanceThread = oneThread("paddock-admin-maintenance", MAINTENANCE_COMMANDS_MAX);
     private final OpenConnections connections = new OpenConnections();
     private final Class<? extends ServerChannel> serverChannel;
     private final MultiThreadIoEventLoopGroup group;
@@ -86,12 +74,11 @@ public final class AdminPort {
             DataAccess data,
             Maintenance maintenance,
             BrowserGuard browsers,
-            WebPages pages,
+            List<WebPages> pages,
             Https https,
             Metrics metrics) {
         this.https = https;
         config = server.admin();
-        this.pages = pages;
         dataBytesMax = server.limits().recordBytesMax();
         Authorization authorization = new Authorization(server, data);
         counters = metrics.newCounters();
@@ -111,6 +98,11 @@ public final class AdminPort {
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         serverChannel = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("paddock-admin-http", true), io);
+    }
+
+    private static ExecutorService oneThread(String name, int waitingMax) {
+        return new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waitingMax), new DefaultThreadFactory(name, true));
     }
 
     /**
@@ -163,7 +155,7 @@ public final class AdminPort {
         }
         pipeline.addLast(
                 new Uploads(routes, restore),
-                new LargeBodies(pages, dataBytesMax),
+                new LargeBodies(routes.pages(), dataBytesMax),
                 new WholeRequests(),
                 new ChunkedWriteHandler(),
                 new Exchange(routes));
@@ -173,7 +165,7 @@ public final class AdminPort {
     private void tellStarted(int port) {
         String url = config.commandUrl().isEmpty() ? "/" : config.commandUrl();
         LOG.info("Started AdminServer on address {}, port {} and command URL {}", config.httpHost(), port, url);
-        if (pages.serves(WebPages.START)) {
+        if (routes.hasConsole()) {
             LOG.info(
                     "The console is at {}://{}:{}{}",
                     https == null ? "http" : "https",

@@ -6,60 +6,52 @@ import java.util.Locale;
 
 /** The commands of the AdminServer with their other names (operations, section 10.2), in the order in which they are listed. */
 enum Command {
-    CONFIGURATION(Needs.SERVING, "conf", "config"),
-    CONNECTION_STAT_RESET(Needs.SERVING, "crst"),
-    CONNECTIONS(Needs.SERVING, "cons"),
-    DIRS(Needs.SERVING),
-    DUMP(Needs.SERVING),
-    ENVIRONMENT(Needs.NOTHING, "env", "envi"),
-    GET_TRACE_MASK(Needs.NOTHING, "gtmk"),
-    HASH(Needs.SERVING),
-    INITIAL_CONFIGURATION(Needs.SERVING, "icfg"),
-    IS_READ_ONLY(Needs.SERVING, "isro"),
-    LAST_SNAPSHOT(Needs.SERVING, "lsnp"),
-    LEADER(Needs.SERVING, "lead"),
-    MONITOR(Needs.SERVING, "mntr"),
-    OBSERVER_CONNECTION_STAT_RESET(Needs.SERVING, "orst"),
-    OBSERVERS(Needs.SERVING, "obsr"),
-    RESTORE(Needs.SERVING, "rest"),
-    RUOK(Needs.SERVING),
-    SERVER_STATS(Needs.SERVING, "srvr"),
-    SET_TRACE_MASK(Needs.NOTHING, "stmk"),
-    SNAPSHOT(Needs.SERVING, "snap"),
-    STAT_RESET(Needs.SERVING, "srst"),
-    STATS(Needs.SERVING, "stat"),
-    SYSTEM_PROPERTIES(Needs.NOTHING, "sysp"),
-    VOTING_VIEW(Needs.SERVING),
-    WATCH_SUMMARY(Needs.SERVING, "wchs"),
-    WATCHES(Needs.SERVING, "wchc"),
-    WATCHES_BY_PATH(Needs.SERVING, "wchp"),
-    ZABSTATE(Needs.NOTHING),
+    CONFIGURATION("conf", "config"),
+    CONNECTION_STAT_RESET("crst"),
+    CONNECTIONS("cons"),
+    DIRS,
+    DUMP,
+    ENVIRONMENT("env", "envi"),
+    GET_TRACE_MASK("gtmk"),
+    HASH,
+    INITIAL_CONFIGURATION("icfg"),
+    IS_READ_ONLY("isro"),
+    LAST_SNAPSHOT("lsnp"),
+    LEADER("lead"),
+    MONITOR("mntr"),
+    OBSERVER_CONNECTION_STAT_RESET("orst"),
+    OBSERVERS("obsr"),
+    RESTORE("rest"),
+    RUOK,
+    SERVER_STATS("srvr"),
+    SET_TRACE_MASK("stmk"),
+    SNAPSHOT("snap"),
+    STAT_RESET("srst"),
+    STATS("stat"),
+    SYSTEM_PROPERTIES("sysp"),
+    VOTING_VIEW,
+    WATCH_SUMMARY("wchs"),
+    WATCHES("wchc"),
+    WATCHES_BY_PATH("wchp"),
+    ZABSTATE,
     /** Not one of ZooKeeper's, and not among those that are listed: programs compare that list. */
-    ACTIVITY(Needs.SERVING, "top"),
+    ACTIVITY("top"),
     // ZooKeeper 3.9 does not have these either.
-    DRAIN(Needs.SERVING),
-    LARGEST_SUBTREES(Needs.SERVING),
-    SHED_CONNECTIONS(Needs.SERVING, "shed"),
-    TRANSFER_LEADERSHIP(Needs.SERVING),
-    UNDRAIN(Needs.SERVING);
+    DRAIN,
+    LARGEST_SUBTREES,
+    SHED_CONNECTIONS("shed"),
+    TRANSFER_LEADERSHIP,
+    UNDRAIN;
 
     /** Those of ZooKeeper. */
     static final List<Command> LISTED = Arrays.stream(values())
             .filter(command -> command != ACTIVITY && command != LARGEST_SUBTREES && !command.isMaintenance())
             .toList();
 
-    private enum Needs {
-        SERVING,
-        NOTHING
-    }
-
-    private final Needs needs;
-
     @SuppressWarnings("ImmutableEnumChecker") // List.of makes none that changes.
     private final List<String> aliases;
 
-    Command(Needs needs, String... aliases) {
-        this.needs = needs;
+    Command(String... aliases) {
         this.aliases = List.of(aliases);
     }
 
@@ -113,6 +105,9 @@ enum Command {
 
     /** True if only a server that serves its clients has an answer. */
     boolean needsServing() {
-        return needs == Needs.SERVING;
+        return switch (this) {
+            case ENVIRONMENT, GET_TRACE_MASK, SET_TRACE_MASK, SYSTEM_PROPERTIES, ZABSTATE -> false;
+            default -> true;
+        };
     }
 }

@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Runs the commands that only ask, or reset a number. What they answer has the keys, types and order of ZooKeeper's: programs
  * read it. May be used by any thread, and waits for those whom it asks.
+ *
+ * @param words say and reset the same things on the client port
  */
-public final class Commands {
+public record Commands(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server) {
 
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
@@ -28,19 +30,6 @@ public final class Commands {
 
     /** Of the digests that are kept: how they are calculated. */
     private static final int DIGEST_VERSION = 2;
-
-    private final ServerConfig config;
-    private final Metrics metrics;
-    private final FourLetterWords words;
-    private final ServerView server;
-
-    /** @param words say and reset the same things on the client port */
-    public Commands(ServerConfig config, Metrics metrics, FourLetterWords words, ServerView server) {
-        this.config = config;
-        this.metrics = metrics;
-        this.words = words;
-        this.server = server;
-    }
 
     /** True if the server has something to say about its clients and its tree. */
     boolean canAnswer(Command command) {

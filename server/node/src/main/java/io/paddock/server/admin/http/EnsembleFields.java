@@ -34,16 +34,12 @@ final class EnsembleFields {
 
     /** Of a leader or an observer master: the observers that are connected. Empty for anybody else. */
     static Map<String, Object> observers(EnsembleView ensemble, List<LearnerView> connections) {
-        List<EnsembleView.Member> observers = ensemble == null
-                ? List.of()
-                : ensemble.members().stream()
-                        .filter(member -> !member.voter() && member.progress() != EnsembleView.Progress.ABSENT)
-                        .toList();
+        List<EnsembleView.Member> members = ensemble == null ? List.of() : ensemble.members();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(
                 "synced_observers",
-                observers.stream()
-                        .filter(member -> member.progress() == EnsembleView.Progress.SERVES)
+                members.stream()
+                        .filter(member -> !member.voter() && member.progress() == EnsembleView.Progress.SERVES)
                         .count());
         fields.put(
                 "observers",

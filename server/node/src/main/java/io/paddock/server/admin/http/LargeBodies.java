@@ -1,13 +1,14 @@
 package io.paddock.server.admin.http;
 
 import io.netty.handler.codec.http.HttpRequest;
+import java.util.List;
 
 /** Puts requests together that bring the data of a znode. All others pass. */
 final class LargeBodies extends WholeRequests {
 
-    private final WebPages pages;
+    private final List<WebPages> pages;
 
-    LargeBodies(WebPages pages, int bytesMax) {
+    LargeBodies(List<WebPages> pages, int bytesMax) {
         super(bytesMax, "Znode data is limited to " + bytesMax + " bytes (jute.maxbuffer).");
         this.pages = pages;
     }
@@ -15,6 +16,7 @@ final class LargeBodies extends WholeRequests {
     @Override
     public boolean acceptInboundMessage(Object message) throws Exception {
         return super.acceptInboundMessage(message)
-                && (!(message instanceof HttpRequest request) || pages.takesLargeBody(request));
+                && (!(message instanceof HttpRequest request)
+                        || pages.stream().anyMatch(page -> page.takesLargeBody(request)));
     }
 }

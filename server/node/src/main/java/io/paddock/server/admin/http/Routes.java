@@ -23,53 +23,30 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the command that a request asks for, and its answer. Owned by the thread of the port. */
-final class Routes {
+/**
+ * Finds the command that a request asks for, and its answer. Owned by the thread of the port.
+ *
+ * @param pages what browsers are shown
+ * @param plainRequests told of each one that came without TLS; null if all do
+ * @param reports makes them, so that a health check does not wait for the list of all watches
+ * @param maintenance null if those commands are disabled
+ * @param maintenanceThread runs them one at a time
+ */
+record Routes(
+        String commandUrl,
+        Commands commands,
+        SnapshotCommand snapshots,
+        Authorization authorization,
+        BrowserGuard browsers,
+        List<WebPages> pages,
+        Runnable plainRequests,
+        Executor reports,
+        Maintenance maintenance,
+        Executor maintenanceThread) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
     private static final List<HttpMethod> METHODS = List.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.POST);
-
-    private final String commandUrl;
-    private final Commands commands;
-    private final SnapshotCommand snapshots;
-    private final Authorization authorization;
-    private final BrowserGuard browsers;
-    private final WebPages pages;
-    private final Runnable plainRequests;
-    private final Executor reports;
-    private final Maintenance maintenance;
-    private final Executor maintenanceThread;
-
-    /**
-     * @param pages what browsers are shown
-     * @param plainRequests told of each one that came without TLS; null if all do
-     * @param reports makes them, so that a health check does not wait for the list of all watches
-     * @param maintenance null if those commands are disabled
-     * @param maintenanceThread runs them one at a time
-     */
-    Routes(
-            String commandUrl,
-            Commands commands,
-            SnapshotCommand snapshots,
-            Authorization authorization,
-            BrowserGuard browsers,
-            WebPages pages,
-            Runnable plainRequests,
-            Executor reports,
-            Maintenance maintenance,
-            Executor maintenanceThread) {
-        this.maintenance = maintenance;
-        this.maintenanceThread = maintenanceThread;
-        this.reports = reports;
-        this.plainRequests = plainRequests;
-        this.authorization = authorization;
-        this.browsers = browsers;
-        this.pages = pages;
-        this.commandUrl = commandUrl;
-        this.commands = commands;
-        this.snapshots = snapshots;
-    }
 
     /**
      * Answers at once, unless it has to wait for the disk or for a report.
@@ -91,11 +68,12 @@ final class Routes {
                     HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding."));
         }
         TextAnswer foreign = foreignPageRefusal(request, path);
+        WebPages page = WebPages.serving(pages, path);
         if (foreign != null) {
             return now(foreign);
-        } else if (pages.serves(path)) {
-            return pages.answer(request, path, parameters, channel, port);
-        } else if (path.equals("/") && pages.serves(WebPages.START) && wantsConsole(request)) {
+        } else if (page != null) {
+            return page.answer(request, path, parameters, channel, port);
+        } else if (path.equals("/") && hasConsole() && wantsConsole(request)) {
             return now(TextAnswer.sentence(HttpResponseStatus.SEE_OTHER, "The console is at " + WebPages.START)
                     .with(Map.of("location", WebPages.START)));
         }
@@ -237,12 +215,16 @@ final class Routes {
 
     /** Whether it may take its time, and others may follow on the same connection. */
     boolean mayTakeItsTime(HttpRequest request) {
-        return isReport(request) || pages.serves(pathOf(request));
+        return isReport(request) || WebPages.serving(pages, pathOf(request)) != null;
     }
 
     boolean isReport(HttpRequest request) {
         Command command = Command.named(nameOf(request));
         return (command != null && command.isReport()) || pathOf(request).equals("/metrics");
+    }
+
+    boolean hasConsole() {
+        return WebPages.serving(pages, WebPages.START) != null;
     }
 
     /** If the commands are at the root, programs get their list there, and only browsers are redirected. */

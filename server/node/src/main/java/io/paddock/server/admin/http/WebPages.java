@@ -13,53 +13,9 @@ public interface WebPages {
 
     String START = "/console/";
 
-    /** There are none. */
-    WebPages NONE = new WebPages() {
-        @Override
-        public boolean serves(String path) {
-            return false;
-        }
-
-        @Override
-        public boolean takesLargeBody(HttpRequest request) {
-            return false;
-        }
-
-        @Override
-        public CompletableFuture<Answer> answer(
-                FullHttpRequest request,
-                String path,
-                Map<String, List<String>> parameters,
-                Channel channel,
-                Executor port) {
-            throw new IllegalArgumentException("there are no pages");
-        }
-    };
-
-    /** Returns these pages together with others. These pages win if both serve a path. */
-    default WebPages and(WebPages others) {
-        WebPages first = this;
-        return new WebPages() {
-            @Override
-            public boolean serves(String path) {
-                return first.serves(path) || others.serves(path);
-            }
-
-            @Override
-            public boolean takesLargeBody(HttpRequest request) {
-                return first.takesLargeBody(request) || others.takesLargeBody(request);
-            }
-
-            @Override
-            public CompletableFuture<Answer> answer(
-                    FullHttpRequest request,
-                    String path,
-                    Map<String, List<String>> parameters,
-                    Channel channel,
-                    Executor port) {
-                return (first.serves(path) ? first : others).answer(request, path, parameters, channel, port);
-            }
-        };
+    /** Returns the first of {@code all} that serves the path, or null. */
+    static WebPages serving(List<WebPages> all, String path) {
+        return all.stream().filter(pages -> pages.serves(path)).findFirst().orElse(null);
     }
 
     boolean serves(String path);

@@ -11,13 +11,7 @@ import java.util.function.Supplier;
 import javax.management.ObjectName;
 
 /** The clients of a server that have a session, each as an MBean that is made when somebody asks for it. For any thread. */
-final class ClientBeans {
-
-    private final ServerView server;
-
-    ClientBeans(ServerView server) {
-        this.server = server;
-    }
+record ClientBeans(ServerView server) {
 
     /** @param place below which they stand; it changes with the role of the server */
     void addTo(Map<ObjectName, Supplier<Bean>> beans, BeanPath place) {

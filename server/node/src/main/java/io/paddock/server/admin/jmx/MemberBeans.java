@@ -8,6 +8,7 @@ import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.EnsembleConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
+import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
@@ -99,7 +100,7 @@ final class MemberBeans {
                 .int64("ConfigVersion", () -> server.member().members().version())
                 .text(
                         "QuorumSystemInfo",
-                        () -> ensemble.withMembers(server.member().members()).members())
+                        () -> EnsembleText.write(server.member().members()))
                 .isFlag("PartOfEnsemble", () -> server.member().members().peer(peer.sid()) != null)
                 .int32("ElectionType", () -> 3)
                 .int32("Tick", this::tick)

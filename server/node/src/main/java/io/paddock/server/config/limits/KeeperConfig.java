@@ -11,13 +11,11 @@ import io.paddock.server.config.parse.Settings;
 public record KeeperConfig(boolean enabled, int multiReadBytesMax) {
 
     public static KeeperConfig read(Settings settings) {
-        int bytes = settings.int32(Keys.KEEPER_MULTI_READ_BYTES);
-        if (bytes < 0) {
-            settings.warn(
-                    settings.find(Keys.KEEPER_MULTI_READ_BYTES),
-                    "keeperMultiReadMaxBytes is negative; the default is used",
-                    "a number of bytes, or 0 for the default");
-        }
-        return new KeeperConfig(settings.flag(Keys.KEEPER_EXTENSIONS), Math.max(0, bytes));
+        int bytes = settings.atLeast(
+                Keys.KEEPER_MULTI_READ_BYTES,
+                0,
+                "keeperMultiReadMaxBytes is negative; the default is used",
+                "a number of bytes, or 0 for the default");
+        return new KeeperConfig(settings.flag(Keys.KEEPER_EXTENSIONS), bytes);
     }
 }

@@ -38,7 +38,7 @@ public record SpaceConfig(
             return ErrorCode.QUOTA_EXCEEDED;
         } else if (!name.equalsIgnoreCase("APIError")) {
             settings.warn(
-                    settings.find(Keys.SPACE_LIMIT_ERROR),
+                    Keys.SPACE_LIMIT_ERROR,
                     "This error is not supported; using APIError",
                     "APIError, QuotaExceeded or BadArguments");
         }
@@ -51,7 +51,7 @@ public record SpaceConfig(
             return value;
         }
         settings.warn(
-                settings.find(key),
+                key,
                 key.name() + " is below -1; the default is used",
                 "a limit of 1 or more, 0 for the default, or -1 for no limit");
         return 0;

@@ -3,6 +3,7 @@ package io.paddock.server.config.members;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
+import io.paddock.server.ensemble.Peer.Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -19,8 +20,6 @@ import java.util.Locale;
  */
 public record MemberLine(
         Setting at, long id, List<Address> addresses, boolean observer, HostPort client, HostPort secureClient) {
-
-    record Address(String host, int quorumPort, int electionPort) {}
 
     public record HostPort(String host, int port) {}
 

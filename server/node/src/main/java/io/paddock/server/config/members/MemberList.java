@@ -81,10 +81,8 @@ final class MemberList {
     }
 
     private static Peer peer(MemberLine line) {
-        List<Peer.Address> addresses = line.addresses().stream()
-                .map(at -> new Peer.Address(at.host(), at.quorumPort(), at.electionPort()))
-                .toList();
-        return new Peer(line.id(), addresses, !line.observer(), clients(line.client()), clients(line.secureClient()));
+        return new Peer(
+                line.id(), line.addresses(), !line.observer(), clients(line.client()), clients(line.secureClient()));
     }
 
     private static Peer.ClientAddress clients(MemberLine.HostPort at) {
@@ -103,13 +101,9 @@ final class MemberList {
         return sids;
     }
 
-    static void refuseWithoutId(Settings settings) {
-        settings.refuse(
-                settings.find(Keys.DATA_DIR), "myid file is missing", "this server's ID in the file myid in dataDir");
-    }
-
     /** What a member must have beside the list (section 4.4). */
-    static void checkOwn(Settings settings, Ensemble ensemble, Path idFile, long serverId, boolean observer) {
+    static void checkOwn(Settings settings, Ensemble ensemble, Path idFile, long serverId) {
+        boolean observer = settings.text(Keys.PEER_TYPE).equalsIgnoreCase("observer");
         Peer own = ensemble.peer(serverId);
         if (own == null) {
             settings.report(
@@ -117,9 +111,9 @@ final class MemberList {
                     new Setting("myid", Long.toString(serverId), idFile.toString(), 1),
                     "My id " + serverId + " not in the peer list",
                     "one of " + ensemble.peers().stream().map(Peer::sid).toList());
-        } else if (own.voter() == observer) {
+        } else if (settings.isSet(Keys.PEER_TYPE) && own.voter() == observer) {
             settings.warn(
-                    settings.find(Keys.PEER_TYPE),
+                    Keys.PEER_TYPE,
                     "Peer type from servers list (" + type(!own.voter()) + ") doesn't match peerType (" + type(observer)
                             + "). Defaulting to servers list.",
                     null);

@@ -9,7 +9,6 @@ import io.paddock.server.config.parse.PropertyLines;
 import io.paddock.server.config.parse.Setting;
 import io.paddock.server.config.parse.Settings;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,24 +46,18 @@ public record Members(long serverId, List<MemberLine> lines, Ensemble ensemble) 
         long serverId = readId.orElse(0);
         Ensemble ensemble = null;
         if (distributed) {
-            ensemble = MemberList.ensemble(settings, lines, complete ? entries : List.of());
-            ensemble = ensemble == null ? null : ensemble.withVersion(version(settings));
-
-            boolean observer = settings.text(Keys.PEER_TYPE).equalsIgnoreCase("observer");
-            boolean asked = settings.isSet(Keys.PEER_TYPE);
+            ensemble = MemberList.ensemble(settings, lines, complete ? entries : List.of())
+                    .withVersion(version(settings));
             if (!hasId) {
-                MemberList.refuseWithoutId(settings);
+                settings.refuse(
+                        settings.find(Keys.DATA_DIR),
+                        "myid file is missing",
+                        "this server's ID in the file myid in dataDir");
             } else if (complete && readId.isPresent()) {
-                MemberList.checkOwn(
-                        settings, ensemble, idFile, serverId, asked ? observer : isObserver(ensemble, serverId));
+                MemberList.checkOwn(settings, ensemble, idFile, serverId);
             }
         }
         return new Members(serverId, lines, ensemble);
-    }
-
-    private static boolean isObserver(Ensemble ensemble, long serverId) {
-        Peer own = ensemble.peer(serverId);
-        return own != null && !own.voter();
     }
 
     private static List<MemberLine> lines(Settings settings, Collection<Setting> entries) {

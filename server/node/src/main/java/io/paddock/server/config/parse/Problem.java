@@ -12,22 +12,16 @@ public record Problem(Severity severity, Setting at, String text, String expecte
     /** How bad it is, from worst to mildest. */
     public enum Severity {
         /** No server starts from this: exit code 2. */
-        INVALID(true),
+        INVALID,
         /** The configuration can be read but no server can run with it: exit code 1, as it always was for these. */
-        UNSTARTABLE(true),
+        UNSTARTABLE,
         /** The server starts, but surely not as the operator meant. */
-        ERROR(false),
-        WARN(false),
-        INFO(false);
-
-        private final boolean refuses;
-
-        Severity(boolean refuses) {
-            this.refuses = refuses;
-        }
+        ERROR,
+        WARN,
+        INFO;
 
         public boolean refuses() {
-            return refuses;
+            return this == INVALID || this == UNSTARTABLE;
         }
     }
 

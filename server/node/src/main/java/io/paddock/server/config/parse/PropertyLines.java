@@ -1,9 +1,13 @@
 package io.paddock.server.config.parse;
 
 import io.paddock.server.config.keys.Keys;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -157,43 +161,15 @@ public final class PropertyLines {
         return i;
     }
 
+    /** Throws {@link IllegalArgumentException} for a malformed Unicode escape. Drops leading blanks. */
     private static String unescape(String text) {
-        StringBuilder plain = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c != '\\' || i + 1 == text.length()) {
-                plain.append(c);
-                continue;
-            }
-            char escaped = text.charAt(++i);
-            switch (escaped) {
-                case 't' -> plain.append('\t');
-                case 'n' -> plain.append('\n');
-                case 'r' -> plain.append('\r');
-                case 'f' -> plain.append('\f');
-                case 'u' -> {
-                    plain.append(unicode(text, i + 1));
-                    i += 4;
-                }
-                default -> plain.append(escaped);
-            }
+        Properties entry = new Properties();
+        try {
+            entry.load(new StringReader("text=" + text));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read from a string", e);
         }
-        return plain.toString();
-    }
-
-    private static char unicode(String text, int start) {
-        if (start + 4 > text.length()) {
-            throw new IllegalArgumentException("short unicode escape");
-        }
-        int code = 0;
-        for (int i = start; i < start + 4; i++) {
-            int digit = Character.digit(text.charAt(i), 16);
-            if (digit < 0) {
-                throw new IllegalArgumentException("bad unicode escape");
-            }
-            code = code << 4 | digit;
-        }
-        return (char) code;
+        return entry.getProperty("text");
     }
 
     private static String stripBlanks(String line) {

@@ -30,10 +30,6 @@ public final class Settings {
     private final List<Problem> problems;
     private final Set<Key> asked = new HashSet<>();
 
-    public Settings(String file, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
-        this(file, null, entries, systemProperties, problems);
-    }
-
     /** @param path where the file is; null if the settings come from somewhere else */
     public Settings(
             String file, Path path, Collection<Setting> entries, Properties systemProperties, List<Problem> problems) {
@@ -112,8 +108,17 @@ public final class Settings {
         if (value > 0) {
             return value;
         }
-        warn(find(key), problem.formatted(key.fallback()), expected);
+        warn(key, problem.formatted(key.fallback()), expected);
         return Integer.parseInt(key.fallback());
+    }
+
+    /** Returns {@code min}, with a warning, if the value is below it. */
+    public int atLeast(Key key, int min, String problem, String expected) {
+        int value = int32(key);
+        if (value < min) {
+            warn(key, problem, expected);
+        }
+        return Math.max(min, value);
     }
 
     private long whole(Key key, long fallback, long min, long max) {
@@ -229,6 +234,10 @@ public final class Settings {
 
     public void warn(Setting at, String text, String expected) {
         report(Severity.WARN, at, text, expected);
+    }
+
+    public void warn(Key key, String text, String expected) {
+        warn(find(key), text, expected);
     }
 
     /** Several subjects may look at one key; what they say about it is kept once. */

@@ -77,7 +77,7 @@ final class RoleGauges {
     void became(EnsembleRole role) {
         leads = role instanceof Leading;
         OF_ROLES.forEach(metrics::removeGauge);
-        metrics.removeGaugeByKey(Metric.LEARNER_LAG);
+        metrics.removeGauge(Metric.LEARNER_LAG);
         if (leads) {
             beginToLead();
         } else if (role instanceof InSync) {

@@ -22,9 +22,12 @@ import io.paddock.server.runtime.member.RunMode;
 import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 
 /** All by which operators ask a server, as far as it is configured. Called by who assembles the server. */
 public final class Monitoring {
@@ -61,6 +64,11 @@ public final class Monitoring {
         ClientAdmission admission = new ClientAdmission(server, access.authenticator());
         WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());
         ClientTls clientTls = server.tls().secureClientPort();
+        List<WebPages> pages = new ArrayList<>(List.of(health.endpoints()));
+        if (config.admin().httpEnabled() && config.admin().consoleEnabled()) {
+            Supplier<SSLContext> tls = clientTls == null ? null : clientTls.tls()::sslContext;
+            pages.add(new Console(config, metrics, state, this::enter, data, browsers, tls));
+        }
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(
                         config,
@@ -68,18 +76,7 @@ public final class Monitoring {
                         data,
                         maintenance,
                         browsers,
-                        health.endpoints()
-                                .and(
-                                        config.admin().consoleEnabled()
-                                                ? new Console(
-                                                        config,
-                                                        metrics,
-                                                        state,
-                                                        this::enter,
-                                                        data,
-                                                        browsers,
-                                                        clientTls == null ? null : clientTls.tls()::sslContext)
-                                                : WebPages.NONE),
+                        pages,
                         server.tls().adminPort(),
                         metrics)
                 : null;

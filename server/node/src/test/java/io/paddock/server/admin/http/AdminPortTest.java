@@ -271,7 +271,7 @@ class AdminPortTest {
                 server,
                 null,
                 new BrowserGuard(config, List::of),
-                WebPages.NONE,
+                List.of(),
                 null,
                 metrics);
         ports.add(port);

@@ -61,7 +61,7 @@ class ReportsTest {
                 server,
                 null,
                 new BrowserGuard(config, List::of),
-                WebPages.NONE,
+                List.of(),
                 null,
                 metrics);
         address = port.open().join();
@@ -161,7 +161,7 @@ class ReportsTest {
             assertThat(givenBack.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
 
             server.watches = CompletableFuture.completedFuture(new LentMap<>(watches, givenBack::release));
-            assertThat(words.answer(Word.WCHC)).startsWith("0x7");
+            assertThat(words.answer(Word.WCHC, 0)).startsWith("0x7");
             assertThat(givenBack.tryAcquire()).isTrue();
         }
     }
@@ -174,7 +174,7 @@ class ReportsTest {
         assertThat(answerOf(asking("GET /commands/wchp HTTP/1.1\r\nConnection: close\r\n\r\n")))
                 .startsWith("HTTP/1.1 503 ")
                 .contains("it would fill the heap");
-        assertThat(words.answer(Word.WCHC)).isEqualTo("it would fill the heap\n");
+        assertThat(words.answer(Word.WCHC, 0)).isEqualTo("it would fill the heap\n");
     }
 
     private Socket asking(String request) throws IOException {
