@@ -101,7 +101,7 @@ class DiskLagScenarioTest {
         stage.await("it catches up", () -> learner.replicaRole() instanceof Synchronizing);
         hang(learner, HANG_MS);
         write(MANY);
-        assertThat(learner.replicaRole().outstanding()).isLessThan(missed + KEPT_MAX);
+        assertThat(learner.outstanding()).isLessThan(missed + KEPT_MAX);
         stage.await("it leaves", () -> !(learner.replicaRole() instanceof Synchronizing));
         assertThat(learner.serves()).isFalse();
         assertThat(stage.has(learner, "/" + (missed + 1))).isTrue();

@@ -20,7 +20,16 @@ record ServerOptions(ZabOptions zab, int recentMax, long recentBytesMax, long re
         boolean truncate = luck.chance(0.5);
         long silenceMs = luck.chance(0.5) ? ZabOptions.SILENCE_MS : luck.between(150, 400);
         ZabOptions zab = new ZabOptions(
-                TICK_MS, TICK_MS * INIT_LIMIT, TICK_MS * SYNC_LIMIT, silenceMs, recentMax, counterMax, truncate);
+                TICK_MS,
+                TICK_MS * INIT_LIMIT,
+                TICK_MS * SYNC_LIMIT,
+                silenceMs,
+                recentMax,
+                counterMax,
+                truncate,
+                true,
+                true,
+                true);
         long recentBytesMax = luck.chance(0.5) ? luck.between(1_000, 50_000) : 0;
         long recentBytesMost = luck.chance(0.3) ? luck.between(500, 20_000) : Long.MAX_VALUE;
         return new ServerOptions(zab, recentMax, recentBytesMax, recentBytesMost);

@@ -15,6 +15,7 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.WriteResults;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
@@ -148,6 +149,10 @@ final class SimPeer implements Party {
 
     boolean restores() {
         return up && process.restores();
+    }
+
+    int outstanding() {
+        return process.outstanding();
     }
 
     EnsembleRole replicaRole() {
@@ -286,7 +291,8 @@ final class SimPeer implements Party {
                 RecoveryOptions.RECORD_BYTES_MAX,
                 luck.next(),
                 SnapshotOptions.DEFAULTS,
-                false);
+                false,
+                WriteResults.DEFAULT_BYTES);
         RecoveredState state = storage.recover(options);
         if (state.lastZxid() == -1 && !wiped) {
             // Perhaps only what nobody acknowledged is missing, but who can tell (hazard H42).

@@ -223,6 +223,13 @@ final class SimProcess implements PeerWorld {
         return replica.role() instanceof Leading;
     }
 
+    /** Proposals that the server holds for its current leader and that are not committed yet. */
+    int outstanding() {
+        return replica.role() instanceof Looking || replica.role() instanceof Discovering
+                ? 0
+                : history.outstandingCount();
+    }
+
     boolean skipsLog() {
         return history.skipsLog();
     }

@@ -474,7 +474,8 @@ final class SimStorage {
                 RecoveryOptions.RECORD_BYTES_MAX,
                 luck.next(),
                 SnapshotOptions.DEFAULTS,
-                false);
+                false,
+                WriteResults.DEFAULT_BYTES);
     }
 
     private TxnLog openLog(long lastZxid) {

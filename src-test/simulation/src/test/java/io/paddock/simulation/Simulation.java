@@ -518,8 +518,7 @@ final class Simulation {
                 throw new Broken("L8", count + " packets from " + way + " in an idle second");
             }
         });
-        BooleanSupplier nothingWaits = () ->
-                peers.values().stream().allMatch(peer -> peer.replicaRole().outstanding() == 0);
+        BooleanSupplier nothingWaits = () -> peers.values().stream().allMatch(peer -> peer.outstanding() == 0);
         expect("L8", 1_000, nothingWaits, "something is still outstanding");
         comeBackToRest();
     }

@@ -13,7 +13,7 @@ class TransferScenarioTest {
 
     /** Long timeouts, so that no failure detection interferes with a transfer. */
     private static final ZabOptions PATIENT =
-            new ZabOptions(200, 10_000, 10_000, 10_000, 500, ZabOptions.COUNTER_MAX, false);
+            new ZabOptions(200, 10_000, 10_000, 10_000, 500, ZabOptions.COUNTER_MAX, false, true, true, true);
 
     private Stage stage = new Stage(3, 1, PATIENT);
 

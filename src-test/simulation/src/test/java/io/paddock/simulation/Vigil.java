@@ -59,7 +59,7 @@ final class Vigil {
 
     private boolean makesProgress() {
         if (role instanceof Leading leading) {
-            boolean moves = role.outstanding() == 0 || peer.tree().lastZxid() != committed;
+            boolean moves = leading.outstanding() == 0 || peer.tree().lastZxid() != committed;
             return moves && peer.quorums().isQuorum(sid -> sid == peer.sid() || follows(sid, leading.epoch()));
         }
         if (role instanceof Observing && peer.durable() != peer.logged()) {

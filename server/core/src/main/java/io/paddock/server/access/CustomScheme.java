@@ -23,11 +23,6 @@ public record CustomScheme(String name) implements Scheme {
     }
 
     @Override
-    public boolean matches(String own, String id) {
-        return own.equals(id);
-    }
-
-    @Override
     public boolean isAuthenticated() {
         return true;
     }

@@ -79,11 +79,6 @@ final class DigestScheme implements Scheme {
     }
 
     @Override
-    public boolean matches(String own, String id) {
-        return own.equals(id);
-    }
-
-    @Override
     public boolean isAuthenticated() {
         return true;
     }

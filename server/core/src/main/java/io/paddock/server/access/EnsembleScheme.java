@@ -7,17 +7,12 @@ import java.util.List;
 /**
  * Scheme {@code ensemble}: a client names the ensemble that it means, so that it finds out at once if a name server sends
  * it elsewhere. It gives no identity.
+ *
+ * @param names empty: every name is right
  */
-final class EnsembleScheme implements Scheme {
+record EnsembleScheme(List<String> names) implements Scheme {
 
     private static final String NAME = "ensemble";
-
-    /** Empty: every name is right. */
-    private final List<String> names;
-
-    EnsembleScheme(List<String> names) {
-        this.names = names;
-    }
 
     @Override
     public String name() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Scheme {@code sasl}: the authorization id that SASL (opcode 102) has found. It has no auth packets. */
-public final class SaslScheme implements Scheme {
+public record SaslScheme(String idThatAnybodyMatches) implements Scheme {
 
     public static final String NAME = "sasl";
 
@@ -13,12 +13,6 @@ public final class SaslScheme implements Scheme {
 
     /** Whoever authenticates as this matches every SASL id. */
     private static final String SUPER_ID = "super";
-
-    private final String idThatAnybodyMatches;
-
-    SaslScheme(String idThatAnybodyMatches) {
-        this.idThatAnybodyMatches = idThatAnybodyMatches;
-    }
 
     @Override
     public String name() {

@@ -17,7 +17,9 @@ interface Scheme {
     }
 
     /** Does a connection with its own id match this id of an ACL entry? */
-    boolean matches(String own, String id);
+    default boolean matches(String own, String id) {
+        return own.equals(id);
+    }
 
     /** Do its identities stand in for scheme {@code auth}? */
     boolean isAuthenticated();

@@ -8,19 +8,12 @@ import javax.security.auth.x500.X500Principal;
  * Scheme {@code x509}: the subject of the certificate that the client showed in the TLS handshake, in RFC 2253 form, or what
  * {@code CertificateName} takes instead. The handshake refuses certificates that are not trusted, so an auth packet has only to ask
  * whether there was one.
+ *
+ * @param subjects ids are subjects; else any text is one
  */
-final class X509Scheme implements Scheme {
+record X509Scheme(boolean subjects, String superUser) implements Scheme {
 
     static final String NAME = "x509";
-
-    private final boolean subjects;
-    private final String superUser;
-
-    /** @param subjects ids are subjects; else any text is one */
-    X509Scheme(boolean subjects, String superUser) {
-        this.subjects = subjects;
-        this.superUser = superUser;
-    }
 
     @Override
     public String name() {
@@ -48,11 +41,6 @@ final class X509Scheme implements Scheme {
 
     @Override
     public Decision onPacket(byte[] auth, List<AuthId> who) {
-        for (AuthId identity : who) {
-            if (identity.scheme().equals(NAME)) {
-                return Decision.accepted(who);
-            }
-        }
-        return Decision.refused(who);
+        return who.stream().anyMatch(this::has) ? Decision.accepted(who) : Decision.refused(who);
     }
 }

@@ -23,31 +23,15 @@ public final class EnsembleText {
     private EnsembleText() {}
 
     public static String write(Ensemble ensemble) {
-        StringBuilder text = new StringBuilder();
-        for (Peer peer : ensemble.peers()) {
-            text.append(SERVER)
-                    .append(peer.sid())
-                    .append('=')
-                    .append(line(peer))
-                    .append('\n');
-        }
+        List<String> lines = new ArrayList<>();
+        ensemble.peers().forEach(peer -> lines.add(SERVER + peer.sid() + "=" + line(peer)));
         for (Group group : ensemble.groups()) {
             String sids = group.sids().stream().map(String::valueOf).collect(Collectors.joining(":"));
-            text.append(GROUP + ".")
-                    .append(group.number())
-                    .append('=')
-                    .append(sids)
-                    .append('\n');
+            lines.add(GROUP + "." + group.number() + "=" + sids);
         }
-        ensemble.weights()
-                .forEach((sid, weight) -> text.append(WEIGHT + ".")
-                        .append(sid)
-                        .append('=')
-                        .append(weight)
-                        .append('\n'));
-        return text.append(VERSION + "=")
-                .append(Long.toHexString(ensemble.version()))
-                .toString();
+        ensemble.weights().forEach((sid, weight) -> lines.add(WEIGHT + "." + sid + "=" + weight));
+        lines.add(VERSION + "=" + Long.toHexString(ensemble.version()));
+        return String.join("\n", lines);
     }
 
     /** The same, and behind it those that are proposed, if there are any, as comments that other readers pass over. */

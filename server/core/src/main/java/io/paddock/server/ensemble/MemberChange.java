@@ -2,7 +2,7 @@ package io.paddock.server.ensemble;
 
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.wire.MalformedRecord;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -96,15 +96,12 @@ public final class MemberChange {
     }
 
     private static List<String> entries(String list) {
-        List<String> entries = new ArrayList<>();
-        if (list != null) {
-            for (String entry : list.split(",", -1)) {
-                if (!entry.isBlank()) {
-                    entries.add(entry.strip());
-                }
-            }
-        }
-        return entries;
+        return list == null
+                ? List.of()
+                : Arrays.stream(list.split(",", -1))
+                        .map(String::strip)
+                        .filter(entry -> !entry.isEmpty())
+                        .toList();
     }
 
     /** Whoever dials one of two that have the same address gets either. */

@@ -8,7 +8,4 @@ import java.util.function.BooleanSupplier;
  * @param multiReadRequestBytesMax the longest multiRead request of a connection that has read a discovery path, if that is above {@code jute.maxbuffer}
  * @param leaderAcceptsWrites decides whether the writes are announced; any thread may ask
  */
-public record KeeperOptions(boolean enabled, int multiReadRequestBytesMax, BooleanSupplier leaderAcceptsWrites) {
-
-    public static final KeeperOptions OFF = new KeeperOptions(false, 0, () -> false);
-}
+public record KeeperOptions(boolean enabled, int multiReadRequestBytesMax, BooleanSupplier leaderAcceptsWrites) {}

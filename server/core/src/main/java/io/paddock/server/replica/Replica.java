@@ -77,20 +77,7 @@ public final class Replica {
             PeerWorld world,
             ReplicaListener listener,
             Beginning beginning) {
-        this(tree, acls, prepareOptions, options, self, false, election, world, listener, beginning);
-    }
-
-    private Replica(
-            Tree tree,
-            AclRules acls,
-            PrepareOptions prepareOptions,
-            ReplicaOptions options,
-            Self self,
-            boolean standalone,
-            FastElection election,
-            PeerWorld world,
-            ReplicaListener listener,
-            Beginning beginning) {
+        boolean standalone = world instanceof StandaloneWorld;
         this.world = world;
         this.history = self.history();
         this.capacity = self.capacity();
@@ -121,8 +108,7 @@ public final class Replica {
         Self self = new Self(sid, Configuration.fixed(itself), ZabOptions.alone(options.tickMs()), history);
         FastElection election = new FastElection(sid, itself, itself, "", ElectionOptions.DEFAULTS);
         PeerWorld world = new StandaloneWorld(log);
-        Replica replica =
-                new Replica(tree, acls, prepareOptions, options, self, true, election, world, listener, beginning);
+        Replica replica = new Replica(tree, acls, prepareOptions, options, self, election, world, listener, beginning);
         replica.onTick();
         replica.clients.renewSessionIds();
         return replica;

@@ -10,9 +10,6 @@ public interface Admission {
     /** As {@link #REFUSED}, because the server is drained or is stopping. */
     int DRAINED = -2;
 
-    /** Lets everybody in. */
-    Admission OPEN = resumes -> 0;
-
     /**
      * @param resumes the client wants to go on with a session; else it wants a new one
      * @return {@link #REFUSED}, {@link #DRAINED}, or how far below its limit the throttle is now: 0 or more, in its tokens

@@ -37,7 +37,7 @@ public final class NodeDigest {
         return isLeftOut(path, 0, path.length);
     }
 
-    static boolean isLeftOut(byte[] in, int path, int pathLength) {
+    public static boolean isLeftOut(byte[] in, int path, int pathLength) {
         return pathLength >= LEFT_OUT.length
                 && in[path + 1] == LEFT_OUT[1]
                 && Arrays.equals(in, path, path + LEFT_OUT.length, LEFT_OUT, 0, LEFT_OUT.length);
@@ -59,21 +59,6 @@ public final class NodeDigest {
     }
 
     /** The digest of a znode that is not {@link #isLeftOut left out}, as an unsigned 32-bit number. All fields as persisted. */
-    public static long of(int prefixCrc, StatPersisted stat) {
-        return of(
-                prefixCrc,
-                stat.czxid(),
-                stat.mzxid(),
-                stat.pzxid(),
-                stat.ctime(),
-                stat.mtime(),
-                stat.version(),
-                stat.cversion(),
-                stat.aversion(),
-                stat.ephemeralOwner());
-    }
-
-    /** As {@link #of(int, StatPersisted)}, without a record. */
     public static long of(
             int prefixCrc,
             long czxid,

@@ -93,10 +93,7 @@ final class Quotas {
             return null;
         }
         Usage usage = governing(path.utf8(), path.length(), new byte[BASE.length + path.length()]);
-        if (usage == null) {
-            return null;
-        }
-        return usage.quota();
+        return usage == null ? null : usage.quota();
     }
 
     /** See {@link Footprint#ofQuota}. */

@@ -192,12 +192,7 @@ public final class Tree {
 
     /** Writes the data as a buffer, with its length; -1 for null. */
     public void writeData(int n, WireOutput out) {
-        byte[] packed = znodes.packed(n);
-        if (Znode.hasData(packed)) {
-            out.buffer(packed, Znode.dataFrom(packed), Znode.dataLength(packed));
-        } else {
-            out.int32(-1);
-        }
+        Znodes.writeData(znodes.packed(n), out);
     }
 
     /** Data that is not null, without a copy. It stays as it is, also beyond the gate. Counts as a read. */
@@ -457,16 +452,6 @@ public final class Tree {
 
     public int ephemeralCount() {
         return owned.ephemeralCount();
-    }
-
-    /** In order of creation: a copy. */
-    public Collection<Path> containers() {
-        return paths(owned.containers());
-    }
-
-    /** In order of creation: a copy. */
-    public Collection<Path> ttlNodes() {
-        return paths(owned.ttlNodes());
     }
 
     /** In order of creation: a copy. See {@link #isInUse}. */

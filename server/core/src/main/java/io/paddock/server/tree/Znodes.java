@@ -171,11 +171,7 @@ final class Znodes {
     /** Data, id of the ACL, and {@link #persisted}. */
     void writePersisted(int n, WireOutput out) {
         byte[] packed = packed(n);
-        if (Znode.hasData(packed)) {
-            out.buffer(packed, Znode.dataFrom(packed), Znode.dataLength(packed));
-        } else {
-            out.int32(-1);
-        }
+        writeData(packed, out);
         out.int64(Znode.aclId(packed));
         out.int64(Znode.czxid(packed)).int64(Znode.mzxid(packed));
         out.int64(Znode.ctime(packed)).int64(Znode.mtime(packed));
@@ -446,5 +442,13 @@ final class Znodes {
             nodes.set(first, PREVIOUS, previous);
         }
         families.set(family, COUNT, families.get(family, COUNT) - 1);
+    }
+
+    static void writeData(byte[] packed, WireOutput out) {
+        if (Znode.hasData(packed)) {
+            out.buffer(packed, Znode.dataFrom(packed), Znode.dataLength(packed));
+        } else {
+            out.int32(-1);
+        }
     }
 }

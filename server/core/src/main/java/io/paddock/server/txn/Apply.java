@@ -89,7 +89,7 @@ public final class Apply {
                         create.path(),
                         create.value(),
                         acl,
-                        owner(header, create),
+                        owner(header.sessionId(), create),
                         create.parentCVersion(),
                         header.zxid(),
                         header.timeMs());
@@ -123,7 +123,7 @@ public final class Apply {
             tree.raiseParent(parent, create.parentCVersion(), header.zxid());
             return Outcome.failed(ErrorCode.NODE_EXISTS.code());
         }
-        long owner = owner(header, create);
+        long owner = owner(header.sessionId(), create);
         node = tree.create(
                 parent,
                 create.path(),
@@ -159,11 +159,11 @@ public final class Apply {
         return EphemeralOwner.isSession(owner) && !tree.sessions().containsKey(owner);
     }
 
-    private static long owner(TxnHeader header, Txn.Create create) {
+    static long owner(long sessionId, Txn.Create create) {
         return switch (create.type()) {
             case CREATE_CONTAINER -> EphemeralOwner.CONTAINER;
             case CREATE_TTL -> EphemeralOwner.ofTtl(create.ttlMs());
-            default -> create.ephemeral() ? header.sessionId() : 0;
+            default -> create.ephemeral() ? sessionId : 0;
         };
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.txn;
 
+import static io.paddock.server.txn.Refusal.require;
+
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
@@ -20,7 +22,7 @@ import java.util.List;
  *
  * <p>A part of {@link Prepare}, whose checks it uses. Owned by the replica thread.
  */
-final class KeeperWrites {
+record KeeperWrites(Prepare prepare, ProposedTree proposed) {
 
     /** One transaction may always delete this many znodes. ClickHouse asks for this limit when it drops a queue. */
     private static final int DELETES_ALWAYS_ALLOWED = 10_000;
@@ -30,14 +32,6 @@ final class KeeperWrites {
 
     /** In a multi transaction, beside the path: type, length of the element, length of the path. */
     private static final int DELETE_BYTES = 12;
-
-    private final Prepare prepare;
-    private final ProposedTree proposed;
-
-    KeeperWrites(Prepare prepare, ProposedTree proposed) {
-        this.prepare = prepare;
-        this.proposed = proposed;
-    }
 
     /** Returns the whole transaction for an operation outside a multi. */
     Txn alone(ClientRequest op, long bytesLeft) {
@@ -134,11 +128,5 @@ final class KeeperWrites {
 
     private static boolean hasVersion(ProposedZnode node, int version) {
         return version == -1 || version == node.version;
-    }
-
-    private static void require(boolean condition, ErrorCode otherwise) {
-        if (!condition) {
-            throw new Refusal(otherwise);
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.paddock.server.txn;
 
+import static io.paddock.server.txn.Refusal.require;
+
 import io.paddock.common.Acl;
 import io.paddock.common.CreateMode;
 import io.paddock.common.ErrorCode;
@@ -61,11 +63,6 @@ public final class Prepare {
     private WriteRequest request;
     private long zxid;
     private long timeMs;
-
-    /** The predicate tells whether a session exists and is not being closed. */
-    public Prepare(Tree tree, ProposedTree proposed, AclRules acls, KnownSessions sessions, PrepareOptions options) {
-        this(tree, proposed, acls, sessions, MemberChanges.NONE, options, QuotaListener.NONE);
-    }
 
     public Prepare(
             Tree tree,
@@ -176,9 +173,7 @@ public final class Prepare {
         if (request.type() == OpCode.CLOSE_SESSION) {
             return closeSession();
         }
-        if (body == null) {
-            throw new Refusal(ErrorCode.MARSHALLING_ERROR);
-        }
+        require(body != null, ErrorCode.MARSHALLING_ERROR);
         if (body instanceof Multi multi) {
             return multi(multi);
         }
@@ -191,9 +186,7 @@ public final class Prepare {
     }
 
     private Txn reconfig(Reconfig change) {
-        if (!options.reconfigEnabled()) {
-            throw new Refusal(ErrorCode.RECONFIG_DISABLED);
-        }
+        require(options.reconfigEnabled(), ErrorCode.RECONFIG_DISABLED);
         checkSession();
         byte[] text = members.after(change, zxid);
         checkPermission(existing(CONFIGURATION).acl, Acl.WRITE);
@@ -281,40 +274,24 @@ public final class Prepare {
 
     Txn create(Create create, OpCode type) {
         CreateMode mode = CreateMode.of(create.flags());
-        if (mode == null) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        require(mode != null, ErrorCode.BAD_ARGUMENTS);
         checkTtl(create, type, mode);
         checkSession();
         boolean ephemeral = mode.isEphemeral() && (type == OpCode.CREATE || type == OpCode.CREATE2);
-        if (ephemeral && !sessions.isGlobal(request.sessionId())) {
-            throw new Refusal(ErrorCode.SESSION_EXPIRED);
-        }
+        require(!ephemeral || sessions.isGlobal(request.sessionId()), ErrorCode.SESSION_EXPIRED);
         Path given = notNull(create.path());
         Path parentPath = given.parent();
-        if (parentPath == null || given.hasNul()) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        require(parentPath != null && !given.hasNul(), ErrorCode.BAD_ARGUMENTS);
         List<Acl> acl = acls.resolve(create.acl(), request.identities());
-        if (acl == null) {
-            throw new Refusal(ErrorCode.INVALID_ACL);
-        }
+        require(acl != null, ErrorCode.INVALID_ACL);
         ProposedZnode parent = proposed.find(parentPath);
-        if (parent == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
-        }
+        require(parent != null, ErrorCode.NO_NODE);
         checkPermission(parent.acl, Acl.CREATE);
         Path path = mode.isSequential() ? given.append(sequence(parent.cversion)) : given;
-        if (!path.isValid()) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        require(path.isValid(), ErrorCode.BAD_ARGUMENTS);
         ProposedZnode former = proposed.find(path);
-        if (former != null) {
-            throw new Refusal(ErrorCode.NODE_EXISTS);
-        }
-        if (EphemeralOwner.isSession(parent.owner)) {
-            throw new Refusal(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
-        }
+        require(former == null, ErrorCode.NODE_EXISTS);
+        require(!EphemeralOwner.isSession(parent.owner), ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
         int bytes = create.data() == null ? 0 : create.data().length;
         charge(path, 1, bytes);
         if (parent.children >= options.space().childrenPerZnode()) {
@@ -341,13 +318,9 @@ public final class Prepare {
             ProposedZnode parent,
             List<Acl> acl,
             boolean ephemeral) {
-        long owner = switch (type) {
-            case CREATE_CONTAINER -> EphemeralOwner.CONTAINER;
-            case CREATE_TTL -> EphemeralOwner.ofTtl(create.ttl());
-            default -> ephemeral ? request.sessionId() : 0;
-        };
         Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
         checkRecord(txn.type(), bytesOf(txn) + RECORD_OVERHEAD_BYTES);
+        long owner = Apply.owner(request.sessionId(), txn);
         ProposedZnode node = ProposedZnode.created(path, create.data(), acl, owner, zxid, timeMs);
         space.onCreate(path, node, parent, ephemeralsOfOwner(node));
         proposed.put(parentPath, parent, parent.withChildCreated(zxid), zxid);
@@ -357,13 +330,9 @@ public final class Prepare {
 
     private void checkTtl(Create create, OpCode type, CreateMode mode) {
         if (mode.isTtl()) {
-            if (!options.extendedTypes()) {
-                throw new Refusal(ErrorCode.UNIMPLEMENTED);
-            }
-            boolean valid = type == OpCode.CREATE_TTL && create.ttl() > 0 && create.ttl() <= EphemeralOwner.TTL_MS_MAX;
-            if (!valid) {
-                throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-            }
+            require(options.extendedTypes(), ErrorCode.UNIMPLEMENTED);
+            boolean valid = type == OpCode.CREATE_TTL && EphemeralOwner.isValidTtl(create.ttl());
+            require(valid, ErrorCode.BAD_ARGUMENTS);
         } else if (type == OpCode.CREATE_TTL) {
             // With a negative ttl this is the request that ends every Apache server (client protocol, defect 1).
             throw new Refusal(ErrorCode.BAD_ARGUMENTS);
@@ -375,9 +344,7 @@ public final class Prepare {
         Path path = notNull(delete.path());
         ProposedZnode parent = parentForDelete(path);
         ProposedZnode node = proposed.find(path);
-        if (node == null || parent == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
-        }
+        require(node != null && parent != null, ErrorCode.NO_NODE);
         checkVersion(delete.version(), node.version);
         return deleted(OpCode.DELETE, path, node, path.parent(), parent);
     }
@@ -385,9 +352,7 @@ public final class Prepare {
     /** Checks that the client may delete this path, whether or not the znode exists. Returns null if the parent is missing. */
     ProposedZnode parentForDelete(Path path) {
         Path parentPath = path.parent();
-        if (parentPath == null || path.hasNul() || UNDELETABLE.contains(path)) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        require(parentPath != null && !path.hasNul() && !UNDELETABLE.contains(path), ErrorCode.BAD_ARGUMENTS);
         ProposedZnode parent = proposed.find(parentPath);
         if (parent != null) {
             checkPermission(parent.acl, Acl.DELETE);
@@ -401,19 +366,13 @@ public final class Prepare {
         ProposedZnode node = proposed.find(path);
         Path parentPath = path.parent();
         ProposedZnode parent = parentPath == null ? null : proposed.find(parentPath);
-        if (node == null || parent == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
-        }
-        if (!EphemeralOwner.isContainer(node.owner) && !EphemeralOwner.isTtl(node.owner)) {
-            throw new Refusal(ErrorCode.BAD_VERSION);
-        }
+        require(node != null && parent != null, ErrorCode.NO_NODE);
+        require(EphemeralOwner.isContainer(node.owner) || EphemeralOwner.isTtl(node.owner), ErrorCode.BAD_VERSION);
         return deleted(OpCode.DELETE_CONTAINER, path, node, parentPath, parent);
     }
 
     Txn deleted(OpCode type, Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
-        if (node.children > 0) {
-            throw new Refusal(ErrorCode.NOT_EMPTY);
-        }
+        require(node.children <= 0, ErrorCode.NOT_EMPTY);
         quotas.add(path, -1, -node.dataLength);
         if (EphemeralOwner.isSession(node.owner)) {
             ephemerals.remove(node.owner, path);
@@ -448,9 +407,7 @@ public final class Prepare {
         checkSession();
         Path path = valid(set.path());
         List<Acl> acl = acls.resolve(set.acl(), request.identities());
-        if (acl == null) {
-            throw new Refusal(ErrorCode.INVALID_ACL);
-        }
+        require(acl != null, ErrorCode.INVALID_ACL);
         ProposedZnode node = existing(path);
         checkPermission(node.acl, Acl.ADMIN);
         checkVersion(set.version(), node.aversion);
@@ -487,9 +444,7 @@ public final class Prepare {
     }
 
     private void charge(Path path, int count, int bytes) {
-        if (options.enforceQuota() && !quotas.allows(path, count, bytes)) {
-            throw new Refusal(ErrorCode.QUOTA_EXCEEDED);
-        }
+        require(!options.enforceQuota() || quotas.allows(path, count, bytes), ErrorCode.QUOTA_EXCEEDED);
         quotas.add(path, count, bytes);
     }
 
@@ -538,42 +493,30 @@ public final class Prepare {
     }
 
     void checkSession() {
-        if (!sessions.isOpen(request.sessionId())) {
-            throw new Refusal(ErrorCode.SESSION_EXPIRED);
-        }
+        require(sessions.isOpen(request.sessionId()), ErrorCode.SESSION_EXPIRED);
     }
 
     void checkPermission(List<Acl> acl, int permission) {
-        if (!acls.allows(acl, permission, request.identities())) {
-            throw new Refusal(ErrorCode.NO_AUTH);
-        }
+        require(acls.allows(acl, permission, request.identities()), ErrorCode.NO_AUTH);
     }
 
     private static void checkVersion(int expected, int found) {
-        if (expected != -1 && expected != found) {
-            throw new Refusal(ErrorCode.BAD_VERSION);
-        }
+        require(expected == -1 || expected == found, ErrorCode.BAD_VERSION);
     }
 
     private ProposedZnode existing(Path path) {
         ProposedZnode node = proposed.find(path);
-        if (node == null) {
-            throw new Refusal(ErrorCode.NO_NODE);
-        }
+        require(node != null, ErrorCode.NO_NODE);
         return node;
     }
 
     static Path valid(Path path) {
-        if (path == null || !path.isValid()) {
-            throw new Refusal(ErrorCode.BAD_ARGUMENTS);
-        }
+        require(path != null && path.isValid(), ErrorCode.BAD_ARGUMENTS);
         return path;
     }
 
     private static Path notNull(Path path) {
-        if (path == null) {
-            throw new Refusal(ErrorCode.MARSHALLING_ERROR);
-        }
+        require(path != null, ErrorCode.MARSHALLING_ERROR);
         return path;
     }
 

@@ -21,25 +21,8 @@ public record PrepareOptions(
         int recordBytesMax,
         SpaceOptions space) {
 
-    /** Without space limits. */
-    public PrepareOptions(
-            boolean extendedTypes,
-            boolean enforceQuota,
-            boolean reconfigEnabled,
-            boolean listEphemerals,
-            boolean digest,
-            int recordBytesMax) {
-        this(
-                extendedTypes,
-                enforceQuota,
-                reconfigEnabled,
-                listEphemerals,
-                digest,
-                recordBytesMax,
-                SpaceOptions.UNLIMITED);
-    }
-
-    public static final PrepareOptions DEFAULT = new PrepareOptions(false, false, false, true, true, 2_097_150);
+    public static final PrepareOptions DEFAULT =
+            new PrepareOptions(false, false, false, true, true, 2_097_150, SpaceOptions.UNLIMITED);
 
     public PrepareOptions with(SpaceOptions limits) {
         return new PrepareOptions(

@@ -6,8 +6,6 @@ import io.paddock.common.Path;
 /** Hears of requests that go beyond a quota, while they are prepared. On the replica thread; must not block. */
 public interface QuotaListener {
 
-    QuotaListener NONE = excess -> {};
-
     /**
      * A request beyond a limit.
      *

@@ -17,4 +17,10 @@ public final class Refusal extends RuntimeException {
     ErrorCode code() {
         return code;
     }
+
+    static void require(boolean condition, ErrorCode otherwise) {
+        if (!condition) {
+            throw new Refusal(otherwise);
+        }
+    }
 }

@@ -85,10 +85,6 @@ final class DenseRow {
         size += Integer.signum(kinds) - Integer.signum(before);
     }
 
-    boolean has(int kinds) {
-        return fill(new int[1], kinds) > 0;
-    }
-
     /** With the lowest numbers that have one of these kinds. Answers how many it has found room for. */
     int fill(int[] numbers, int kinds) {
         int count = 0;

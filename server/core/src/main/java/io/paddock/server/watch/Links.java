@@ -167,21 +167,7 @@ final class Links {
 
     /** Whether one of these kinds occurs in a row. */
     boolean has(int row, int kinds) {
-        if (isEmpty(row)) {
-            return false;
-        }
-        if (isLink(heads[row])) {
-            return (heads[row] & kinds) != 0;
-        } else if (formOf(row) instanceof DenseRow dense) {
-            return dense.has(kinds);
-        }
-        int[] table = tableOf(row);
-        for (int at = isMany(table) ? FIRST : 0; at < table.length; at++) {
-            if ((table[at] & kinds) != 0) {
-                return true;
-            }
-        }
-        return false;
+        return numbers(row, kinds, 1).length > 0;
     }
 
     /** How far the links of a row are from where a search for them begins, summed: what it takes to find them all. */

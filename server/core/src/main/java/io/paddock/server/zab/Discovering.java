@@ -217,11 +217,6 @@ public final class Discovering implements EnsembleRole {
     }
 
     @Override
-    public int outstanding() {
-        return 0;
-    }
-
-    @Override
     public String toString() {
         return "DISCOVERING " + master.sid();
     }

@@ -87,9 +87,6 @@ public sealed interface EnsembleRole
         return this;
     }
 
-    /** Proposals that are not committed yet. */
-    int outstanding();
-
     /** The learners that this peer serves. */
     default Followership followership() {
         return Followership.NONE;

@@ -317,11 +317,6 @@ public final class Establishing implements EnsembleRole {
     }
 
     @Override
-    public int outstanding() {
-        return history.outstandingCount();
-    }
-
-    @Override
     public String toString() {
         return epoch == -1 ? "ESTABLISHING" : "ESTABLISHING epoch " + epoch;
     }

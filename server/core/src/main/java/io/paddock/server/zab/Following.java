@@ -190,11 +190,6 @@ public final class Following implements InSync {
     }
 
     @Override
-    public int outstanding() {
-        return history.outstandingCount();
-    }
-
-    @Override
     public String toString() {
         return "FOLLOWING " + leaderSid() + " in epoch " + epoch();
     }

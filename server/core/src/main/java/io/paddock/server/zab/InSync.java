@@ -71,7 +71,7 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     @Override
     default EnsembleRole onPartMoved(long from, long nowMs) {
         if (from == link()) {
-            leader().silence().onMoved(nowMs);
+            leader().silence().onHeard(nowMs);
         }
         return this;
     }

@@ -48,13 +48,8 @@ final class LeaderSilence {
         this.lookedMs = nowMs;
     }
 
-    /** A packet of the leader has come. */
+    /** A packet of the leader, or a part of one, has come. */
     void onHeard(long nowMs) {
-        onMoved(nowMs);
-    }
-
-    /** A part of a packet has come. */
-    void onMoved(long nowMs) {
         look(nowMs);
         silentMs = 0;
         awaitedMs = 0;

@@ -434,7 +434,7 @@ public final class Leading implements EnsembleRole {
         return true;
     }
 
-    @Override
+    /** Proposals that are not committed yet. */
     public int outstanding() {
         return history.outstandingCount();
     }

@@ -27,11 +27,6 @@ public record Looking(String why, boolean failed, long silent, long appointed) i
     }
 
     @Override
-    public int outstanding() {
-        return 0;
-    }
-
-    @Override
     public String toString() {
         return "LOOKING";
     }

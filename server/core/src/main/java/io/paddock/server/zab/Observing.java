@@ -69,11 +69,6 @@ public final class Observing implements InSync {
     }
 
     @Override
-    public int outstanding() {
-        return history.outstandingCount();
-    }
-
-    @Override
     public String toString() {
         return "OBSERVING " + leaderSid() + " in epoch " + epoch()
                 + (master().leads() ? "" : " through " + master().sid());

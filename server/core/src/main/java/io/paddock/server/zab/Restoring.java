@@ -138,11 +138,6 @@ public final class Restoring implements EnsembleRole {
     }
 
     @Override
-    public int outstanding() {
-        return received.size();
-    }
-
-    @Override
     public String toString() {
         return "RESTORING from " + master.sid() + " in epoch " + epoch;
     }

@@ -417,11 +417,6 @@ public final class Synchronizing implements EnsembleRole {
     }
 
     @Override
-    public int outstanding() {
-        return history.outstandingCount();
-    }
-
-    @Override
     public String toString() {
         return "SYNCHRONIZING with " + master.sid() + " in epoch " + epoch;
     }

@@ -19,6 +19,7 @@ import io.paddock.server.session.connection.ShardClock;
 import io.paddock.server.session.connection.ShardMeter;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.ReadGate;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.PrepareOptions;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ final class ShardBench {
         this.options = options;
         this.auth = auth;
         tree = new Tree(6);
-        PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 2_097_150);
+        PrepareOptions prepare = new PrepareOptions(true, false, false, true, true, 2_097_150, SpaceOptions.UNLIMITED);
         replica = Replica.standalone(
                 tree,
                 new AccessRules(auth),

@@ -36,8 +36,8 @@ public final class ShardSettings {
     private boolean eagerAclCheck;
     private BooleanSupplier deletesOnly = () -> false;
     private ErrorCode spaceError = ErrorCode.QUOTA_EXCEEDED;
-    private Admission admission = Admission.OPEN;
-    private RequestThrottleOptions throttle = RequestThrottleOptions.OFF;
+    private Admission admission = resumes -> 0;
+    private RequestThrottleOptions throttle = new RequestThrottleOptions(0, true, false, true, 0);
     private SharedPool spareRequests = new SharedPool(0);
     private SharedPool spareDeferredBytes = new SharedPool(0);
     private OutboundLimit outbound = new OutboundPressure().limit();
@@ -45,10 +45,10 @@ public final class ShardSettings {
     private int multiReadBytesMax = Integer.MAX_VALUE;
     private int responseBytesMax = Integer.MAX_VALUE;
     private TrafficMemory memory = unlimitedMemory();
-    private LimitListener listener = LimitListener.NOBODY;
+    private LimitListener listener = new LimitListener() {};
     private ClientStateOptions clientState = new ClientStateOptions(ClientMemory.unlimited(), ClientMemory.NO_LIMIT);
 
-    private KeeperOptions keeper = KeeperOptions.OFF;
+    private KeeperOptions keeper = new KeeperOptions(false, 0, () -> false);
 
     public static TrafficMemory unlimitedMemory() {
         return new TrafficMemory(

@@ -27,7 +27,7 @@ class DigesterTest {
             random.nextBytes(in);
             byte[] data = length == 0 ? null : Arrays.copyOfRange(in, DATA, in.length);
             StatPersisted stat = StatPersisted.read(new WireInput(in, STAT, DATA));
-            int expected = (int) NodeDigest.of(NodeDigest.prefix(path.utf8(), data), stat);
+            int expected = (int) Images.digestOf(NodeDigest.prefix(path.utf8(), data), stat);
 
             digester.stat(in, STAT);
             assertThat(digester.digest(path.utf8(), 0, pathLength, in, DATA, length))

@@ -39,7 +39,7 @@ final class Images {
             if (!NodeDigest.isLeftOut(entry.getKey())) {
                 Image image = entry.getValue();
                 byte[] data = image.data() == null ? null : image.data().array();
-                digest += NodeDigest.of(NodeDigest.prefix(entry.getKey().utf8(), data), image.stat());
+                digest += digestOf(NodeDigest.prefix(entry.getKey().utf8(), data), image.stat());
             }
         }
         return digest;
@@ -49,5 +49,19 @@ final class Images {
         try (TreeCapture capture = tree.capture()) {
             return digest(of(capture));
         }
+    }
+
+    static long digestOf(int prefixCrc, StatPersisted stat) {
+        return NodeDigest.of(
+                prefixCrc,
+                stat.czxid(),
+                stat.mzxid(),
+                stat.pzxid(),
+                stat.ctime(),
+                stat.mtime(),
+                stat.version(),
+                stat.cversion(),
+                stat.aversion(),
+                stat.ephemeralOwner());
     }
 }

@@ -39,7 +39,7 @@ class NodeDigestTest {
             CRC32 crc = new CRC32();
             crc.update(out.array(), 0, out.size());
 
-            assertThat(NodeDigest.of(NodeDigest.prefix(path, data), stat)).isEqualTo(crc.getValue());
+            assertThat(Images.digestOf(NodeDigest.prefix(path, data), stat)).isEqualTo(crc.getValue());
         }
     }
 

@@ -226,10 +226,10 @@ class TreeAgainstModelTest {
             assertThat(tree.ephemeralsOf(session)).hasSameSizeAs(expected);
         }
         assertThat(tree.ephemeralCount()).isEqualTo(ephemerals);
-        assertThat(tree.containers())
+        assertThat(MarkedPaths.containers(tree))
                 .extracting(Path::toString)
                 .hasSameElementsAs(byOwner.getOrDefault(EphemeralOwner.CONTAINER, List.of()));
-        assertThat(tree.ttlNodes())
+        assertThat(MarkedPaths.ttlNodes(tree))
                 .extracting(Path::toString)
                 .hasSameElementsAs(byOwner.getOrDefault(EphemeralOwner.ofTtl(9), List.of()));
     }

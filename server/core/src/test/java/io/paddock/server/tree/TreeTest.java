@@ -235,8 +235,8 @@ class TreeTest {
         assertThat(tree.ephemeralsOf(5)).containsExactly(Path.of("/e"), Path.of("/e2"));
         assertThat(tree.ephemeralOwners()).containsExactly(5L, 6L);
         assertThat(tree.ephemeralCount()).isEqualTo(3);
-        assertThat(tree.containers()).containsExactly(Path.of("/c"));
-        assertThat(tree.ttlNodes()).containsExactly(Path.of("/t"));
+        assertThat(MarkedPaths.containers(tree)).containsExactly(Path.of("/c"));
+        assertThat(MarkedPaths.ttlNodes(tree)).containsExactly(Path.of("/t"));
         assertThat(tree.stat(find("/c")).ephemeralOwner()).isZero();
         assertThat(tree.stat(find("/t")).ephemeralOwner()).isZero();
         assertThat(tree.stat(find("/e")).ephemeralOwner()).isEqualTo(5);
@@ -250,8 +250,8 @@ class TreeTest {
         assertThat(tree.ephemeralsOf(5)).isEmpty();
         assertThat(tree.ephemeralOwners()).containsExactly(6L);
         assertThat(tree.ephemeralCount()).isEqualTo(1);
-        assertThat(tree.containers()).isEmpty();
-        assertThat(tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.containers(tree)).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(tree)).isEmpty();
     }
 
     @Test
@@ -302,8 +302,8 @@ class TreeTest {
         assertThat(restored.dataSize()).isEqualTo(tree.dataSize());
         assertThat(restored.size()).isEqualTo(tree.size());
         assertThat(restored.ephemeralsOf(5)).containsExactly(Path.of("/a/b"));
-        assertThat(restored.containers()).containsExactly(Path.of("/cont"));
-        assertThat(restored.ttlNodes()).containsExactly(Path.of("/ttl"));
+        assertThat(MarkedPaths.containers(restored)).containsExactly(Path.of("/cont"));
+        assertThat(MarkedPaths.ttlNodes(restored)).containsExactly(Path.of("/ttl"));
         assertThat(Images.of(restored.capture())).isEqualTo(Images.of(tree.capture()));
     }
 

@@ -21,6 +21,7 @@ import io.paddock.common.protocol.SetData;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import java.util.List;
@@ -293,7 +294,8 @@ class ChangeTest {
         assertThat(bench.refusal(reconfig)).isEqualTo(ErrorCode.RECONFIG_DISABLED);
         assertThat(bench.in(99).refusal(reconfig)).isEqualTo(ErrorCode.RECONFIG_DISABLED);
 
-        TxnBench enabled = new TxnBench(new PrepareOptions(false, false, true, true, true, 1 << 20));
+        TxnBench enabled =
+                new TxnBench(new PrepareOptions(false, false, true, true, true, 1 << 20, SpaceOptions.UNLIMITED));
         assertThat(enabled.refusal(reconfig)).isEqualTo(ErrorCode.UNIMPLEMENTED);
         assertThat(enabled.in(99).refusal(reconfig)).isEqualTo(ErrorCode.SESSION_EXPIRED);
     }

@@ -15,6 +15,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Create;
 import io.paddock.server.tree.EphemeralOwner;
+import io.paddock.server.tree.MarkedPaths;
 import io.paddock.server.tree.Tree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,7 +65,7 @@ class ContainerAndTtlTest {
     void aContainerIsMadeByTheRequestWhateverItsFlags(int flags) {
         bench.done(create(OpCode.CREATE_CONTAINER, "/c", flags));
 
-        assertThat(bench.tree.containers()).containsExactly(Path.of("/c"));
+        assertThat(MarkedPaths.containers(bench.tree)).containsExactly(Path.of("/c"));
         assertThat(bench.stat("/c").ephemeralOwner()).isZero();
         assertThat(bench.tree.ephemeralsOf(TxnBench.SESSION)).isEmpty();
         bench.done(create("/c/child", EPHEMERAL));
@@ -75,7 +76,7 @@ class ContainerAndTtlTest {
     void aContainerMayHaveASequenceNumber(int flags) {
         assertThat(bench.done(create(OpCode.CREATE_CONTAINER, "/c", flags)).path())
                 .isEqualTo(Path.of("/c0000000000"));
-        assertThat(bench.tree.containers()).containsExactly(Path.of("/c0000000000"));
+        assertThat(MarkedPaths.containers(bench.tree)).containsExactly(Path.of("/c0000000000"));
     }
 
     @Test
@@ -86,7 +87,7 @@ class ContainerAndTtlTest {
         assertThat(bench.stat("/t").ephemeralOwner()).isZero();
         assertThat(ttl("/t")).isEqualTo(5000);
         assertThat(ttl("/t-0000000001")).isEqualTo(TTL_MAX);
-        assertThat(bench.tree.ttlNodes()).containsExactly(Path.of("/t"), Path.of("/t-0000000001"));
+        assertThat(MarkedPaths.ttlNodes(bench.tree)).containsExactly(Path.of("/t"), Path.of("/t-0000000001"));
     }
 
     private long ttl(String path) {

@@ -19,6 +19,7 @@ import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
+import io.paddock.server.tree.MarkedPaths;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import java.util.List;
@@ -276,7 +277,7 @@ class CreateTest {
     void theFlagsOfAContainerMakeAPlainNodeIfTheRequestIsAnOrdinaryOne() {
         bench.done(create("/c", Requests.CONTAINER));
         bench.done(create(OpCode.CREATE2, "/c2", Requests.CONTAINER));
-        assertThat(bench.tree.containers()).isEmpty();
+        assertThat(MarkedPaths.containers(bench.tree)).isEmpty();
     }
 
     @ParameterizedTest

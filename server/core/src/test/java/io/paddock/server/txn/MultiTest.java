@@ -23,6 +23,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.Stat;
 import io.paddock.common.protocol.WatchEventType;
+import io.paddock.server.tree.MarkedPaths;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -187,7 +188,7 @@ class MultiTest {
     void containersAreMadeInsideAMulti() {
         Outcome outcome = bench.done(multi(create(OpCode.CREATE_CONTAINER, "/c", CONTAINER), create("/c/x")));
         assertThat(outcome.parts().get(0).type()).isEqualTo(OpCode.CREATE_CONTAINER);
-        assertThat(bench.tree.containers()).containsExactly(Path.of("/c"));
+        assertThat(MarkedPaths.containers(bench.tree)).containsExactly(Path.of("/c"));
     }
 
     @Test
@@ -195,7 +196,7 @@ class MultiTest {
         Outcome outcome = bench.done(multi(createTtl("/t", 0, -1), createTtl("/e", EPHEMERAL, 5)));
 
         assertThat(outcome.parts()).extracting(Outcome::type).containsExactly(OpCode.CREATE, OpCode.CREATE);
-        assertThat(bench.tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(bench.tree)).isEmpty();
         assertThat(bench.stat("/e").ephemeralOwner()).isEqualTo(SESSION);
     }
 
@@ -205,7 +206,7 @@ class MultiTest {
                 .containsExactly(ErrorCode.OK, ErrorCode.UNIMPLEMENTED);
         TxnBench extended = new TxnBench(TxnBench.extendedTypes());
         extended.done(multi(create("/x"), createTtl("/t", Requests.TTL, 5)));
-        assertThat(extended.tree.ttlNodes()).containsExactly(Path.of("/t"));
+        assertThat(MarkedPaths.ttlNodes(extended.tree)).containsExactly(Path.of("/t"));
         assertThat(errors(extended.run(multi(createTtl("/u", Requests.TTL, 0)))))
                 .containsExactly(ErrorCode.BAD_ARGUMENTS);
     }

@@ -15,6 +15,7 @@ import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,7 +71,8 @@ class NaiveTreeAgainstPrepareAndApplyTest {
             random = new Random(seed);
             extended = random.nextBoolean();
             boolean quotas = random.nextBoolean();
-            bench = new TxnBench(new PrepareOptions(extended, quotas, false, random.nextInt(4) > 0, true, 1 << 20));
+            bench = new TxnBench(new PrepareOptions(
+                    extended, quotas, false, random.nextInt(4) > 0, true, 1 << 20, SpaceOptions.UNLIMITED));
             naive = new NaiveTree(extended, quotas);
             bench.openSessions.clear();
             for (int i = 0; i < 3; i++) {

@@ -18,6 +18,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.WatchEventType;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
+import io.paddock.server.space.SpaceOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -156,7 +157,7 @@ class SessionTxnTest {
 
     @Test
     void aCloseSessionWithoutAListStillDeletesWhatTheSessionOwns() {
-        PrepareOptions bare = new PrepareOptions(false, false, false, false, true, 1 << 20);
+        PrepareOptions bare = new PrepareOptions(false, false, false, false, true, 1 << 20, SpaceOptions.UNLIMITED);
         TxnBench unlisted = new TxnBench(bare);
         unlisted.done(create("/e", EPHEMERAL));
         unlisted.propose(create("/f", EPHEMERAL));

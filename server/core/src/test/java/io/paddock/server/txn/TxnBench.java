@@ -12,6 +12,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Delete;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import java.util.ArrayDeque;
@@ -62,20 +63,22 @@ final class TxnBench {
         this.tree = tree;
         zxid = tree.lastZxid();
         overlay = new ProposedTree(tree);
-        prepare = new Prepare(tree, overlay, acls, openSessions::contains, options);
+        prepare = new Prepare(tree, overlay, acls, openSessions::contains, MemberChanges.NONE, options, excess -> {});
         apply = new Apply(tree, changes::add);
     }
 
     static PrepareOptions extendedTypes() {
-        return new PrepareOptions(true, false, false, true, true, PrepareOptions.DEFAULT.recordBytesMax());
+        return new PrepareOptions(
+                true, false, false, true, true, PrepareOptions.DEFAULT.recordBytesMax(), SpaceOptions.UNLIMITED);
     }
 
     static PrepareOptions quotasEnforced() {
-        return new PrepareOptions(false, true, false, true, true, PrepareOptions.DEFAULT.recordBytesMax());
+        return new PrepareOptions(
+                false, true, false, true, true, PrepareOptions.DEFAULT.recordBytesMax(), SpaceOptions.UNLIMITED);
     }
 
     static PrepareOptions recordsUpTo(int bytes) {
-        return new PrepareOptions(false, false, false, true, true, bytes);
+        return new PrepareOptions(false, false, false, true, true, bytes, SpaceOptions.UNLIMITED);
     }
 
     TxnBench as(AuthId... who) {

@@ -71,7 +71,7 @@ class LeaderRolesTest {
     }
 
     private void joinWithAnOrphan(long link) {
-        LearnerInfo info = new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"));
+        LearnerInfo info = new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, true, z("1.3"), false, null);
         role = role.onLinked(link, EnsembleRole.INBOUND, nowMs, world);
         receive(link, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
         receive(link, Zab.ackEpoch(z("1.4"), -1));
@@ -312,8 +312,8 @@ class LeaderRolesTest {
     void onlyAFarFollowerThatUnderstandsItIsToldOfTheLeadersDisk(
             boolean ours, boolean tells, long tripMs, boolean told) {
         lead();
-        LearnerInfo info =
-                new LearnerInfo(3, LearnerInfo.PROTOCOL_VERSION, 0, ours, tells ? z("1.3") : LearnerInfo.UNTOLD);
+        LearnerInfo info = new LearnerInfo(
+                3, LearnerInfo.PROTOCOL_VERSION, 0, ours, tells ? z("1.3") : LearnerInfo.UNTOLD, false, null);
         role = role.onLinked(31, EnsembleRole.INBOUND, nowMs, world);
         receive(31, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("2.0"), info.toBytes()));
         receive(31, Zab.ackEpoch(z("1.3"), -1));

@@ -62,7 +62,7 @@ class LeaderSilenceTest {
     void aPacketThatComesInPartsIsNoSilence() {
         for (int i = 0; i < 30; i++) {
             pass(500);
-            silence.onMoved(nowMs);
+            silence.onHeard(nowMs);
         }
         assertThat(left).isNull();
         pass(1_020);

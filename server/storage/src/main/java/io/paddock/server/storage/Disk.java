@@ -55,6 +55,12 @@ public interface Disk {
 
     void delete(Path file) throws IOException;
 
+    default void deleteIfExists(Path file) throws IOException {
+        if (exists(file)) {
+            delete(file);
+        }
+    }
+
     /** Makes a directory and its parents; nothing happens if it is there. */
     void createDirectories(Path directory) throws IOException;
 

@@ -181,12 +181,7 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private static final class OpenFile implements DiskFile {
-        private final FileChannel channel;
-
-        OpenFile(FileChannel channel) {
-            this.channel = channel;
-        }
+    private record OpenFile(FileChannel channel) implements DiskFile {
 
         @Override
         public long size() throws IOException {

@@ -13,6 +13,7 @@ import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
+import io.paddock.server.txn.MemberChanges;
 import io.paddock.server.txn.Prepare;
 import io.paddock.server.txn.PrepareOptions;
 import io.paddock.server.txn.ProposedTree;
@@ -38,7 +39,13 @@ final class Transactions implements State {
 
     private final Tree tree = new Tree(0);
     private final Prepare prepare = new Prepare(
-            tree, new ProposedTree(tree), new AccessRules(AuthOptions.DEFAULT), id -> true, PrepareOptions.DEFAULT);
+            tree,
+            new ProposedTree(tree),
+            new AccessRules(AuthOptions.DEFAULT),
+            id -> true,
+            MemberChanges.NONE,
+            PrepareOptions.DEFAULT,
+            excess -> {});
     private final Apply apply = new Apply(tree, change -> {});
     private final WireOutput encoded = new WireOutput();
 

@@ -1,10 +1,4 @@
 package io.paddock.server.replica.connection;
 
 /** Identifies a client's connection to this server. A session can outlive its connection, so an ID must not refer to the connection's buffers. */
-public non-sealed interface ClientConnection extends SessionOwner {
-
-    /** Returns an ID that equals only itself. */
-    static ClientConnection newId() {
-        return new ResponseLease();
-    }
-}
+public non-sealed interface ClientConnection extends SessionOwner {}

@@ -21,26 +21,6 @@ public record ReplicaOptions(
         SessionScope newSessions,
         boolean writesTracked) {
 
-    /** With tracked writes. */
-    public ReplicaOptions(
-            long serverId,
-            int tickMs,
-            long sweepIntervalMs,
-            int sweepsPerMinuteMax,
-            long containerUnusedMsMax,
-            boolean sweepTtlNodes,
-            SessionScope newSessions) {
-        this(
-                serverId,
-                tickMs,
-                sweepIntervalMs,
-                sweepsPerMinuteMax,
-                containerUnusedMsMax,
-                sweepTtlNodes,
-                newSessions,
-                true);
-    }
-
     /** With sessions that all servers know. */
     public ReplicaOptions(
             long serverId,
@@ -56,6 +36,7 @@ public record ReplicaOptions(
                 sweepsPerMinuteMax,
                 containerUnusedMsMax,
                 sweepTtlNodes,
-                SessionScope.GLOBAL);
+                SessionScope.GLOBAL,
+                true);
     }
 }

@@ -198,11 +198,7 @@ public final class SessionTable {
 
     /** No client could come for a while: each has its whole timeout again. */
     void forgive(long nowMs) {
-        sessions.forEach((id, session) -> {
-            if (!session.closing) {
-                touch(id, nowMs);
-            }
-        });
+        sessions.keySet().forEach(id -> touch(id, nowMs));
     }
 
     public int timeoutMs(long id) {

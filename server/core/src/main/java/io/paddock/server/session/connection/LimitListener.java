@@ -9,9 +9,6 @@ import java.util.Collection;
 /** Told when a limit matters, to count it and to tell the operator. Called by the event loop of the shard alone. */
 public interface LimitListener {
 
-    /** Wants to know nothing. */
-    LimitListener NOBODY = new LimitListener() {};
-
     /** A limit on the number of connections has closed one. */
     default void connectionRefused() {}
 

@@ -22,19 +22,11 @@ import java.util.Set;
  *
  * <p>Used behind the gate.
  */
-public final class EagerAclCheck {
+public record EagerAclCheck(Tree tree, AclRules acls) {
 
     /** What is wrong with these is their path, whoever asks. */
     private static final Set<Path> SYSTEM_NODES =
             Set.of(Path.ROOT, Path.of("/zookeeper"), Path.of("/zookeeper/quota"), Path.of("/zookeeper/config"));
-
-    private final Tree tree;
-    private final AclRules acls;
-
-    public EagerAclCheck(Tree tree, AclRules acls) {
-        this.tree = tree;
-        this.acls = acls;
-    }
 
     /** InvalidACL, NoAuth, or null if the replica shall decide. */
     ErrorCode refusal(ClientRequest request, List<AuthId> who) {

@@ -12,18 +12,10 @@ import io.paddock.server.session.connection.RequestPath;
  * Notices what a client with the same {@code jute.maxbuffer} as this server may be unable to receive (client protocol,
  * section 1.4, and section 10, defect 10). Nothing is refused for it. Owned by the event loop of its shard.
  */
-final class FrameLimitWatch {
+record FrameLimitWatch(int frameBytesMax, LimitListener listener) {
 
     /** A reply with data is up to so many bytes longer than the data. */
     private static final int NEAR_LIMIT_BYTES = 128;
-
-    private final int frameBytesMax;
-    private final LimitListener listener;
-
-    FrameLimitWatch(int frameBytesMax, LimitListener listener) {
-        this.frameBytesMax = frameBytesMax;
-        this.listener = listener;
-    }
 
     /** @param bytes of the reply, without the length of its frame */
     void onReply(Request request, int bytes) {

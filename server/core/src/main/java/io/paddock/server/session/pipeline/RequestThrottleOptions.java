@@ -14,7 +14,4 @@ public record RequestThrottleOptions(
         boolean dropStale,
         boolean staleWhenLate,
         boolean staleWhenDisconnected,
-        int throttledAfterMs) {
-
-    public static final RequestThrottleOptions OFF = new RequestThrottleOptions(0, true, false, true, 0);
-}
+        int throttledAfterMs) {}

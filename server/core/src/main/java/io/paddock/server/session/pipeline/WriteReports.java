@@ -13,15 +13,7 @@ import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.WriteResults;
 
 /** Responds to getWriteResult (client protocol, section 3.12). Owned by the event loop. Every method requires the tree lock. */
-final class WriteReports {
-
-    private final Tree tree;
-    private final WriteResults results;
-
-    WriteReports(Tree tree, WriteResults results) {
-        this.tree = tree;
-        this.results = results;
-    }
+record WriteReports(Tree tree, WriteResults results) {
 
     boolean mayBeLarge(Request request) {
         return request.body() instanceof GetWriteResult write

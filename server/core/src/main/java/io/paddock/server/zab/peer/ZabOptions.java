@@ -43,19 +43,8 @@ public record ZabOptions(
     private static final long FOR_EVER_MS = Long.MAX_VALUE / 64;
 
     public ZabOptions(
-            long tickMs,
-            long initLimitMs,
-            long syncLimitMs,
-            long silenceMs,
-            int recentMax,
-            long counterMax,
-            boolean truncateOrphans) {
-        this(tickMs, initLimitMs, syncLimitMs, silenceMs, recentMax, counterMax, truncateOrphans, true, true, true);
-    }
-
-    public ZabOptions(
             long tickMs, long initLimitMs, long syncLimitMs, int recentMax, long counterMax, boolean truncateOrphans) {
-        this(tickMs, initLimitMs, syncLimitMs, SILENCE_MS, recentMax, counterMax, truncateOrphans);
+        this(tickMs, initLimitMs, syncLimitMs, SILENCE_MS, recentMax, counterMax, truncateOrphans, true, true, true);
     }
 
     public static ZabOptions of(long tickMs, int initLimit, int syncLimit) {

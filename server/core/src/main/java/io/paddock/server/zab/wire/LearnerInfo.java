@@ -32,14 +32,9 @@ public record LearnerInfo(
     private static final int TRANSFER = 1;
     private static final int BYTES = 36 + Capacity.BYTES;
 
-    /** A learner that sends no flags. */
-    public LearnerInfo(long sid, int protocolVersion, long configVersion, boolean ours, long applied) {
-        this(sid, protocolVersion, configVersion, ours, applied, false, null);
-    }
-
     /** A learner of another make. */
     public LearnerInfo(long sid, int protocolVersion, long configVersion) {
-        this(sid, protocolVersion, configVersion, false, UNTOLD);
+        this(sid, protocolVersion, configVersion, false, UNTOLD, false, null);
     }
 
     /** Throws {@link io.paddock.common.wire.MalformedRecord}, also for the short forms of releases before 3.4. */

@@ -14,6 +14,7 @@ import io.paddock.server.replica.ReplicaBench;
 import io.paddock.server.replica.ReplicaBench.Asker;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.context.ReplicaOptions;
+import io.paddock.server.tree.MarkedPaths;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
@@ -159,7 +160,7 @@ class SweeperTest {
         slow.sync();
         slow.pass(INTERVAL_MS + 500);
         slow.sync();
-        assertThat(slow.tree.ttlNodes()).hasSize(2);
+        assertThat(MarkedPaths.ttlNodes(slow.tree)).hasSize(2);
 
         if (madeAnew) {
             slow.write(ASKER, id, connection, new Delete(Path.of("/second"), -1));
@@ -171,7 +172,7 @@ class SweeperTest {
         slow.pass(25_000);
         slow.sync();
 
-        assertThat(slow.tree.ttlNodes()).containsExactly(Path.of("/second"));
+        assertThat(MarkedPaths.ttlNodes(slow.tree)).containsExactly(Path.of("/second"));
     }
 
     @Test
@@ -188,7 +189,7 @@ class SweeperTest {
         assertThat(fast.replica.outstanding()).isEqualTo(Sweeper.CANDIDATES_PER_TICK);
         fast.pass(1);
         fast.sync();
-        assertThat(fast.tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(fast.tree)).isEmpty();
     }
 
     @Test
@@ -206,7 +207,7 @@ class SweeperTest {
             assertThat(fast.replica.outstanding()).isEqualTo(Sweeper.CANDIDATES_PER_TICK);
             fast.sync();
         }
-        assertThat(fast.tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(fast.tree)).isEmpty();
     }
 
     @Test
@@ -238,7 +239,7 @@ class SweeperTest {
         quick.sync();
         quick.pass(INTERVAL_MS + 500);
         quick.sync();
-        assertThat(quick.tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(quick.tree)).isEmpty();
     }
 
     @Test
@@ -251,12 +252,12 @@ class SweeperTest {
         slow.sync();
         slow.pass(INTERVAL_MS + 500);
         slow.sync();
-        assertThat(slow.tree.ttlNodes().size()).isBetween(8, 9);
+        assertThat(MarkedPaths.ttlNodes(slow.tree).size()).isBetween(8, 9);
         slow.pass(5000);
         slow.sync();
-        assertThat(slow.tree.ttlNodes().size()).isBetween(3, 5);
+        assertThat(MarkedPaths.ttlNodes(slow.tree).size()).isBetween(3, 5);
         slow.pass(10_000);
         slow.sync();
-        assertThat(slow.tree.ttlNodes()).isEmpty();
+        assertThat(MarkedPaths.ttlNodes(slow.tree)).isEmpty();
     }
 }

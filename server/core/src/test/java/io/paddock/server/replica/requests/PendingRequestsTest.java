@@ -7,6 +7,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.Create;
 import io.paddock.server.replica.ReplicaBench;
 import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.ResponseLease;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
@@ -25,11 +26,11 @@ class PendingRequestsTest {
 
     private static final long SESSION = 7;
 
-    private final ClientConnection connection = ClientConnection.newId();
+    private final ClientConnection connection = new ResponseLease();
     private final StepTime time = new StepTime();
     private final AppliedStream stream = new AppliedStream(0, new WriteResults(0, 0));
     private final LocalSessions locals = new LocalSessions(
-            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL),
+            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true),
             stream,
             ReplicaListener.NONE,
             time);

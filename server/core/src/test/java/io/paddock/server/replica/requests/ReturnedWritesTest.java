@@ -7,7 +7,7 @@ import io.paddock.common.Path;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.SetData;
-import io.paddock.server.replica.connection.ClientConnection;
+import io.paddock.server.replica.connection.ResponseLease;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.context.SessionScope;
@@ -34,7 +34,7 @@ class ReturnedWritesTest {
     private final StepTime time = new StepTime();
     private final AppliedStream stream = new AppliedStream(0, new WriteResults(0, 0));
     private final LocalSessions locals = new LocalSessions(
-            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL),
+            new ReplicaOptions(1, 2_000, 60_000, 10_000, 0, true, SessionScope.LOCAL_UNTIL_EPHEMERAL, true),
             stream,
             ReplicaListener.NONE,
             time);
@@ -56,7 +56,7 @@ class ReturnedWritesTest {
     }
 
     private void send(long sessionId, ClientRequest body) {
-        requests.write(new WriteRequest(null, sessionId, XID, body.op(), body, List.of()), ClientConnection.newId());
+        requests.write(new WriteRequest(null, sessionId, XID, body.op(), body, List.of()), new ResponseLease());
     }
 
     private static LoggedTxn deleteOf(long sessionId, long zxid) {

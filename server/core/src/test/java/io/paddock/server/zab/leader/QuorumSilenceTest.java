@@ -94,7 +94,7 @@ class QuorumSilenceTest {
 
     /** Its link has the number of the server. */
     private void join(long sid, boolean ours) {
-        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, ours, LearnerInfo.UNTOLD);
+        LearnerInfo info = new LearnerInfo(sid, LearnerInfo.PROTOCOL_VERSION, 0, ours, LearnerInfo.UNTOLD, false, null);
         role = role.onLinked(sid, EnsembleRole.INBOUND, nowMs, world);
         receive(sid, QuorumPacket.of(PacketType.FOLLOWER_INFO, z("1.0"), info.toBytes()));
     }

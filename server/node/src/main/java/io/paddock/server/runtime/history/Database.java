@@ -22,7 +22,7 @@ import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.Compression;
-import io.paddock.server.storage.snapshot.NewestSnapshot;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.space.DiskPolicy;
@@ -296,8 +296,9 @@ public final class Database {
     }
 
     /** Null if there is none. Any thread. */
-    public NewestSnapshot newestSnapshot() throws IOException {
-        return NewestSnapshot.in(disk, directories.snapshots());
+    public SnapshotFile newestSnapshot() throws IOException {
+        List<SnapshotFile> newestFirst = SnapshotFile.list(disk, directories.snapshots());
+        return newestFirst.isEmpty() ? null : newestFirst.get(0);
     }
 
     /** Forces of the log that took longer than they should. Any thread. */

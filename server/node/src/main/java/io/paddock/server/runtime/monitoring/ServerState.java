@@ -19,7 +19,7 @@ import io.paddock.server.session.SessionShard;
 import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.ConnectionStats;
 import io.paddock.server.storage.recovery.DataDirs;
-import io.paddock.server.storage.snapshot.NewestSnapshot;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.tree.EphemeralsCapture;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.watch.WatchList;
@@ -297,12 +297,12 @@ final class ServerState implements ServerView {
     @Override
     public SnapshotView lastSnapshot() {
         try {
-            NewestSnapshot newest = server.database().newestSnapshot();
+            SnapshotFile newest = server.database().newestSnapshot();
             return newest == null
                     ? null
                     : new SnapshotView(
                             newest.zxid(),
-                            Files.getLastModifiedTime(newest.file()).toMillis());
+                            Files.getLastModifiedTime(newest.path()).toMillis());
         } catch (IOException unreadable) {
             throw new IllegalStateException("the snapshots cannot be listed: " + unreadable.getMessage(), unreadable);
         }

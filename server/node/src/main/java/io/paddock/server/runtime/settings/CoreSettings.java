@@ -30,7 +30,8 @@ public final class CoreSettings {
                 features.reconfig(),
                 config.storage().closeSessionListsPaths(),
                 config.storage().digests(),
-                (int) Math.min(Integer.MAX_VALUE, recordBytesMax));
+                (int) Math.min(Integer.MAX_VALUE, recordBytesMax),
+                SpaceOptions.UNLIMITED);
     }
 
     /** With the space limits, which depend on the heap. */

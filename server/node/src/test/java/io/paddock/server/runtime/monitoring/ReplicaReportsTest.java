@@ -11,6 +11,7 @@ import io.paddock.common.protocol.Create;
 import io.paddock.server.access.AccessRules;
 import io.paddock.server.access.AuthOptions;
 import io.paddock.server.metrics.Metrics;
+import io.paddock.server.space.SpaceOptions;
 import io.paddock.server.storage.LogLines;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.MemberChanges;
@@ -32,7 +33,7 @@ class ReplicaReportsTest {
                 new AccessRules(AuthOptions.DEFAULT),
                 session -> true,
                 MemberChanges.NONE,
-                new PrepareOptions(true, false, false, true, true, 1000),
+                new PrepareOptions(true, false, false, true, true, 1000, SpaceOptions.UNLIMITED),
                 new ReplicaReports(new Metrics().newCounters(), null, null));
         try (LogLines log = new LogLines(ReplicaReports.class)) {
             assertThat(prepare.prepare(ephemeral("a".repeat(500)), 1, 0).txn()).isInstanceOf(Txn.Create.class);

@@ -86,9 +86,7 @@ public final class ReserveFile {
     public synchronized void delete() {
         bytes = 0;
         try {
-            if (disk.exists(path)) {
-                disk.delete(path);
-            }
+            disk.deleteIfExists(path);
         } catch (IOException e) {
             LOG.debug("Cannot delete {}: {}", path, e.toString());
         }

@@ -57,9 +57,7 @@ final class ForcedMark {
 
     /** For good when the directory has been forced. */
     static void remove(Disk disk, Path directory) throws IOException {
-        if (disk.exists(directory.resolve(NAME))) {
-            disk.delete(directory.resolve(NAME));
-        }
+        disk.deleteIfExists(directory.resolve(NAME));
     }
 
     private static ByteBuffer encode(Disk disk, Path log, long forcedBytes) throws IOException {

@@ -30,9 +30,7 @@ public final class LogCopy implements Closeable {
         this.disk = disk;
         this.target = target;
         unfinished = target.resolveSibling(FileName.UNFINISHED + target.getFileName());
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
+        disk.deleteIfExists(unfinished);
         out = new BufferedOutputStream(new DiskOutputStream(disk.create(unfinished), () -> {}), BUFFER_BYTES);
         ByteBuffer first = header == null ? LogFormat.header() : header;
         byte[] bytes = new byte[first.remaining()];

@@ -13,7 +13,7 @@ import java.util.List;
  * The name of a transaction log: {@code log.<hex zxid of its first record>}. Names like {@code
  * log.5.bak} are of copies that somebody made: they are strays, and not read (storage, hazard H9).
  */
-public record LogFile(Path path, long zxid) implements Comparable<LogFile> {
+public record LogFile(Path path, long zxid) {
 
     static final String PREFIX = "log.";
 
@@ -37,7 +37,7 @@ public record LogFile(Path path, long zxid) implements Comparable<LogFile> {
                 }
             }
         }
-        logs.sort(Comparator.naturalOrder());
+        logs.sort(Comparator.comparingLong(LogFile::zxid));
         return logs;
     }
 
@@ -70,11 +70,5 @@ public record LogFile(Path path, long zxid) implements Comparable<LogFile> {
         try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
             return reader.next() && reader.zxid() != log.zxid();
         }
-    }
-
-    @Override
-    public int compareTo(LogFile other) {
-        int byZxid = Long.compare(zxid, other.zxid);
-        return byZxid != 0 ? byZxid : path.compareTo(other.path);
     }
 }

@@ -36,16 +36,16 @@ public final class LogRepair {
     public static List<String> apply(Disk disk, Path directory, TxnLogReader reader, long rewritten)
             throws IOException {
         List<String> done = new ArrayList<>();
-        TxnLogReader.Repairs repairs = reader.repairs();
-        for (TxnLogReader.Repairs.Cut cut : repairs.cuts()) {
-            done.add(
-                    cut.file() + " ended in an incomplete record (" + cut.why() + "): truncated at byte " + cut.size());
-            try (DiskFile file = disk.edit(cut.file())) {
-                file.truncate(cut.size());
+        for (TxnLogReader.Tear tear : reader.tears()) {
+            Path path = tear.log().path();
+            long size = Math.max(LogFormat.HEADER_BYTES, tear.end().offset());
+            done.add(path + " ended in an incomplete record (" + tear.end().detail() + "): truncated at byte " + size);
+            try (DiskFile file = disk.edit(path)) {
+                file.truncate(size);
                 file.force();
             }
         }
-        for (Path unused : repairs.unused()) {
+        for (Path unused : reader.unused()) {
             done.add(unused + " was created and never written: removed");
             disk.delete(unused);
         }
@@ -55,7 +55,7 @@ public final class LogRepair {
         Path newest = reader.newestFile();
         if (newest != null
                 && !newest.equals(reader.newestWithRecords())
-                && !repairs.unused().contains(newest)) {
+                && !reader.unused().contains(newest)) {
             // Its header may not be durable. Once a newer log exists, a file of zeros counts as corruption.
             writeAgain(disk, newest, 0, Long.MAX_VALUE, newChunk());
         }

@@ -25,20 +25,15 @@ import java.util.List;
  * </ol>
  *
  * <p>There are two readers. {@link #recovering} reads a log that nobody writes, follows all rules, and afterwards knows
- * what must be {@linkplain #repairs repaired} so that a crash can be told from damage the next time, too. {@link
+ * what must be {@linkplain LogRepair repaired} so that a crash can be told from damage the next time, too. {@link
  * #following} may run while the newest file is written: there, any end is just the end.
  *
  * <p>Used by one thread.
  */
 public final class TxnLogReader implements Closeable {
 
-    /** What is left of a crash, to be removed before the log is written again. */
-    record Repairs(List<Cut> cuts, List<Path> unused) {
-        record Cut(Path file, long size, String why) {}
-    }
-
     /** A file that ended in a torn record, with no record seen behind it so far. */
-    private record Tear(LogFile log, LogFileEnd end) {}
+    record Tear(LogFile log, LogFileEnd end) {}
 
     private final Disk disk;
     private final List<LogFile> logs;
@@ -143,14 +138,14 @@ public final class TxnLogReader implements Closeable {
         return newestWithRecords;
     }
 
-    /** To be asked at the end. */
-    Repairs repairs() {
-        List<Repairs.Cut> cuts = new ArrayList<>();
-        for (Tear tear : tears) {
-            cuts.add(new Repairs.Cut(
-                    tear.log.path(), Math.max(LogFormat.HEADER_BYTES, tear.end.offset()), tear.end.detail()));
-        }
-        return new Repairs(cuts, List.copyOf(unused));
+    /** After the last record: the files that end in an incomplete record, which was never acknowledged. */
+    List<Tear> tears() {
+        return tears;
+    }
+
+    /** After the last record: the files that were created and never written. */
+    List<Path> unused() {
+        return unused;
     }
 
     @Override

@@ -78,9 +78,7 @@ public final class EpochFiles {
 
     private void replace(String name, long epoch) throws IOException {
         Path unfinished = directory.resolve(name + UNFINISHED);
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
+        disk.deleteIfExists(unfinished);
         try (DiskFile file = disk.create(unfinished)) {
             file.write(0, ByteBuffer.wrap(Long.toString(epoch).getBytes(StandardCharsets.US_ASCII)));
             file.force();

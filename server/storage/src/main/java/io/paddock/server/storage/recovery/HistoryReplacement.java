@@ -63,7 +63,7 @@ public final class HistoryReplacement {
                             belongsToHistory(name) && !directory.resolve(name).equals(snapshot))
                     .toList();
             if (!former.isEmpty()) {
-                folders.add(setAside(directory, former));
+                folders.add(Quarantine.moveToNewFolder(disk, directory, former, FOLDER));
             }
         }
         return folders;
@@ -77,16 +77,6 @@ public final class HistoryReplacement {
                 || name.startsWith(EpochFiles.CURRENT)
                 || name.startsWith(EpochFiles.ACCEPTED)
                 || name.equals(Quarantine.MARKER);
-    }
-
-    private Path setAside(Path directory, List<String> names) throws IOException {
-        Path folder = Quarantine.newFolder(disk, directory, FOLDER);
-        for (String name : names) {
-            disk.rename(directory.resolve(name), folder.resolve(name));
-        }
-        disk.forceDirectory(folder);
-        disk.forceDirectory(directory);
-        return folder;
     }
 
     /** Of all that the files here and the state itself tell. */

@@ -110,9 +110,7 @@ public final class Quarantine {
 
     private void write(String reason) throws IOException {
         Path unfinished = snapDirectory.resolve(MARKER + UNFINISHED);
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
+        disk.deleteIfExists(unfinished);
         try (DiskFile file = disk.create(unfinished)) {
             file.write(0, ByteBuffer.wrap(reason.getBytes(StandardCharsets.UTF_8)));
             file.force();
@@ -132,14 +130,14 @@ public final class Quarantine {
             if (names.size() == 1 && isCurrentEpoch(names.get(0))) {
                 disk.delete(directory.resolve(names.get(0))); // Of a start in quarantine: it says nothing.
             } else if (!names.isEmpty()) {
-                folders.add(move(names, directory));
+                folders.add(moveToNewFolder(disk, directory, names, FOLDER));
             }
         }
         return folders;
     }
 
-    private Path move(List<String> names, Path directory) throws IOException {
-        Path folder = newFolder(disk, directory, FOLDER);
+    static Path moveToNewFolder(Disk disk, Path directory, List<String> names, String prefix) throws IOException {
+        Path folder = newFolder(disk, directory, prefix);
         for (String name : names) {
             disk.rename(directory.resolve(name), folder.resolve(name));
         }

@@ -196,11 +196,7 @@ public final class Recovery {
                     // Packed, or it would not be in the list.
                     String older = "it is a copy of the state at " + Zxid.toHex(content.lastProcessedZxid());
                     LOG.warn("Skipping {}: {}", snapshot.path(), older);
-                    problems.append("  ")
-                            .append(snapshot.name())
-                            .append(": ")
-                            .append(older)
-                            .append('\n');
+                    problems.append("  " + snapshot.name() + ": " + older + "\n");
                     continue;
                 }
                 use(snapshot, content);
@@ -208,11 +204,7 @@ public final class Recovery {
             } catch (IOException e) {
                 LOG.warn("Skipping {}, it cannot be read: {}", snapshot.path(), e.toString());
                 skip(snapshot);
-                problems.append("  ")
-                        .append(snapshot.name())
-                        .append(": ")
-                        .append(e.getMessage())
-                        .append('\n');
+                problems.append("  " + snapshot.name() + ": " + e.getMessage() + "\n");
             }
         }
         if (candidates > 0) {

@@ -34,35 +34,19 @@ public record RecoveryOptions(
     /** What servers of release 3.9 read at most, unless told otherwise. */
     public static final long RECORD_BYTES_MAX = 2_097_150;
 
-    /** With the default limit on the results of writes. */
-    public RecoveryOptions(
-            boolean trustEmptySnapshot,
-            boolean createEmpty,
-            boolean compareDigests,
-            boolean removeDeadEphemerals,
-            int commitLogCount,
-            long commitLogBytesMost,
-            long recordBytesMax,
-            long hashSeed,
-            SnapshotOptions snapshots,
-            boolean trustMissingAcls) {
-        this(
-                trustEmptySnapshot,
-                createEmpty,
-                compareDigests,
-                removeDeadEphemerals,
-                commitLogCount,
-                commitLogBytesMost,
-                recordBytesMax,
-                hashSeed,
-                snapshots,
-                trustMissingAcls,
-                WriteResults.DEFAULT_BYTES);
-    }
-
     /** The defaults of a standalone server. */
     public static RecoveryOptions defaults(long hashSeed) {
         return new RecoveryOptions(
-                false, true, true, true, 500, 64L << 20, RECORD_BYTES_MAX, hashSeed, SnapshotOptions.DEFAULTS, false);
+                false,
+                true,
+                true,
+                true,
+                500,
+                64L << 20,
+                RECORD_BYTES_MAX,
+                hashSeed,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
     }
 }

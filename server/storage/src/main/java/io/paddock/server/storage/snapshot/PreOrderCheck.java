@@ -11,9 +11,6 @@ final class PreOrderCheck implements SnapshotSink {
     private byte[] previous;
 
     @Override
-    public void session(long id, int timeoutMs) {}
-
-    @Override
     public void node(byte[] bytes, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat) {
         byte[] current = Arrays.copyOfRange(bytes, path, path + pathLength);
         if (previous == null ? pathLength > 0 : !followsItsParent(current)) {

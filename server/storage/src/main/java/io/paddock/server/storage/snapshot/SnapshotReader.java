@@ -6,13 +6,12 @@ import io.paddock.common.wire.WireInput;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.io.FileName;
+import io.paddock.server.tree.NodeDigest;
 import io.paddock.server.tree.StatPersisted;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeLoader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -161,15 +160,10 @@ public final class SnapshotReader {
 
     /** Reads a snapshot of a data directory. */
     public static Content read(Disk disk, SnapshotFile snapshot) throws IOException {
-        return read(disk, snapshot, 0, SnapshotInput.HELD_BYTES_MAX);
+        return read(disk, snapshot, 0, SnapshotInput.HELD_BYTES_MAX, LostAcls.REFUSED);
     }
 
     /** @param recordBytesMax of a record in the log: a znode has no longer data, unless the memory has room for it */
-    public static Content read(Disk disk, SnapshotFile snapshot, long hashSeed, long recordBytesMax)
-            throws IOException {
-        return read(disk, snapshot, hashSeed, recordBytesMax, LostAcls.REFUSED);
-    }
-
     public static Content read(Disk disk, SnapshotFile snapshot, long hashSeed, long recordBytesMax, LostAcls lostAcls)
             throws IOException {
         long heldBytesMax = Math.max(SnapshotInput.HELD_BYTES_MAX, 2 * recordBytesMax);
@@ -329,8 +323,6 @@ public final class SnapshotReader {
 
     /** Looks for the newest change. */
     private static final class FactsSink implements SnapshotSink {
-        /** What lies there servers write themselves, with times of their own. */
-        private static final byte[] OWN = "/zookeeper/".getBytes(StandardCharsets.US_ASCII);
 
         private long newestZxid;
         private long newestTimeMs;
@@ -340,12 +332,9 @@ public final class SnapshotReader {
         }
 
         @Override
-        public void session(long id, int timeoutMs) {}
-
-        @Override
         public void node(byte[] bytes, int path, int pathLength, int data, int dataLength, List<Acl> acl, int stat) {
-            boolean own = pathLength >= OWN.length && Arrays.equals(bytes, path, path + OWN.length, OWN, 0, OWN.length);
-            if (!own) {
+            // Servers write the znodes below /zookeeper themselves, with their own times.
+            if (!NodeDigest.isLeftOut(bytes, path, pathLength)) {
                 StatPersisted persisted = StatPersisted.read(new WireInput(bytes, stat, stat + StatPersisted.BYTES));
                 newestZxid = Math.max(newestZxid, Math.max(persisted.mzxid(), persisted.pzxid()));
                 newestTimeMs = Math.max(newestTimeMs, persisted.mtime());

@@ -134,9 +134,7 @@ public final class SnapshotWriter {
 
     private void removeAfter(Path unfinished, Exception cause) {
         try {
-            if (disk.exists(unfinished)) {
-                disk.delete(unfinished);
-            }
+            disk.deleteIfExists(unfinished);
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
@@ -167,18 +165,14 @@ public final class SnapshotWriter {
 
         void write(TreeCapture capture, SnapshotOptions options) throws IOException {
             SnapshotFormat.header(buffer);
-            sessions(capture.sessions());
-            acls(capture.acls());
-            nodes(capture);
+            content(capture);
             SnapshotFormat.end(buffer, capture.zxid(), capture.digest(), options, this::checksum);
             flush();
             out.flush();
         }
 
         void writeToLearner(TreeCapture capture) throws IOException {
-            sessions(capture.sessions());
-            acls(capture.acls());
-            nodes(capture);
+            content(capture);
             buffer.string(SnapshotFormat.SIGNATURE);
             flush();
             out.flush();
@@ -201,7 +195,9 @@ public final class SnapshotWriter {
             });
         }
 
-        private void nodes(TreeCapture capture) {
+        private void content(TreeCapture capture) {
+            sessions(capture.sessions());
+            acls(capture.acls());
             capture.writeNodes(buffer, this::flushIfFull);
             buffer.string(SnapshotFormat.END);
         }

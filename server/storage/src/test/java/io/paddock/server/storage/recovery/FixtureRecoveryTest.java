@@ -13,6 +13,7 @@ import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -135,7 +136,8 @@ class FixtureRecoveryTest {
                 RecoveryOptions.RECORD_BYTES_MAX,
                 7,
                 SnapshotOptions.DEFAULTS,
-                false);
+                false,
+                WriteResults.DEFAULT_BYTES);
         return new Recovery(new FileDisk(), directories.snapshots(), directories.logs(), options).run();
     }
 

@@ -19,6 +19,7 @@ import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
@@ -129,7 +130,17 @@ class MemberRecoveryTest {
     @Test
     void aMemberThatBeginsWithoutDataIsMarkedUntilItHasEverything() throws Exception {
         RecoveryOptions options = new RecoveryOptions(
-                false, false, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                false,
+                true,
+                false,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         RecoveredState state = new MemberRecovery(disk, Records.LOGS, Records.LOGS, options, true, true).run();
         assertThat(state.lastZxid()).isEqualTo(-1);
         assertThat(quarantine.reason()).isNotNull();
@@ -205,7 +216,17 @@ class MemberRecoveryTest {
 
     private RecoveredState run(boolean othersRestore, boolean digests) throws IOException {
         RecoveryOptions options = new RecoveryOptions(
-                false, true, digests, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                true,
+                digests,
+                false,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         return new MemberRecovery(disk, Records.LOGS, Records.LOGS, options, othersRestore, true).run();
     }
 

@@ -27,6 +27,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.WriteResults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -64,7 +65,17 @@ class RecoveryTest {
     @Test
     void anEmptyDirectoryMayBeALossIfTheOperatorSaysSo() throws IOException {
         RecoveryOptions careful = new RecoveryOptions(
-                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                false,
+                true,
+                true,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         RecoveredState state = new Recovery(disk, FILES, FILES, careful).run();
         assertThat(state.lastZxid()).isEqualTo(-1);
         assertThat(disk.list(FILES)).isEmpty();
@@ -81,7 +92,17 @@ class RecoveryTest {
         disk.createDirectories(logs);
         java.nio.file.Path second = logs.resolveSibling("initialize");
         RecoveryOptions careful = new RecoveryOptions(
-                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                false,
+                true,
+                true,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         for (java.nio.file.Path marker : List.of(MARKER, second)) {
             disk.create(marker).close();
             assertThat(new Recovery(disk, FILES, logs, careful).run().lastZxid())
@@ -127,13 +148,34 @@ class RecoveryTest {
         server.log.close();
         int bytes = recover(disk).tail().get(49).length;
         RecoveryOptions tight = new RecoveryOptions(
-                false, true, true, false, 500, 3L * bytes + bytes / 2, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                true,
+                true,
+                false,
+                500,
+                3L * bytes + bytes / 2,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         RecoveredState state = new Recovery(disk, FILES, FILES, tight).run();
         assertThat(state.tail())
                 .extracting(payload -> LoggedTxn.decode(payload).zxid())
                 .containsExactly(48L, 49L, 50L);
         assertThat(state.tailBase()).isEqualTo(47);
-        tight = new RecoveryOptions(false, true, true, false, 500, 1, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+        tight = new RecoveryOptions(
+                false,
+                true,
+                true,
+                false,
+                500,
+                1,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         assertThat(new Recovery(disk, FILES, FILES, tight).run().tail()).hasSize(1);
     }
 
@@ -162,7 +204,17 @@ class RecoveryTest {
         server.log.close();
         assertThat(recover(disk).statistics().digestMismatches()).isEqualTo(1);
         RecoveryOptions unchecked = new RecoveryOptions(
-                false, true, false, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                true,
+                false,
+                true,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         assertThat(new Recovery(disk, FILES, FILES, unchecked)
                         .run()
                         .statistics()
@@ -333,7 +385,17 @@ class RecoveryTest {
         disk.rename(FILES.resolve("snapshot.0"), FILES.resolve("snapshot.0.bak"));
         for (boolean trustEmpty : new boolean[] {false, true}) {
             RecoveryOptions options = new RecoveryOptions(
-                    trustEmpty, true, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                    trustEmpty,
+                    true,
+                    true,
+                    true,
+                    500,
+                    1 << 20,
+                    1 << 20,
+                    1,
+                    SnapshotOptions.DEFAULTS,
+                    false,
+                    WriteResults.DEFAULT_BYTES);
             assertThatThrownBy(() -> new Recovery(disk, FILES, FILES, options).run())
                     .isInstanceOf(DamagedData.class)
                     .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
@@ -404,7 +466,17 @@ class RecoveryTest {
         server.log.close();
         assertThat(recover(disk).removedEphemerals()).containsExactly(Path.of("/dead"));
         RecoveryOptions follower = new RecoveryOptions(
-                false, true, true, false, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                true,
+                true,
+                false,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         RecoveredState state = new Recovery(disk, FILES, FILES, follower).run();
         assertThat(state.removedEphemerals()).isEmpty();
         assertThat(state.tree().find(Path.of("/dead"))).isNotEqualTo(Tree.NONE);

@@ -24,6 +24,7 @@ import io.paddock.server.txn.Apply;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.txn.WriteResults;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -106,12 +107,32 @@ class LaterAclsTest {
         java.nio.file.Path directory = java.nio.file.Path.of("/given");
         disk.createDirectories(directory);
         RecoveryOptions options = new RecoveryOptions(
-                false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, false);
+                false,
+                false,
+                true,
+                true,
+                500,
+                1 << 20,
+                1 << 20,
+                1,
+                SnapshotOptions.DEFAULTS,
+                false,
+                WriteResults.DEFAULT_BYTES);
         try (TreeCapture capture = read().capture()) {
             java.nio.file.Path file = new SnapshotWriter(disk, directory, SnapshotOptions.DEFAULTS).write(capture);
             assertThatThrownBy(() -> GivenSnapshot.read(disk, file, options)).hasMessageContaining("the ACL of /set");
             RecoveryOptions trusting = new RecoveryOptions(
-                    false, false, true, true, 500, 1 << 20, 1 << 20, 1, SnapshotOptions.DEFAULTS, true);
+                    false,
+                    false,
+                    true,
+                    true,
+                    500,
+                    1 << 20,
+                    1 << 20,
+                    1,
+                    SnapshotOptions.DEFAULTS,
+                    true,
+                    WriteResults.DEFAULT_BYTES);
             assertThat(UnknownAcl.findUser(GivenSnapshot.read(disk, file, trusting)))
                     .isEqualTo(SET);
         }
