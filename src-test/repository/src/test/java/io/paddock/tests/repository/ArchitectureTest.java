@@ -71,7 +71,7 @@ class ArchitectureTest {
             buffers    -> flow storage
             auth       -> access config metrics
             tls        -> metrics
-            clientport -> flow replica session access auth tls buffers config metrics
+            clientport -> flow replica session serving access auth tls buffers config metrics
             peerport   -> space zab election ensemble storage auth tls buffers config metrics
             export     ->
             admin      -> space export ensemble zab replica tls config metrics
