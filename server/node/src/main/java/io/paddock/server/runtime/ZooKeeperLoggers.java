@@ -2,8 +2,7 @@ package io.paddock.server.runtime;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.core.spi.ConfigurationEvent;
-import ch.qos.logback.core.spi.ConfigurationEventListener;
+import io.paddock.server.runtime.logging.Reloads;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.ILoggerFactory;
@@ -14,7 +13,7 @@ import org.slf4j.ILoggerFactory;
  *
  * <p>Only the server process installs this. An application that embeds a server owns its logging.
  */
-final class ZooKeeperLoggers implements ConfigurationEventListener {
+final class ZooKeeperLoggers {
 
     private static final String ZOOKEEPER = "org.apache.zookeeper";
     private static final String SERVER = "io.paddock.server";
@@ -37,27 +36,15 @@ final class ZooKeeperLoggers implements ConfigurationEventListener {
             new Alias(ZOOKEEPER + ".server.quorum", SERVER + ".peerport"),
             new Alias(ZOOKEEPER + ".server.quorum", SERVER + ".runtime.member"));
 
-    private final LoggerContext context;
-
-    private ZooKeeperLoggers(LoggerContext context) {
-        this.context = context;
-    }
+    private ZooKeeperLoggers() {}
 
     /** Applies the aliases now and after each reload of the configuration. {@code loggers} must be Logback's. */
     static void install(ILoggerFactory loggers) {
-        ZooKeeperLoggers aliases = new ZooKeeperLoggers((LoggerContext) loggers);
-        aliases.apply();
-        aliases.context.addConfigurationEventListener(aliases);
+        LoggerContext context = (LoggerContext) loggers;
+        Reloads.applyAlways(context, () -> apply(context));
     }
 
-    @Override
-    public void listen(ConfigurationEvent event) {
-        if (event.getEventType() == ConfigurationEvent.EventType.CONFIGURATION_ENDED_SUCCESSFULLY) {
-            apply();
-        }
-    }
-
-    private void apply() {
+    private static void apply(LoggerContext context) {
         List<String> configured = new ArrayList<>();
         for (Logger logger : context.getLoggerList()) {
             if (logger.getLevel() != null || logger.iteratorForAppenders().hasNext()) {

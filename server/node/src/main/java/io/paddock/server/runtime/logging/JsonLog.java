@@ -10,8 +10,6 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.AppenderAttachable;
-import ch.qos.logback.core.spi.ConfigurationEvent;
-import ch.qos.logback.core.spi.ConfigurationEventListener;
 import ch.qos.logback.core.status.Status;
 import org.slf4j.ILoggerFactory;
 
@@ -19,7 +17,7 @@ import org.slf4j.ILoggerFactory;
  * Makes the server process write one JSON object per line. It replaces the patterns of the configured appenders with Logback's {@link JsonEncoder},
  * so it works with any {@code logback.xml}, including ZooKeeper's. Thread-safe.
  */
-public final class JsonLog implements ConfigurationEventListener {
+public final class JsonLog {
 
     private final LoggerContext context;
 
@@ -30,8 +28,7 @@ public final class JsonLog implements ConfigurationEventListener {
     /** Takes effect now and after each reload of the configuration. {@code loggers} must be Logback's. */
     public static JsonLog install(ILoggerFactory loggers) {
         JsonLog log = new JsonLog((LoggerContext) loggers);
-        log.replacePatterns();
-        log.context.addConfigurationEventListener(log);
+        Reloads.applyAlways(log.context, log::replacePatterns);
         for (Status status : log.context.getStatusManager().getCopyOfStatusList()) {
             if (status.getLevel() >= Status.WARN) { // LogFormat has kept Logback from printing these.
                 Level level = status.getLevel() == Status.WARN ? Level.WARN : Level.ERROR;
@@ -43,13 +40,6 @@ public final class JsonLog implements ConfigurationEventListener {
                     log.print("stderr", Level.ERROR, "Exception in thread " + thread.getName(), cause));
         }
         return log;
-    }
-
-    @Override
-    public void listen(ConfigurationEvent event) {
-        if (event.getEventType() == ConfigurationEvent.EventType.CONFIGURATION_ENDED_SUCCESSFULLY) {
-            replacePatterns();
-        }
     }
 
     /** Writes a line to standard error, whatever appenders are configured. */

@@ -4,8 +4,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import ch.qos.logback.core.spi.ConfigurationEvent;
-import ch.qos.logback.core.spi.ConfigurationEventListener;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -13,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.ILoggerFactory;
 
 /** Puts a {@link QueuedAppender} before each appender of the operator's configuration. Thread-safe. */
-public final class LogQueues implements ConfigurationEventListener {
+public final class LogQueues {
 
     /** How long an exit, or a reload of the configuration, waits for appenders. */
     static final long FLUSH_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -30,16 +28,8 @@ public final class LogQueues implements ConfigurationEventListener {
     /** Installs the queues now and after each reload of the configuration. {@code loggers} must be Logback's. */
     public static LogQueues install(ILoggerFactory loggers, long queueBytes) {
         LogQueues installed = new LogQueues((LoggerContext) loggers, queueBytes);
-        installed.wrapAppenders();
-        installed.context.addConfigurationEventListener(installed);
+        Reloads.applyAlways(installed.context, installed::wrapAppenders);
         return installed;
-    }
-
-    @Override
-    public void listen(ConfigurationEvent event) {
-        if (event.getEventType() == ConfigurationEvent.EventType.CONFIGURATION_ENDED_SUCCESSFULLY) {
-            wrapAppenders();
-        }
     }
 
     /** Waits until the queued lines are written, but not for an appender that stays blocked. */
