@@ -1,6 +1,7 @@
 package io.paddock.server.admin;
 
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.metrics.LearnerView;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

@@ -189,7 +189,7 @@ public final class ClientPort {
      */
     public void serve(Function<ShardMeter, SessionShard> shards) {
         for (Loop loop : loopList) {
-            execute(loop, () -> loop.services.use(shards.apply(loop.services.meter())));
+            loop.services.execute(() -> loop.services.use(shards.apply(loop.services.meter())));
         }
         accept(true);
     }
@@ -199,24 +199,35 @@ public final class ClientPort {
         limits.limitPerAddress(connectionsPerAddressMax);
         secureLimits.limitPerAddress(connectionsPerAddressMax);
         for (Loop loop : loopList) {
-            execute(loop, () -> {
+            loop.services.execute(() -> {
                 loop.reportEvery(touchIntervalMs);
                 loop.services.guarded(ofShard);
             });
         }
     }
 
-    /** Ends all connections, without closing their sessions, and turns new ones away. */
-    public void stopServing() {
+    /**
+     * Ends all connections, without closing their sessions, and turns new ones away.
+     *
+     * @param finish whether they first get all that the replica has applied by now
+     */
+    public void stopServing(boolean finish) {
         for (Loop loop : loopList) {
-            execute(loop, () -> loop.services.use(null));
+            loop.services.execute(() -> {
+                if (finish) {
+                    loop.services.guarded(SessionShard::finishStream);
+                }
+                loop.services.use(null);
+            });
         }
     }
 
     /** On the loop of each socket: told by another thread, Netty's epoll transport accepts once more. */
     private void accept(boolean whether) {
         for (Channel channel : List.copyOf(bound)) {
-            execute(loops.get(channel.eventLoop()), () -> channel.config().setAutoRead(whether));
+            loops.get(channel.eventLoop())
+                    .services
+                    .execute(() -> channel.config().setAutoRead(whether));
         }
     }
 
@@ -224,43 +235,21 @@ public final class ClientPort {
     public void pauseAccepting() {
         accept(false);
         Loop timer = loopList.get(0);
-        execute(timer, () -> timer.executor.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
+        timer.services.execute(() -> timer.executor.schedule(() -> accept(true), HOLD_MS_MAX, TimeUnit.MILLISECONDS));
     }
 
     public void resumeAccepting() {
         accept(true);
     }
 
-    /** As {@link #stopServing}, behind all that the replica has applied by now. */
-    public void finishServing() {
-        for (Loop loop : loopList) {
-            execute(loop, () -> {
-                loop.services.guarded(SessionShard::finishStream);
-                loop.services.use(null);
-            });
-        }
-    }
-
-    private static void execute(Loop loop, Runnable change) {
-        try {
-            loop.executor.execute(() -> loop.services.run(change));
-        } catch (RejectedExecutionException ended) {
-            // The port is closed: nobody is left.
-        }
-    }
-
-    /** Accepts clients there from now on. Answers the address, with the port that was chosen for port 0. */
-    public InetSocketAddress bind(InetSocketAddress address) throws IOException {
-        return bind(address, null);
-    }
-
-    /** As {@link #bind(InetSocketAddress)}, for clients that speak TLS; null for none. */
+    /** Accepts clients there from now on, with TLS unless that is null. Returns the address, with the port that was chosen for port 0. */
     public InetSocketAddress bind(InetSocketAddress address, ClientTls tls) throws IOException {
         ChannelFuture binding = binding(address, tls).awaitUninterruptibly();
         if (!binding.isSuccess()) {
             throw new IOException(binding.cause().getMessage(), binding.cause());
         }
-        return accepted(binding.channel());
+        bound.add(binding.channel());
+        return (InetSocketAddress) binding.channel().localAddress();
     }
 
     private ChannelFuture binding(InetSocketAddress address, ClientTls tls) {
@@ -295,31 +284,23 @@ public final class ClientPort {
                 .maxMessagesPerRead(TURN_ACCEPTS);
     }
 
-    private InetSocketAddress accepted(Channel channel) {
-        bound.add(channel);
-        return (InetSocketAddress) channel.localAddress();
-    }
-
     /**
      * Serves a client without a socket of its own.
      *
      * @param from where it is
      * @param identities those that the caller has verified, besides the address
+     * @param onFrame gets each frame that the server sends, without its length, on the event loop
+     * @param onEnd gets the reason why the connection has ended, on the event loop; nothing follows it
      */
-    public InnerClient connect(InetSocketAddress from, List<AuthId> identities, InnerClient.Listener listener) {
+    public InnerClient connect(
+            InetSocketAddress from, List<AuthId> identities, Consumer<byte[]> onFrame, Consumer<String> onEnd) {
         Loop loop = loopList.get(Math.floorMod(innerClients.getAndIncrement(), loopList.size()));
-        InnerClient client =
-                new InnerClient(loop.services, desk, loop.executor, from, options.frameBytesMax(), listener);
-        execute(loop, () -> client.enter(identities));
+        InnerClient client = new InnerClient(loop.services, desk, from, options.frameBytesMax(), onFrame, onEnd);
+        loop.services.execute(() -> client.enter(identities));
         return client;
     }
 
-    /** The stream has been extended: every loop looks at it soon. */
-    public void onApplied() {
-        onApplied(filter -> true);
-    }
-
-    /** The same, but loops whose shards are not concerned sleep on. That is asked on the calling thread. */
+    /** The stream has been extended: each loop whose shard is concerned looks at it soon. That is asked on the calling thread. */
     public void onApplied(Predicate<WakeFilter> isConcerned) {
         for (Loop loop : loopList) {
             WakeFilter filter = loop.services.wakeFilter();
@@ -366,7 +347,7 @@ public final class ClientPort {
         CompletableFuture<Integer> total = CompletableFuture.completedFuture(0);
         for (Loop loop : loopList) {
             CompletableFuture<Integer> closed = new CompletableFuture<>();
-            execute(loop, () -> {
+            loop.services.execute(() -> {
                 SessionShard shard = loop.services.shard();
                 if (shard == null) {
                     closed.complete(0);
@@ -428,7 +409,7 @@ public final class ClientPort {
     public void drain(long msMax) throws InterruptedException {
         CountDownLatch admitted = new CountDownLatch(loopList.size());
         for (Loop loop : loopList) {
-            execute(loop, () -> {
+            loop.services.execute(() -> {
                 if (loop.services.shard() == null) {
                     admitted.countDown();
                 }
@@ -445,7 +426,7 @@ public final class ClientPort {
 
     private boolean loopsRespond() throws InterruptedException {
         CountDownLatch responded = new CountDownLatch(loopList.size());
-        loopList.forEach(loop -> execute(loop, responded::countDown));
+        loopList.forEach(loop -> loop.services.execute(responded::countDown));
         return responded.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS);
     }
 

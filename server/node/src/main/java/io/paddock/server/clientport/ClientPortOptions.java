@@ -24,44 +24,4 @@ public record ClientPortOptions(
         ClientMemory memory,
         long inputBytesMax,
         IntSupplier heldFrameBytesMax,
-        RequestRates rates) {
-
-    /** Without limits on memory and request rates. */
-    public ClientPortOptions(
-            int frameBytesMax,
-            int sessionlessMs,
-            int connectionsPerAddressMax,
-            int connectionsMax,
-            int backlog,
-            int ioThreads,
-            boolean keepAlive) {
-        this(
-                frameBytesMax,
-                sessionlessMs,
-                connectionsPerAddressMax,
-                connectionsMax,
-                backlog,
-                ioThreads,
-                keepAlive,
-                ClientMemory.unlimited(),
-                Long.MAX_VALUE,
-                () -> Integer.MAX_VALUE,
-                RequestRates.UNLIMITED);
-    }
-
-    public ClientPortOptions withLimits(
-            ClientMemory shared, long inputBytes, IntSupplier heldFrameBytes, RequestRates requestRates) {
-        return new ClientPortOptions(
-                frameBytesMax,
-                sessionlessMs,
-                connectionsPerAddressMax,
-                connectionsMax,
-                backlog,
-                ioThreads,
-                keepAlive,
-                shared,
-                inputBytes,
-                heldFrameBytes,
-                requestRates);
-    }
-}
+        RequestRates rates) {}

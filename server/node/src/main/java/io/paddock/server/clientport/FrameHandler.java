@@ -19,7 +19,7 @@ import java.util.function.IntSupplier;
  * Cuts a client's byte stream into frames, and delivers as many as the connection's {@link Credit} allows. It allocates nothing for an announced
  * length: a frame is collected as its bytes arrive. Owned by the event loop.
  */
-final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketLink.Reader {
+final class FrameHandler extends ChannelInboundHandlerAdapter {
 
     /** A TLS handshake begins with its record type and the major version 3. No frame is that long. */
     private static final int TLS_PREFIX = (FirstByte.HANDSHAKE << Byte.SIZE) | 3;
@@ -234,15 +234,15 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
         loop.sockets().keepInput(link, buffered.capacity());
     }
 
-    @Override
-    public void releaseBuffer() {
+    /** Drops the bytes that were read and not delivered. */
+    void releaseBuffer() {
         loop.sockets().releaseInput(link);
         buffered.release();
         buffered = Unpooled.EMPTY_BUFFER;
     }
 
-    @Override
-    public void updateReading() {
+    /** Switches reading on or off, as the connection's credit says. */
+    void updateReading() {
         if (link.credit() != null) {
             context.channel()
                     .config()
@@ -252,9 +252,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter implements SocketL
     }
 
     /** A scheduled task runs after the next poll of the sockets. An executed task would run before it. */
-    @Override
     @SuppressWarnings("FutureReturnValueIgnored") // The loop handles a failure.
-    public void readLater() {
+    void readLater() {
         context.executor().schedule(() -> loop.run(this::resumeReading), 0, TimeUnit.NANOSECONDS);
     }
 

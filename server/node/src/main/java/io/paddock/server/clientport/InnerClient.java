@@ -1,6 +1,5 @@
 package io.paddock.server.clientport;
 
-import io.netty.util.concurrent.EventExecutor;
 import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.wire.WireInput;
@@ -11,7 +10,7 @@ import io.paddock.server.session.connection.LoginStep;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -22,28 +21,14 @@ import java.util.stream.Stream;
  */
 public final class InnerClient implements Located {
 
-    /** Who speaks through it. Called by the event loop. */
-    public interface Listener {
-
-        /**
-         * The server has sent something.
-         *
-         * @param frame without its length
-         */
-        void onFrame(byte[] frame);
-
-        /** The connection has ended. Nothing comes behind that. */
-        void onEnd(String reason);
-    }
-
     private static final int OUTPUT_BYTES_KEPT = 1 << 16;
 
     private final LoopServices loop;
     private final LoginDesk desk;
-    private final EventExecutor executor;
     private final InetSocketAddress peer;
     private final int frameBytesMax;
-    private final Listener listener;
+    private final Consumer<byte[]> onFrame;
+    private final Consumer<String> onEnd;
     /** Came while no frames were wanted. */
     private final ArrayDeque<byte[]> waiting = new ArrayDeque<>();
 
@@ -56,16 +41,16 @@ public final class InnerClient implements Located {
     InnerClient(
             LoopServices loop,
             LoginDesk desk,
-            EventExecutor executor,
             InetSocketAddress peer,
             int frameBytesMax,
-            Listener listener) {
+            Consumer<byte[]> onFrame,
+            Consumer<String> onEnd) {
         this.loop = loop;
         this.desk = desk;
-        this.executor = executor;
         this.peer = peer;
         this.frameBytesMax = frameBytesMax;
-        this.listener = listener;
+        this.onFrame = onFrame;
+        this.onEnd = onEnd;
     }
 
     void enter(List<AuthId> verified) {
@@ -73,7 +58,7 @@ public final class InnerClient implements Located {
         if (refusal != null) {
             loop.onConnectionRefused();
             ended = true;
-            listener.onEnd(refusal);
+            onEnd.accept(refusal);
             return;
         }
         shard = loop.shard();
@@ -88,22 +73,16 @@ public final class InnerClient implements Located {
 
     /** The client sends a frame, given without its length. Any thread. */
     public void send(byte[] frame) {
-        try {
-            executor.execute(() -> {
-                waiting.add(frame);
-                takeWaiting();
-            });
-        } catch (RejectedExecutionException closed) {
-            // The server ends: the listener was told, or ends as well.
-        }
+        loop.execute(() -> {
+            waiting.add(frame);
+            takeWaiting();
+        });
     }
 
     private void takeWaiting() {
-        loop.run(() -> {
-            while (wanted && !ended && !waiting.isEmpty()) {
-                take(waiting.remove());
-            }
-        });
+        while (wanted && !ended && !waiting.isEmpty()) {
+            take(waiting.remove());
+        }
     }
 
     private void take(byte[] frame) {
@@ -124,7 +103,7 @@ public final class InnerClient implements Located {
             ended = true;
             waiting.clear();
             loop.limits().leave(peer.getAddress());
-            listener.onEnd(reason);
+            onEnd.accept(reason);
         }
     }
 
@@ -146,11 +125,11 @@ public final class InnerClient implements Located {
             output.release();
         }
         while (frames.remaining() > 0) {
-            listener.onFrame(frames.buffer());
+            onFrame.accept(frames.buffer());
         }
     }
 
-    /** The listener takes everything at once. */
+    /** The receiver takes everything at once. */
     @Override
     public boolean isWritable() {
         return true;
@@ -202,7 +181,7 @@ public final class InnerClient implements Located {
     public void wantFrames(boolean now) {
         wanted = now;
         if (now && !waiting.isEmpty()) {
-            executor.execute(this::takeWaiting); // Not now: the shard is in the middle of something.
+            loop.execute(this::takeWaiting); // Not now: the shard is in the middle of something.
         }
     }
 }

@@ -13,8 +13,6 @@ import java.util.function.LongSupplier;
  */
 public final class RequestRates {
 
-    public static final RequestRates UNLIMITED = new RequestRates(0, 0, () -> 0);
-
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A client that was idle may use the slots of this much past time at once. */

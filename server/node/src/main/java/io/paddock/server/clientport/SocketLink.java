@@ -25,17 +25,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
 final class SocketLink implements Located {
 
-    /** The handler that reads this socket. */
-    interface Reader {
-        /** Switches reading on or off, as the connection's credit says. */
-        void updateReading();
-
-        void readLater();
-
-        /** Drops the bytes that were read and not delivered. */
-        void releaseBuffer();
-    }
-
     /** How long a client may take to receive the last bytes, or one piece of a command's response. */
     static final long LINGER_MS = 5_000;
 
@@ -59,7 +48,7 @@ final class SocketLink implements Located {
     private final LoginDesk desk;
     private final ClientTls tls;
     private final long acceptedNanos;
-    private Reader reader;
+    private FrameHandler reader;
 
     /** Both are null until the connection has joined a shard. */
     private SessionShard shard;
@@ -105,7 +94,7 @@ final class SocketLink implements Located {
 
     // From the handlers.
 
-    void readBy(Reader handler) {
+    void readBy(FrameHandler handler) {
         reader = handler;
     }
 

@@ -3,12 +3,12 @@ package io.paddock.server.peerport;
 import io.netty.channel.Channel;
 import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.peerport.authentication.LoginHelpers;
 import io.paddock.server.peerport.election.ElectionPort;
 import io.paddock.server.peerport.names.Endpoint;
 import io.paddock.server.peerport.names.MemberNames;
 import io.paddock.server.peerport.quorum.CatchUpHelpers;
-import io.paddock.server.peerport.quorum.LearnerLink;
 import io.paddock.server.peerport.quorum.LearnerPort;
 import io.paddock.server.peerport.quorum.QuorumPort;
 import io.paddock.server.peerport.quorum.SnapshotSource;
@@ -196,7 +196,7 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /** The connections of learners to this server. Only for the thread that drives the loop. */
-    public List<LearnerLink> learnerLinks() {
+    public List<LearnerView> learnerLinks() {
         return quorum.learnerLinks();
     }
 

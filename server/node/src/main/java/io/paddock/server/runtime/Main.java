@@ -87,13 +87,6 @@ public final class Main {
         return LoggerFactory.getILoggerFactory().getClass().getName().equals("ch.qos.logback.classic.LoggerContext");
     }
 
-    /** @param code null if the server runs */
-    private static void exitWith(ExitCode code) {
-        if (code != null) {
-            exit(code);
-        }
-    }
-
     private static ExitCode runWithoutFile(String[] args) {
         try {
             return run(StandaloneArguments.read(args, System.getProperties()));
@@ -263,7 +256,11 @@ public final class Main {
         }
     }
 
-    private static void exit(ExitCode code) {
+    /** @param code null if the server runs */
+    private static void exitWith(ExitCode code) {
+        if (code == null) {
+            return;
+        }
         if (code == ExitCode.EXECUTION_FINISHED) {
             LOG.info("Exiting JVM with code {}", code.value());
         } else {

@@ -10,6 +10,7 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.peerport.transport.PeerLoop;
+import io.paddock.server.replica.ReplicaDriver;
 import io.paddock.server.runtime.audit.AuditLog;
 import io.paddock.server.runtime.audit.AuditTrail;
 import io.paddock.server.runtime.clients.ClientService;
@@ -124,15 +125,17 @@ public final class PaddockServer {
         if (!access.missingSchemes().isEmpty()) {
             throw new UnavailableScheme(access.missingSchemes().get(0));
         }
-        tls = ServerTls.of(config, metrics);
+        tls = new ServerTls(config, metrics);
         database = new Database(config, machine.disk(), metrics);
         RecoveredState recovered = database.load();
-        MemoryBudget memory = JvmMemory.budget(CoreSettings.clientPort(config).ioThreads());
+        MemoryBudget memory = JvmMemory.budget(CoreSettings.ioThreads(config));
         TreeGate gate = new TreeGate();
         Counters replicaCounters = metrics.newCounters();
         peerLoop = RunMode.peerLoop(config);
-        replicaThread = ReplicaThread.of(config.sessions().tickMs(), gate, replicaCounters, this::fail, peerLoop);
-        replicaThread.goBy(machine.clock());
+        int tickMs = config.sessions().tickMs();
+        long tickIntervalMs = ReplicaDriver.tickIntervalMs(tickMs, peerLoop != null);
+        replicaThread =
+                new ReplicaThread(tickMs, tickIntervalMs, machine.clock(), gate, replicaCounters, this::fail, peerLoop);
         database.prepare(recovered, replicaThread, this::fail);
         clients = new ClientService(config, memory, access, tls, replicaThread, gate, metrics, machine, this::fail);
         parts = new ServerParts(

@@ -29,7 +29,7 @@ class ArrivalsTest {
     private final CompletableFuture<Void> allHaveDialled = new CompletableFuture<>();
     private final CompletableFuture<Integer> acceptedInATurn = new CompletableFuture<>();
     private final ClientPort port = new ClientPort(
-            new ClientPortOptions(1_000, 60_000, 0, 0, CLIENTS + 1, 1, false),
+            PortOptions.unlimited(1_000, 60_000, CLIENTS + 1, 1, false),
             SilentMeter::new,
             new ClientPortBench.Words(),
             ClientLogins.NONE,
@@ -68,7 +68,7 @@ class ArrivalsTest {
     }
 
     private InetSocketAddress bindAndKeepBusy() throws IOException {
-        InetSocketAddress address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        InetSocketAddress address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
         port.serve(meter -> {
             loopIsBusy.complete(null);
             allHaveDialled.join();

@@ -167,7 +167,7 @@ final class ClientPortBench implements AfterEachCallback {
             memory,
             INPUT_BYTES_MAX,
             () -> Integer.MAX_VALUE,
-            RequestRates.UNLIMITED);
+            PortOptions.ANY_RATE);
     private final TrafficMemory traffic;
     final SessionShard shard;
     final Words words = new Words();

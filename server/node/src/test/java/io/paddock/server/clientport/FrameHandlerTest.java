@@ -88,8 +88,8 @@ class FrameHandlerTest {
     }
 
     private void holdAtMost(int bytes) {
-        port.options = new ClientPortOptions(1 << 20, ClientPortBench.SESSIONLESS_MS, 0, 0, -1, 1, true)
-                .withLimits(port.memory, Long.MAX_VALUE, () -> bytes, RequestRates.UNLIMITED);
+        ClientPortOptions base = PortOptions.unlimited(1 << 20, ClientPortBench.SESSIONLESS_MS, -1, 1, true);
+        port.options = PortOptions.withLimits(base, port.memory, () -> bytes, PortOptions.ANY_RATE);
     }
 
     @Test

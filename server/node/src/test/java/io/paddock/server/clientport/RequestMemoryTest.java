@@ -23,7 +23,7 @@ class RequestMemoryTest {
     @ParameterizedTest(name = "{1} bytes of a frame of {0}")
     @CsvSource({"100000, 4000", "20000, 20000"})
     void aFrameAfterTheOneThatClosesItsConnectionReservesNothing(int frameBytes, int sentBytes) {
-        port.options = new ClientPortOptions(1 << 20, ClientPortBench.SESSIONLESS_MS, 0, 0, -1, 1, true);
+        port.options = PortOptions.unlimited(1 << 20, ClientPortBench.SESSIONLESS_MS, -1, 1, true);
         port.connected()
                 .writeInbound(ClientPortBench.frame(
                         ClientPortBench.request(1, new SetData(Path.ROOT, new byte[20_000], -1))));

@@ -111,7 +111,7 @@ class RequestRatesTest {
 
     private void limitAddresses(int perSecond) {
         RequestRates rates = new RequestRates(perSecond, 0, () -> port.nowMs * 1_000_000);
-        port.options = port.options.withLimits(port.memory, Long.MAX_VALUE, () -> Integer.MAX_VALUE, rates);
+        port.options = PortOptions.withLimits(port.options, port.memory, () -> Integer.MAX_VALUE, rates);
     }
 
     private static void send(EmbeddedChannel channel, ClientRequest request, int count) {

@@ -2,11 +2,11 @@ package io.paddock.server.admin.http;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
-import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.LearnerView;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;

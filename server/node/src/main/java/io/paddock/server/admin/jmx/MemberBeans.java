@@ -2,7 +2,6 @@ package io.paddock.server.admin.jmx;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.admin.EnsembleView;
-import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.EnsembleConfig;
@@ -10,6 +9,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import java.net.InetSocketAddress;

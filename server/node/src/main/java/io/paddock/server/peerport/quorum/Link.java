@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.socket.DuplexChannel;
+import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.space.HeapRegions;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.wire.PacketType;
@@ -245,16 +246,20 @@ final class Link {
         traffic.onReceived(packet);
     }
 
-    LearnerLink describe() {
-        return new LearnerLink(
+    /** The counts are those since the connection was accepted, or since the last reset. */
+    LearnerView describe() {
+        return new LearnerView(
                 peer,
                 toObserver,
                 remote,
                 channel.localAddress() instanceof InetSocketAddress local ? local.getPort() : 0,
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - madeNanos),
+                System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - madeNanos),
                 outbound.size(),
                 untakenBytes.get(),
-                traffic.counts());
+                traffic.received,
+                traffic.sent,
+                traffic.requests,
+                traffic.lastZxid);
     }
 
     void resetIfObserver() {

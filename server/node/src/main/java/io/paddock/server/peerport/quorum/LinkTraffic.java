@@ -8,10 +8,10 @@ final class LinkTraffic {
 
     private static final long NONE = -1;
 
-    private long received;
-    private long sent;
-    private long requests;
-    private long lastZxid = NONE;
+    long received;
+    long sent;
+    long requests;
+    long lastZxid = NONE;
 
     void onReceived(QuorumPacket packet) {
         received++;
@@ -25,9 +25,5 @@ final class LinkTraffic {
         if (packet.zxid() > 0) {
             lastZxid = packet.zxid();
         }
-    }
-
-    LearnerLink.Counts counts() {
-        return new LearnerLink.Counts(received, sent, requests, lastZxid);
     }
 }

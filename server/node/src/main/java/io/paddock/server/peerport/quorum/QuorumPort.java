@@ -5,6 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.auth.PeerLogins;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.metrics.LogLimiter;
 import io.paddock.server.peerport.authentication.IncomingLogin;
 import io.paddock.server.peerport.authentication.LoginHelpers;
@@ -23,6 +24,7 @@ import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.wire.LearnerInfo;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.net.InetSocketAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -280,10 +282,11 @@ public final class QuorumPort {
         return learners;
     }
 
-    public List<LearnerLink> learnerLinks() {
+    public List<LearnerView> learnerLinks() {
         return links.values().stream()
                 .filter(link -> link.dialled() == EnsembleRole.INBOUND)
                 .map(Link::describe)
+                .sorted(Comparator.comparingLong(LearnerView::sid))
                 .toList();
     }
 

@@ -110,7 +110,7 @@ public final class Dialler {
                 if (literal != null) {
                     connect(endpoint, new InetSocketAddress(literal, endpoint.port()));
                 } else {
-                    lookUp(endpoint, found -> connectAll(endpoint, found), this::failOne);
+                    names.lookUp(endpoint.host(), found -> connectAll(endpoint, found), this::failOne);
                 }
             }
             if (endpoints.isEmpty()) {
@@ -249,18 +249,13 @@ public final class Dialler {
         return refused ? address + REFUSED : Sockets.reason(cause);
     }
 
-    /** Answers on the loop, with at least one address or with what is wrong. */
-    private void lookUp(Endpoint endpoint, Consumer<InetAddress[]> found, Consumer<String> failed) {
-        names.lookUp(endpoint.host(), found, failed);
-    }
-
     /** Finds the address on which this server listens for one of its own endpoints. Reports on the loop. */
     public void bindAddress(
             Endpoint endpoint, boolean wildcard, Consumer<InetSocketAddress> found, Consumer<String> failed) {
         if (wildcard || endpoint.literal() != null) {
             found.accept(new InetSocketAddress(wildcard ? null : endpoint.literal(), endpoint.port()));
         } else {
-            lookUp(endpoint, all -> found.accept(new InetSocketAddress(all[0], endpoint.port())), failed);
+            names.lookUp(endpoint.host(), all -> found.accept(new InetSocketAddress(all[0], endpoint.port())), failed);
         }
     }
 
@@ -268,7 +263,7 @@ public final class Dialler {
     public void remember(List<Endpoint> endpoints) {
         for (Endpoint endpoint : endpoints) {
             if (endpoint.literal() == null) {
-                lookUp(endpoint, found -> {}, why -> {});
+                names.lookUp(endpoint.host(), found -> {}, why -> {});
             }
         }
     }

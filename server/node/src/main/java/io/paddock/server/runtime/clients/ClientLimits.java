@@ -1,7 +1,9 @@
 package io.paddock.server.runtime.clients;
 
+import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.clientport.ConnectionThrottle;
 import io.paddock.server.clientport.RequestRates;
+import io.paddock.server.config.LimitConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.Tunable;
 import io.paddock.server.config.Tuning;
@@ -17,6 +19,7 @@ import io.paddock.server.flow.TrafficMemory;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.read.KeeperOptions;
+import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.serving.DrainState;
 import io.paddock.server.session.Admission;
 import io.paddock.server.session.ShardOptions;
@@ -95,8 +98,20 @@ final class ClientLimits {
         return configured == SpaceConfig.OFF ? ClientMemory.NO_LIMIT : configured;
     }
 
-    RequestRates requestRates() {
-        return requestRates;
+    ClientPortOptions portOptions() {
+        LimitConfig limits = config.limits();
+        return new ClientPortOptions(
+                limits.recordBytesMax(),
+                limits.sessionlessMsMax(),
+                limits.connectionsPerAddressMax(),
+                limits.connectionsMax(),
+                config.listen().backlog(),
+                CoreSettings.ioThreads(config),
+                config.listen().tcpKeepAlive(),
+                clientMemory,
+                memory.inputBytes(),
+                () -> memory.largestRequestBytes(space.get().treeBytes()),
+                requestRates);
     }
 
     ClientMemory clientMemory() {

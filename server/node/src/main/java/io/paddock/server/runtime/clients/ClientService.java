@@ -16,8 +16,8 @@ import io.paddock.server.replica.Submission;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.runtime.machine.Machine;
+import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.runtime.settings.Access;
-import io.paddock.server.runtime.settings.CoreSettings;
 import io.paddock.server.runtime.settings.ServerTls;
 import io.paddock.server.runtime.threads.FailureHandler;
 import io.paddock.server.runtime.threads.ReplicaThread;
@@ -59,7 +59,7 @@ public final class ClientService {
     private final ClientPortOptions options;
     private final ClientLimits limits;
     private final Access access;
-    private final ThreadClock clock;
+    private final ServerClock clock;
     private final long hashSeed = new Random().nextLong();
     private final ClientLogins logins;
     private final ServingPeriods periods;
@@ -90,16 +90,11 @@ public final class ClientService {
         this.onFailure = onFailure;
 
         this.limits = new ClientLimits(config, memory, replicaThread::space, replicaThread::acceptsKeeperWrites);
-        this.options = CoreSettings.clientPort(config)
-                .withLimits(
-                        limits.clientMemory(),
-                        memory.inputBytes(),
-                        () -> memory.largestRequestBytes(replicaThread.space().treeBytes()),
-                        limits.requestRates());
+        this.options = limits.portOptions();
         warnIfRequestsMayNotFit(memory);
         limits.register(metrics);
         this.access = access;
-        this.clock = new ThreadClock(machine.clock());
+        this.clock = machine.clock();
         this.logins = access.logins();
         metrics.gauge(Metric.AUTH_FAILED_COUNT, access.failures()::getAsLong);
         metrics.gauge(Metric.AUTH_PROVIDER_ERRORS, access.providers()::errors);
@@ -165,11 +160,7 @@ public final class ClientService {
 
         @Override
         public void stopServing(boolean finish) {
-            if (finish) {
-                port.finishServing();
-            } else {
-                port.stopServing();
-            }
+            port.stopServing(finish);
         }
 
         @Override

@@ -93,9 +93,7 @@ public final class Database {
         RecoveredState recovered;
         try {
             lock = disk.isPrivate() ? DirectoryLock.needless() : DirectoryLock.acquire(directories);
-            long startNanos = System.nanoTime();
             recovered = new DatabaseLoader(config, disk, directories, metrics).load(snapshots);
-            StartMetrics.record(metrics.newCounters(), recovered, System.nanoTime() - startNanos);
         } catch (UnusableDirectory e) {
             throw new UnusableDirectory(e.getMessage() + fullDisk.adviceIfFull());
         } catch (StorageFailure e) {

@@ -2,6 +2,7 @@ package io.paddock.server.runtime.history;
 
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.runtime.settings.StorageSettings;
@@ -12,11 +13,13 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.MemberRecovery;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
+import io.paddock.server.storage.recovery.RecoveryStatistics;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.tree.TreeCapture;
 import java.io.IOException;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 
 /** Reads what this server has on disk when it starts. {@code zkDoctor.sh} runs it on a disk that discards all changes. */
 public final class DatabaseLoader {
@@ -44,10 +47,12 @@ public final class DatabaseLoader {
      * @param snapshots for what has to be on disk before anybody is served
      */
     RecoveredState load(SnapshotWriter snapshots) {
+        long startNanos = System.nanoTime();
         RecoveredState recovered = recoverOrRefuse();
         if (!recovered.removedEphemerals().isEmpty()) {
             keepRemoval(recovered.tree(), snapshots);
         }
+        recordMetrics(recovered, System.nanoTime() - startNanos);
         return recovered;
     }
 
@@ -104,6 +109,20 @@ public final class DatabaseLoader {
                             + "  This server has acknowledged nothing since its start. Check whether the disk is"
                             + " full or failing, then restart the server.",
                     e);
+        }
+    }
+
+    private void recordMetrics(RecoveredState recovered, long tookNanos) {
+        Counters counters = metrics.newCounters();
+        RecoveryStatistics statistics = recovered.statistics();
+        counters.record(Metric.DBINITTIME, TimeUnit.NANOSECONDS.toMillis(tookNanos));
+        counters.add(Metric.DIGEST_MISMATCHES_COUNT, statistics.digestMismatches());
+        if (statistics.snapshot() != null) {
+            counters.record(Metric.STARTUP_SNAP_LOAD_TIME, statistics.snapshotMs());
+        }
+        if (statistics.replayed() > 0) {
+            counters.record(Metric.STARTUP_TXNS_LOADED, statistics.replayed());
+            counters.record(Metric.STARTUP_TXNS_LOAD_TIME, statistics.replayMs());
         }
     }
 }

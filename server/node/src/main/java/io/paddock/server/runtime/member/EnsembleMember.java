@@ -31,8 +31,7 @@ final class EnsembleMember implements RunMode {
     private final ReplicaThread replicaThread;
     private final ServingPeriods periods;
     private final MemberMemory memory;
-    private final SoleMemberRestoration restoreTarget;
-    private final Restoration restoration;
+    private final SoleMemberRestoration restoration;
     private final MemberQueries queries;
     private final MemberStorage storage;
     private final RoleReports reports;
@@ -50,8 +49,7 @@ final class EnsembleMember implements RunMode {
         this.replicaThread = parts.replicaThread();
         this.periods = parts.clients().periods();
         this.memory = new MemberMemory(config.ensemble());
-        this.restoreTarget = new SoleMemberRestoration(parts, memory::current);
-        this.restoration = new Restoration(parts, restoreTarget);
+        this.restoration = new SoleMemberRestoration(parts, memory::current);
         Self self = MemberParts.self(
                 config, parts.memory(), recovered, parts.database().keeper().loadEpochs(recovered.lastZxid()));
         FastElection election = MemberParts.election(config, self.oracle());
@@ -69,7 +67,7 @@ final class EnsembleMember implements RunMode {
                 CoreSettings.replica(config),
                 self,
                 election,
-                new MemberEffects(parts, network, storage, reports),
+                new MemberEffects(parts, network, storage, reports, times),
                 listener,
                 beginning);
         replicaThread.afterStep(this::afterStep);
@@ -90,7 +88,7 @@ final class EnsembleMember implements RunMode {
         }
         warmedUp = true;
         storage.onJoined(role);
-        restoreTarget.onJoined();
+        restoration.onJoined();
     }
 
     /** Binds the election port. */

@@ -2,6 +2,7 @@ package io.paddock.server.runtime.member;
 
 import io.paddock.server.election.Notification;
 import io.paddock.server.metrics.Metric;
+import io.paddock.server.peerport.quorum.SnapshotSource;
 import io.paddock.server.replica.PeerWorld;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.replica.connection.HoldResult;
@@ -9,6 +10,7 @@ import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.serving.ServingPeriods;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
 import io.paddock.server.tree.Tree;
+import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.Configuration;
@@ -17,10 +19,11 @@ import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes each effect of a replica in an ensemble to the parts that carry it out. Owned by the replica thread. */
+/** Carries out each effect of a replica in an ensemble, or passes it to the responsible part. Owned by the replica thread. */
 final class MemberEffects implements PeerWorld {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberEffects.class);
@@ -28,14 +31,21 @@ final class MemberEffects implements PeerWorld {
     private final ReplicaThread replicaThread;
     private final ServingPeriods periods;
     private final PeerNetwork network;
+    private final CatchUpSources catchUps;
+    private final int observerMasterPort;
+    private final RoleTimes times;
     private final MemberStorage storage;
     private final RoleReports reports;
     private final WrongData wrongData;
 
-    MemberEffects(ServerParts parts, PeerNetwork network, MemberStorage storage, RoleReports reports) {
+    MemberEffects(ServerParts parts, PeerNetwork network, MemberStorage storage, RoleReports reports, RoleTimes times) {
         this.replicaThread = parts.replicaThread();
         this.periods = parts.clients().periods();
         this.network = network;
+        this.catchUps = new CatchUpSources(
+                parts.config(), parts.memory(), parts.database().keeper());
+        this.observerMasterPort = parts.config().ensemble().observers().masterPort();
+        this.times = times;
         this.storage = storage;
         this.reports = reports;
         this.wrongData = new WrongData(parts.database().keeper(), replicaThread.counters(), parts.onFailure());
@@ -105,7 +115,7 @@ final class MemberEffects implements PeerWorld {
 
     @Override
     public void dialObserverMaster(long to) {
-        network.dialObserverMaster(to);
+        network.port().dialObserverMaster(to, observerMasterPort);
     }
 
     @Override
@@ -115,17 +125,25 @@ final class MemberEffects implements PeerWorld {
 
     @Override
     public void send(long link, QuorumPacket packet) {
-        network.send(link, packet);
+        times.sent(packet);
+        network.port().send(link, packet);
     }
 
     @Override
     public void sendSnapshot(long link, long label) {
-        network.sendSnapshot(link, label);
+        times.sentSnapshot();
+        network.port()
+                .sendSnapshot(link, label, catchUps.tree(replicaThread.replica().captureCommitted()));
     }
 
     @Override
     public void sendLackOrSnapshot(long link, Lack lack, long label) {
-        network.sendLackOrSnapshot(link, lack, label);
+        Replica replica = replicaThread.replica();
+        TreeCapture capture = replica.captureCommitted();
+        Consumer<Boolean> counted = fromLog -> replicaThread.post(fromLog ? times::sentDiff : times::sentSnapshot);
+        SnapshotSource source =
+                catchUps.logOrTree(lack, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted);
+        network.port().sendSnapshot(link, label, source);
     }
 
     @Override

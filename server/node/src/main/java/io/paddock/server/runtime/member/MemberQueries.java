@@ -3,12 +3,11 @@ package io.paddock.server.runtime.member;
 import io.paddock.server.admin.EnsembleView;
 import io.paddock.server.admin.EnsembleView.Member;
 import io.paddock.server.admin.EnsembleView.Progress;
-import io.paddock.server.admin.LearnerView;
 import io.paddock.server.admin.MemberView;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
+import io.paddock.server.metrics.LearnerView;
 import io.paddock.server.peerport.PeerPort;
-import io.paddock.server.peerport.quorum.LearnerLink;
 import io.paddock.server.runtime.threads.ReplicaThread;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
@@ -151,25 +150,7 @@ final class MemberQueries implements MemberView {
 
     @Override
     public List<LearnerView> learnerConnections() {
-        return ask(role -> viewsOf(port.learnerLinks(), System.currentTimeMillis()), List.of());
-    }
-
-    private static List<LearnerView> viewsOf(List<LearnerLink> links, long wallMs) {
-        return links.stream()
-                .sorted(Comparator.comparingLong(LearnerLink::sid))
-                .map(link -> new LearnerView(
-                        link.sid(),
-                        link.observer(),
-                        link.remote(),
-                        link.localPort(),
-                        wallMs - link.ageMs(),
-                        link.queuedPackets(),
-                        link.queuedBytes(),
-                        link.counts().received(),
-                        link.counts().sent(),
-                        link.counts().requests(),
-                        link.counts().lastZxid()))
-                .toList();
+        return ask(role -> port.learnerLinks(), List.of());
     }
 
     @Override

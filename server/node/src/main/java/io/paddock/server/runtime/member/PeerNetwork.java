@@ -1,36 +1,54 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.election.Notification;
 import io.paddock.server.ensemble.Peer;
 import io.paddock.server.peerport.PeerPort;
+import io.paddock.server.peerport.transport.PeerEvents;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.storage.space.LearnerSpace;
 import io.paddock.server.storage.transfer.ReceivedSnapshot;
-import io.paddock.server.tree.TreeCapture;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Establishing;
 import io.paddock.server.zab.Following;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.peer.Configuration;
-import io.paddock.server.zab.peer.Lack;
 import io.paddock.server.zab.peer.ObserverOptions;
+import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.io.IOException;
-import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Connects the replica with the other servers, through the {@link PeerPort}. Owned by the replica thread, which drives that port. */
-final class PeerNetwork {
+/**
+ * Owns the {@link PeerPort}, and passes its events to the replica. They arrive between two steps and are posted for the next one.
+ * Packets that were read together form one entry.
+ *
+ * <p>Owned by the replica thread, which drives that port.
+ */
+final class PeerNetwork implements PeerEvents {
 
     private final ServerParts parts;
     private final MemberMemory members;
     private final RoleTimes times;
     private final IntPredicate diskAccepts;
-    private final CatchUpSources catchUps;
     private final OwnClientPorts clientPorts;
-    private final LinkEvents events;
     private final PeerPort port;
+
+    /** Trees that were received, by link, until they are saved. */
+    private final Map<Long, ReceivedSnapshot> received = new HashMap<>();
+
+    /** Links that were dialled and have not ended. A dial that was given up may still bring one beside the one in use. */
+    private final Set<Long> dialledLinks = new HashSet<>();
+
+    /** Packets, and what was told behind them, since the port began to look at its connections. */
+    private List<Runnable> burst = new ArrayList<>();
 
     /** @param diskAccepts whether this server can store a transaction of so many bytes from its leader */
     PeerNetwork(ServerParts parts, MemberMemory members, RoleTimes times, IntPredicate diskAccepts) throws IOException {
@@ -39,15 +57,12 @@ final class PeerNetwork {
         this.members = members;
         this.times = times;
         this.diskAccepts = diskAccepts;
-        this.catchUps =
-                new CatchUpSources(config, parts.memory(), parts.database().keeper());
         this.clientPorts = new OwnClientPorts(
                 parts.clients().listeners(), config.ensemble().files());
-        this.events = new LinkEvents(parts.replicaThread(), times, this::replica, this::admits);
         this.port = new PeerPort(
                 MemberParts.port(config, parts.memory(), members::hosts),
                 parts.peerLoop(),
-                events,
+                this,
                 parts.tls().servers(),
                 parts.machine().memberWires());
         port.limitObserverSyncs(observers().snapSyncsMax(), observers().diffSyncsMax());
@@ -65,6 +80,7 @@ final class PeerNetwork {
         return parts.config().ensemble().observers();
     }
 
+    /** Ends the link to the leader and returns false if the disk cannot take the transaction. */
     private boolean admits(long link, QuorumPacket transaction) {
         if (diskAccepts.test(transaction.data().length)) {
             return true;
@@ -94,42 +110,108 @@ final class PeerNetwork {
         port.configure(members.current(), members.proposed());
     }
 
-    void dialObserverMaster(long sid) {
-        port.dialObserverMaster(sid, observers().masterPort());
-    }
-
-    void send(long link, QuorumPacket packet) {
-        times.sent(packet);
-        port.send(link, packet);
-    }
-
-    void sendSnapshot(long link, long label) {
-        times.sentSnapshot();
-        port.sendSnapshot(link, label, catchUps.tree(replica().captureCommitted()));
-    }
-
-    void sendLackOrSnapshot(long link, Lack lack, long label) {
-        Replica replica = replica();
-        TreeCapture capture = replica.captureCommitted();
-        Consumer<Boolean> counted =
-                fromLog -> parts.replicaThread().post(fromLog ? times::sentDiff : times::sentSnapshot);
-        port.sendSnapshot(
-                link,
-                label,
-                catchUps.logOrTree(lack, capture, replica.tree().heapBytes(), replica.snapshotBytes(), counted));
-    }
-
     /** The caller takes ownership of the snapshot. */
     ReceivedSnapshot takeSnapshot(long link) {
-        return events.takeReceived(link);
+        return received.remove(link);
     }
 
     void unlink(long link, String why) {
-        events.discard(link);
+        discard(link);
         port.unlink(link, why);
     }
 
     void catchUp(long link) {
-        port.catchUp(() -> events.tell(() -> replica().participation().onCaughtUp(link)));
+        port.catchUp(() -> tell(() -> replica().participation().onCaughtUp(link)));
+    }
+
+    // Events of the port.
+
+    @Override
+    public void onNotification(long from, Notification notification) {
+        tell(() -> replica().participation().onNotification(from, notification));
+    }
+
+    @Override
+    public void onReachable(long peer, boolean reachable) {
+        tell(() -> replica().participation().onReachable(peer, reachable));
+    }
+
+    @Override
+    public void onLinked(long link, long dialled) {
+        tell(() -> {
+            if (dialled != EnsembleRole.INBOUND) {
+                dialledLinks.add(link);
+            }
+            replica().participation().onLinked(link, dialled);
+        });
+    }
+
+    @Override
+    public void onDialFailed() {
+        tell(() -> replica().participation().onDialFailed());
+    }
+
+    @Override
+    public void onUnlinked(long link, String why) {
+        tell(() -> {
+            discard(link);
+            replica().participation().onUnlinked(link, why);
+        });
+    }
+
+    @Override
+    public void onPartMoved(long link) {
+        tell(() -> replica().participation().onPartMoved(link));
+    }
+
+    @Override
+    public void onPacket(long link, QuorumPacket packet, ReceivedSnapshot snapshot) {
+        burst.add(() -> {
+            if (snapshot != null && !dialledLinks.contains(link)) {
+                snapshot.discard(); // The link was ended while it was on its way.
+                return;
+            } else if (snapshot != null) {
+                received.put(link, snapshot);
+            }
+            if (carriesTransaction(packet) && dialledLinks.contains(link) && !admits(link, packet)) {
+                return;
+            }
+            times.received(packet);
+            replica().onPacket(link, packet);
+        });
+    }
+
+    private static boolean carriesTransaction(QuorumPacket packet) {
+        PacketType type = packet.type();
+        return packet.data() != null
+                && (type == PacketType.PROPOSAL || type == PacketType.INFORM || type == PacketType.INFORM_AND_ACTIVATE);
+    }
+
+    /** One entry, however many they are: all of it is done in the next step, before more is read. */
+    @Override
+    public void onBurstEnd() {
+        if (!burst.isEmpty()) {
+            List<Runnable> events = burst;
+            burst = new ArrayList<>();
+            parts.replicaThread().post(() -> events.forEach(Runnable::run));
+        }
+    }
+
+    /** Behind the packets that came before. */
+    private void tell(Runnable event) {
+        if (burst.isEmpty()) {
+            parts.replicaThread().post(event);
+        } else {
+            burst.add(event);
+        }
+    }
+
+    /** The link has ended, here or there: what is still on its way over it is nobody's. */
+    private void discard(long link) {
+        dialledLinks.remove(link);
+        ReceivedSnapshot untaken = received.remove(link);
+        if (untaken != null) {
+            untaken.discard();
+        }
     }
 }

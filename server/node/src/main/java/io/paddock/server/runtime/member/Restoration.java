@@ -12,32 +12,23 @@ import org.slf4j.LoggerFactory;
  * Replaces all data of a running server with a snapshot. Clients are disconnected, and can resume the sessions that the snapshot
  * contains. The previous data stays in a folder. A restore that is reported as failed has changed nothing.
  */
-public final class Restoration {
+public abstract class Restoration {
 
-    /** The part that differs between a standalone server and an ensemble member. */
-    interface Target {
+    static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
 
-        /** Returns the reason why this server cannot restore a snapshot, or null. Any thread. */
-        String refusal();
+    final ServerParts parts;
 
-        /** Called on the replica thread. Completes {@code done} with the tree's last zxid when the tree is on disk. */
-        void install(Tree given, CompletableFuture<Long> done);
-    }
-
-    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
-
-    private final ServerParts parts;
-    private final Target target;
-
-    Restoration(ServerParts parts, Target target) {
+    Restoration(ServerParts parts) {
         this.parts = parts;
-        this.target = target;
     }
 
-    /** See {@link Target#refusal}. */
+    /** Returns the reason why this server cannot restore a snapshot, or null. Any thread. */
     public String refusal() {
-        return target.refusal();
+        return null;
     }
+
+    /** Called on the replica thread. Completes {@code done} with the tree's last zxid when the tree is on disk. */
+    abstract void install(Tree given, CompletableFuture<Long> done);
 
     /**
      * Begins it, on a thread of its own, and answers with the last zxid of the snapshot. Fails with an exception whose message says why.
@@ -55,7 +46,7 @@ public final class Restoration {
     private void read(Path snapshot, CompletableFuture<Long> done) {
         try {
             Tree given = parts.database().read(snapshot);
-            parts.replicaThread().post(() -> target.install(given, done));
+            parts.replicaThread().post(() -> install(given, done));
         } catch (IOException | RuntimeException unusable) {
             done.completeExceptionally(unusable);
         } finally {

@@ -1,8 +1,13 @@
 package io.paddock.server.runtime.member;
 
 import io.paddock.server.admin.Mode;
+import io.paddock.server.metrics.Counters;
+import io.paddock.server.metrics.Metric;
+import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.HoldResult;
+import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.serving.ServingPeriods;
+import io.paddock.server.session.SessionShard;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Observing;
@@ -12,7 +17,11 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports the role of a server to operators: its {@link Mode}, log lines and metrics. Owned by the replica thread. */
+/**
+ * Reports to operators the role of a server, and what a leader change did to its client connections: its {@link Mode}, log lines and
+ * metrics. Owned by the replica thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // If the client port has closed, there is nothing to report.
 final class RoleReports {
 
     private static final Logger LOG = LoggerFactory.getLogger(RoleReports.class);
@@ -21,7 +30,8 @@ final class RoleReports {
     private final RoleTimes times;
     private final RoleGauges gauges;
     private final RoleLog roleLog;
-    private final HoldReports holds;
+    private final ClientService clients;
+    private final Counters counters;
     private final ReadyLines readyLines;
 
     private final List<Runnable> listeners = new ArrayList<>();
@@ -40,9 +50,10 @@ final class RoleReports {
         this.times = times;
         this.gauges = gauges;
         this.roleLog = roleLog;
-        this.holds = new HoldReports(parts.clients(), parts.replicaThread().counters());
+        this.clients = parts.clients();
+        this.counters = parts.replicaThread().counters();
         this.readyLines = new ReadyLines(parts.config());
-        parts.clients().onClosingAll(holds::onClosingAll);
+        clients.onClosingAll(this::onClosingAll);
     }
 
     /** See {@link RunMode#onRoleChanged}. */
@@ -83,7 +94,7 @@ final class RoleReports {
     /** Call after {@link ServingPeriods#afterStep}. Returns true if the server has joined a quorum in this step. */
     boolean afterStep(EnsembleRole role) {
         if (resumed != null) {
-            holds.logResumed(resumed);
+            logResumed(resumed);
             resumed = null;
         }
         if (!role.serves()) {
@@ -129,9 +140,39 @@ final class RoleReports {
     }
 
     void onHoldEnded(HoldResult result) {
-        holds.onEnded(result);
+        counters.increment(Metric.LEADER_CHANGE_HOLDS);
+        counters.record(Metric.LEADER_CHANGE_HOLD_TIME_MS, result.durationMs());
+        counters.add(Metric.LEADER_CHANGE_WRITES_ANSWERED, result.writesAnswered());
+        counters.add(Metric.LEADER_CHANGE_WRITES_FORWARDED, result.writesForwarded());
         if (result.closeReason() == null) {
             resumed = result;
         }
+    }
+
+    /** Call after the step in which the hold ended, so that the connections closed by that step do not count. */
+    private void logResumed(HoldResult result) {
+        clients.port()
+                .ask(SessionShard::sessionCount)
+                .thenAccept(counts -> LOG.info(
+                        "Kept {} client connections through a leader change of {} ms; {} writes were answered from the new history, and {} forwarded again",
+                        sum(counts),
+                        result.durationMs(),
+                        result.writesAnswered(),
+                        result.writesForwarded()));
+    }
+
+    /** Call before the term ends. */
+    private void onClosingAll(CloseReason reason) {
+        clients.port()
+                .ask(shard -> {
+                    shard.services().listener().notKept(reason, shard.sessionCount());
+                    return shard.sessionCount();
+                })
+                .thenAccept(counts ->
+                        LOG.info("Kept 0 client connections and closed {}: {}", sum(counts), reason.explanation()));
+    }
+
+    private static int sum(List<Integer> counts) {
+        return counts.stream().mapToInt(Integer::intValue).sum();
     }
 }

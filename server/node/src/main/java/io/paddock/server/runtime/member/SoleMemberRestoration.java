@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores a snapshot on the only member of an ensemble. The member stops leading, replaces its history as a follower does with
@@ -18,18 +16,15 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Owned by the replica thread.
  */
-final class SoleMemberRestoration implements Restoration.Target {
+final class SoleMemberRestoration extends Restoration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
-
-    private final ServerParts parts;
     private final Supplier<Ensemble> members;
 
     /** Reports the restore that is being written; null if there is none. */
     private Runnable report;
 
     SoleMemberRestoration(ServerParts parts, Supplier<Ensemble> members) {
-        this.parts = parts;
+        super(parts);
         this.members = members;
     }
 
@@ -44,7 +39,7 @@ final class SoleMemberRestoration implements Restoration.Target {
     }
 
     @Override
-    public void install(Tree given, CompletableFuture<Long> done) {
+    void install(Tree given, CompletableFuture<Long> done) {
         Replica replica = parts.replicaThread().replica();
         if (!replica.participation().isSoleLeader()) {
             done.completeExceptionally(

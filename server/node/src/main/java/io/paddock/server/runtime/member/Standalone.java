@@ -19,32 +19,28 @@ final class Standalone implements RunMode {
     private static final Logger LOG = LoggerFactory.getLogger(Standalone.class);
 
     private final ServerParts parts;
+    private final AclRules acls;
+    private final ReplicaListener listener;
     private final Replica replica;
     private final Restoration restoration;
     private final String loaded;
 
     Standalone(ServerParts parts, Tree tree, AclRules acls, ReplicaListener listener, Beginning beginning) {
         this.parts = parts;
+        this.acls = acls;
+        this.listener = listener;
         this.loaded = tree.size() + " znodes, " + tree.sessions().size() + " sessions, last zxid "
                 + Zxid.toHex(tree.lastZxid());
-        this.replica = replica(parts, tree, acls, listener, beginning);
-        this.restoration = new Restoration(
-                parts,
-                new StandaloneRestoration(
-                        parts,
-                        given -> replica(
-                                parts,
-                                given,
-                                acls,
-                                listener,
-                                RunMode.beginning(
-                                        parts.machine().clock(),
-                                        given.newestTimeMs(),
-                                        new WriteResults(HeapBudget.SHARES.writeResultBytes(), given.lastZxid())))));
+        this.replica = newReplica(tree, beginning);
+        this.restoration = new StandaloneRestoration(parts, this::restoredReplica);
     }
 
-    private static Replica replica(
-            ServerParts parts, Tree tree, AclRules acls, ReplicaListener listener, Beginning beginning) {
+    private Replica restoredReplica(Tree given) {
+        WriteResults results = new WriteResults(HeapBudget.SHARES.writeResultBytes(), given.lastZxid());
+        return newReplica(given, RunMode.beginning(parts.machine().clock(), given.newestTimeMs(), results));
+    }
+
+    private Replica newReplica(Tree tree, Beginning beginning) {
         return Replica.standalone(
                 tree,
                 acls,

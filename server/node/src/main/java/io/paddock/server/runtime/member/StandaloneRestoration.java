@@ -8,32 +8,22 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Restores a snapshot on a standalone server, which continues with a new replica. Owned by the replica thread. */
-final class StandaloneRestoration implements Restoration.Target {
+final class StandaloneRestoration extends Restoration {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
-
-    private final ServerParts parts;
     private final ReplicaThread replicaThread;
     private final Function<Tree, Replica> replicas;
 
     /** @param replicas creates the replica for a restored tree */
     StandaloneRestoration(ServerParts parts, Function<Tree, Replica> replicas) {
-        this.parts = parts;
+        super(parts);
         this.replicaThread = parts.replicaThread();
         this.replicas = replicas;
     }
 
     @Override
-    public String refusal() {
-        return null;
-    }
-
-    @Override
-    public void install(Tree given, CompletableFuture<Long> done) {
+    void install(Tree given, CompletableFuture<Long> done) {
         parts.database().snapshotSchedule().onAgreementLost();
         parts.clients().periods().abort();
         replace(given, done);

@@ -1,7 +1,7 @@
 /**
  * Assembles a server around its replica: {@link Standalone} or {@link EnsembleMember}.
  *
- * <p>In an ensemble, {@link MemberEffects} passes the replica's effects to three parts: {@link PeerNetwork} for the other servers, {@link
+ * <p>In an ensemble, {@link MemberEffects} carries out the replica's effects with three parts: {@link PeerNetwork} for the other servers, {@link
  * MemberStorage} for the disk, and {@link RoleReports} for operators. {@link MemberQueries} responds to their queries. The core
  * decides when clients are served.
  *

@@ -13,7 +13,6 @@ import io.paddock.server.admin.http.Commands;
 import io.paddock.server.admin.http.WebPages;
 import io.paddock.server.admin.jmx.ManagedServer;
 import io.paddock.server.clientport.ClientTls;
-import io.paddock.server.clientport.InnerClient;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metrics;
@@ -61,8 +60,7 @@ public final class Monitoring {
         runMode.onRoleChanged(management::onRoleChanged);
         health.followMembers(runMode.member()::members);
         BrowserGuard browsers = health.browsers();
-        ClientAdmission admission = new ClientAdmission(server, access.authenticator());
-        WholeData data = new WholeData(access, admission, state, server.database(), runMode.restoration());
+        WholeData data = new WholeData(server, access, state, runMode.restoration());
         ClientTls clientTls = server.tls().secureClientPort();
         List<WebPages> pages = new ArrayList<>(List.of(health.endpoints()));
         if (config.admin().httpEnabled() && config.admin().consoleEnabled()) {
@@ -85,18 +83,7 @@ public final class Monitoring {
 
     /** Lets the pages of the console in, as clients. */
     private Consumer<byte[]> enter(InetSocketAddress from, List<AuthId> identities, ClientDoor.Visitor visitor) {
-        InnerClient client = clients.port().connect(from, identities, new InnerClient.Listener() {
-            @Override
-            public void onFrame(byte[] frame) {
-                visitor.onFrame(frame);
-            }
-
-            @Override
-            public void onEnd(String reason) {
-                visitor.onEnd(reason);
-            }
-        });
-        return client::send;
+        return clients.port().connect(from, identities, visitor::onFrame, visitor::onEnd)::send;
     }
 
     /** What this server is to its clients now. Any thread. */
@@ -115,7 +102,7 @@ public final class Monitoring {
             adminAddress = adminPort.open();
         }
         if (config.pauses().enabled()) {
-            pauses = new PauseMonitor(config.pauses(), metrics.newCounters());
+            pauses = new PauseMonitor(config.pauses(), metrics.newCounters(), PauseMonitor::collectionMs);
             pauses.start();
         }
         InetSocketAddress address = clients.address();

@@ -26,10 +26,6 @@ final class PauseMonitor implements Runnable {
     private final LongSupplier collectionMs;
     private long collectionMsBefore;
 
-    PauseMonitor(PauseConfig config, Counters counters) {
-        this(config, counters, PauseMonitor::collectionMs);
-    }
-
     /** @param collectionMs time that garbage collection has taken so far */
     PauseMonitor(PauseConfig config, Counters counters, LongSupplier collectionMs) {
         this.config = config;
@@ -85,7 +81,7 @@ final class PauseMonitor implements Runnable {
         return "Detected a JVM or host pause of about " + lateMs + " ms; " + cause;
     }
 
-    private static long collectionMs() {
+    static long collectionMs() {
         long sum = 0;
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             sum += Math.max(0, collector.getCollectionTime());

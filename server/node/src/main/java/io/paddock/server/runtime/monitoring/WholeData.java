@@ -3,50 +3,98 @@ package io.paddock.server.runtime.monitoring;
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.common.Path;
+import io.paddock.common.tls.TlsSettings;
+import io.paddock.server.access.Decision;
 import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.admin.http.Sender;
+import io.paddock.server.auth.CertificateLogin;
+import io.paddock.server.clientport.ClientTls;
+import io.paddock.server.config.ServerConfig;
+import io.paddock.server.runtime.clients.ClientService;
 import io.paddock.server.runtime.history.Database;
 import io.paddock.server.runtime.member.Restoration;
+import io.paddock.server.runtime.member.ServerParts;
 import io.paddock.server.runtime.settings.Access;
+import io.paddock.server.session.pipeline.Authenticator;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
-/** Lets the AdminServer take everything that the server holds, on behalf of those who may. Any thread. */
+/**
+ * Lets the AdminServer take everything that the server holds, on behalf of those who may. It treats the sender of an HTTP request as the
+ * client ports would. Any thread.
+ */
 final class WholeData implements DataAccess {
 
+    private static final String IP = "ip";
+
+    /** The identities are empty unless the sender is allowed. */
+    private record Result(Judgement judgement, List<AuthId> identities) {}
+
+    private final ServerConfig config;
+    private final ClientService clients;
+    private final CertificateLogin login;
+    /** Null if TLS is not configured for clients. */
+    private final ClientTls tls;
+    /** The plaintext port accepts TLS too. */
+    private final boolean unified;
+
     private final Access access;
-    private final ClientAdmission admission;
     private final ServerState state;
     private final Database database;
     private final Restoration restoration;
 
-    WholeData(Access access, ClientAdmission admission, ServerState state, Database database, Restoration restoration) {
+    WholeData(ServerParts server, Access access, ServerState state, Restoration restoration) {
+        this.config = server.config();
+        this.clients = server.clients();
+        this.login = server.tls().login();
+        this.tls = server.tls().secureClientPort();
+        this.unified = server.tls().clientPort() != null;
         this.access = access;
-        this.admission = admission;
         this.state = state;
-        this.database = database;
+        this.database = server.database();
         this.restoration = restoration;
     }
 
+    /** The result is null if the provider cannot decide now. A sender that lacks a required certificate never reaches a provider. */
     @Override
     public CompletableFuture<Sender> askProvider(String scheme, byte[] credential, Sender sender) {
-        return admission.askProvider(access.providers(), scheme, credential, sender);
+        if (!access.providers().has(scheme)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        boolean certified = hasClientCertificate(sender, addressOf(sender));
+        if (!certified && needsCertificate(sender)) {
+            return CompletableFuture.completedFuture(sender);
+        }
+        List<X509Certificate> chain = certified ? sender.certificates() : List.of();
+        return access.providers()
+                .authenticate(scheme, credential, sender.address().getAddress(), chain, List.of())
+                .thenApply(decision -> decision.outcome() == Decision.Outcome.CLOSED
+                        ? null
+                        : sender.withProvided(decision.identities()));
     }
 
     @Override
     public Judgement admit(String scheme, byte[] credential, Sender sender) {
-        return admission.admit(scheme, credential, sender).judgement();
+        return identify(scheme, credential, sender).judgement();
     }
 
+    /** A certificate identifies a client only at a TLS port that the client can reach, and that asks for certificates and trusts this one. */
     @Override
     public List<AuthId> certificateIdentities(Sender sender) {
-        return admission.certificateIdentities(sender);
+        boolean counts = tls != null
+                && config.tls().clients().clientCertificate() != TlsSettings.ClientCertificate.NONE
+                && (reaches(sender, clients.secureAddress()) || (unified && reaches(sender, clients.address())))
+                && hasClientCertificate(sender, addressOf(sender));
+        return counts ? login.with(List.of(), sender.certificates().get(0)) : List.of();
     }
 
     @Override
     public Judgement judge(String scheme, byte[] credential, Sender sender) {
-        ClientAdmission.Result admitted = admission.admit(scheme, credential, sender);
+        Result admitted = identify(scheme, credential, sender);
         if (admitted.judgement() != Judgement.ALLOWED) {
             return admitted.judgement();
         }
@@ -78,5 +126,75 @@ final class WholeData implements DataAccess {
     @Override
     public CompletableFuture<Long> restore(java.nio.file.Path snapshot) {
         return restoration.restore(snapshot);
+    }
+
+    private static String addressOf(Sender sender) {
+        return sender.address().getAddress().getHostAddress().split("%", -1)[0];
+    }
+
+    /** @param scheme null if the sender gave no credentials */
+    private Result identify(String scheme, byte[] credential, Sender sender) {
+        String address = addressOf(sender);
+        // As in ZooKeeper, ip ACLs apply to a request only if it names that scheme.
+        List<AuthId> who = IP.equals(scheme) ? List.of(new AuthId(IP, address)) : List.of();
+        if (hasClientCertificate(sender, address)) {
+            who = login.with(who, sender.certificates().get(0));
+        } else if (needsCertificate(sender)) {
+            return new Result(Judgement.CERTIFICATE_REQUIRED, List.of());
+        }
+        if (scheme != null && sender.provided() != null) {
+            if (sender.provided().isEmpty()) {
+                return new Result(Judgement.NOT_AUTHENTICATED, List.of());
+            }
+            who = Stream.concat(who.stream(), sender.provided().stream()).toList();
+        } else if (scheme != null) {
+            Authenticator.Verdict verdict = access.authenticator().authenticate(scheme, credential, who);
+            if (!verdict.accepted() || verdict.identities().isEmpty()) {
+                return new Result(Judgement.NOT_AUTHENTICATED, List.of());
+            }
+            who = verdict.identities();
+        }
+        return satisfiesEnforcement(who)
+                ? new Result(Judgement.ALLOWED, who)
+                : new Result(Judgement.SCHEME_REQUIRED, List.of());
+    }
+
+    private boolean satisfiesEnforcement(List<AuthId> who) {
+        List<String> required = config.access().requiredSchemes();
+        return required.isEmpty()
+                || required.contains(IP)
+                || who.stream().map(AuthId::scheme).anyMatch(required::contains);
+    }
+
+    /** The AdminServer's handshake uses the quorum trust store, which may trust other CAs than the client port does. */
+    private boolean hasClientCertificate(Sender sender, String address) {
+        if (sender.certificates().isEmpty()) {
+            return false;
+        } else if (tls == null) {
+            return true;
+        }
+        String supplier = config.tls().clients().supplierClass();
+        return supplier == null
+                ? tls.tls().trustsClient(sender.certificates().toArray(X509Certificate[]::new), address)
+                : supplier.equals(config.admin().tls().supplierClass()); // A supplied context hides its trust manager.
+    }
+
+    /** Uses the ports that are open now, because a reconfiguration can change them. */
+    private boolean needsCertificate(Sender sender) {
+        InetSocketAddress plain = clients.address();
+        // While a port is being opened or moved, the stricter answer applies.
+        boolean hasTlsPort = tls != null && (plain == null || clients.secureAddress() != null);
+        return hasTlsPort
+                && !reaches(sender, plain)
+                && config.tls().clients().clientCertificate() == TlsSettings.ClientCertificate.NEED;
+    }
+
+    /** The port is null if it is not open. */
+    private static boolean reaches(Sender sender, InetSocketAddress port) {
+        return port != null
+                && (port.getAddress().isAnyLocalAddress()
+                        || sender.address().getAddress().isLoopbackAddress()
+                        || (!port.getAddress().isLoopbackAddress()
+                                && port.getAddress().equals(sender.serverAddress())));
     }
 }

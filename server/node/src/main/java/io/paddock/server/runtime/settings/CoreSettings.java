@@ -1,6 +1,5 @@
 package io.paddock.server.runtime.settings;
 
-import io.paddock.server.clientport.ClientPortOptions;
 import io.paddock.server.config.FeatureConfig;
 import io.paddock.server.config.LimitConfig;
 import io.paddock.server.config.ServerConfig;
@@ -78,16 +77,9 @@ public final class CoreSettings {
         return config.sessions().localUntilEphemeral() ? SessionScope.LOCAL_UNTIL_EPHEMERAL : SessionScope.LOCAL;
     }
 
-    public static ClientPortOptions clientPort(ServerConfig config) {
-        LimitConfig limits = config.limits();
+    /** The number of event loops for clients. */
+    public static int ioThreads(ServerConfig config) {
         int threads = config.listen().ioThreads();
-        return new ClientPortOptions(
-                limits.recordBytesMax(),
-                limits.sessionlessMsMax(),
-                limits.connectionsPerAddressMax(),
-                limits.connectionsMax(),
-                config.listen().backlog(),
-                threads > 0 ? threads : Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                config.listen().tcpKeepAlive());
+        return threads > 0 ? threads : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 }

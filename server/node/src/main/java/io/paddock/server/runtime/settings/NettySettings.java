@@ -19,15 +19,9 @@ public final class NettySettings {
 
     /** To be called before anything of it is used. What somebody has set stays. */
     public static void apply() {
-        setUnlessGiven(LEAK_DETECTION, "disabled");
-        setUnlessGiven(FLIGHT_RECORDING, "false");
-        setUnlessGiven(MACHINE, "00:00:00:00:00:01");
-        setUnlessGiven(NO_RENEGOTIATION, "true");
-    }
-
-    private static void setUnlessGiven(String property, String value) {
-        if (System.getProperty(property) == null) {
-            System.setProperty(property, value);
-        }
+        System.getProperties().putIfAbsent(LEAK_DETECTION, "disabled");
+        System.getProperties().putIfAbsent(FLIGHT_RECORDING, "false");
+        System.getProperties().putIfAbsent(MACHINE, "00:00:00:00:00:01");
+        System.getProperties().putIfAbsent(NO_RENEGOTIATION, "true");
     }
 }

@@ -31,7 +31,8 @@ public final class ServerTls implements AutoCloseable {
     /** Null if this server speaks no TLS. */
     private final Renewal renewal;
 
-    private ServerTls(ServerConfig config, Metrics metrics) {
+    /** Reads the stores that the configuration names. */
+    public ServerTls(ServerConfig config, Metrics metrics) {
         this.config = config;
         List<LiveTls> all = new ArrayList<>();
         clients = config.tls().clients() == null ? null : forClients(config.tls());
@@ -65,11 +66,6 @@ public final class ServerTls implements AutoCloseable {
 
     private static LiveTls forClients(TlsConfig tls) {
         return tls.nativeEngine() ? LiveTls.nativeForClients(tls.clients()) : LiveTls.forClients(tls.clients());
-    }
-
-    /** Reads the stores that the configuration names. */
-    public static ServerTls of(ServerConfig config, Metrics metrics) {
-        return new ServerTls(config, metrics);
     }
 
     /** The members are others, or others are proposed. Any thread. */

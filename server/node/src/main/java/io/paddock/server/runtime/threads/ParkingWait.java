@@ -13,9 +13,6 @@ final class ParkingWait implements WaitStrategy {
     }
 
     @Override
-    public void settle() {}
-
-    @Override
     public long await(long nanosMax) {
         if (nanosMax > 0) {
             LockSupport.parkNanos(this, nanosMax);

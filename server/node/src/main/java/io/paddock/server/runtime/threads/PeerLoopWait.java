@@ -15,9 +15,6 @@ final class PeerLoopWait implements WaitStrategy {
     }
 
     @Override
-    public void own() {}
-
-    @Override
     public void settle() {
         loop.runTasks();
     }

@@ -39,6 +39,7 @@ public final class ReplicaThread {
     private final WaitStrategy waiting;
     private final Mailbox<ReplicaInput> mailbox;
     private final Thread thread;
+    private final ServerClock clock;
     private final TreeGate gate;
     private final FailureHandler onFailure;
     private final Counters counters;
@@ -46,7 +47,6 @@ public final class ReplicaThread {
     private final ReplicaDriver driver;
 
     // Set before the start.
-    private ServerClock clock = ServerClock.REAL;
     private Consumer<List<Proposal>> log;
     private Runnable wakeLoops;
     private LongPredicate acceptsPeriod = period -> false;
@@ -71,22 +71,19 @@ public final class ReplicaThread {
     /**
      * Creates the thread of a server, without starting it.
      *
+     * @param clock by which sessions and znodes expire
      * @param counters that only this thread updates
      * @param loop of the connections to other servers; null on a standalone server
      */
-    public static ReplicaThread of(
-            int tickMs, TreeGate gate, Counters counters, FailureHandler onFailure, PeerLoop loop) {
-        return new ReplicaThread(
-                tickMs, ReplicaDriver.tickIntervalMs(tickMs, loop != null), gate, counters, onFailure, loop);
-    }
-
-    ReplicaThread(
+    public ReplicaThread(
             int tickMs,
             long tickIntervalMs,
+            ServerClock clock,
             TreeGate gate,
             Counters counters,
             FailureHandler onFailure,
             PeerLoop loop) {
+        this.clock = clock;
         this.gate = gate;
         this.counters = counters;
         this.onFailure = onFailure;
@@ -97,11 +94,6 @@ public final class ReplicaThread {
         this.driver = new ReplicaDriver(tickMs, tickIntervalMs, gate, new Host(), meter);
         // An empty event causes another step.
         gate.wakeWriterBy(() -> post(() -> {}));
-    }
-
-    /** Sets the clock by which sessions and znodes expire. Call before the start. */
-    public void goBy(ServerClock otherClock) {
-        clock = otherClock;
     }
 
     /** Adds an action that runs after each step. Call before the start. */

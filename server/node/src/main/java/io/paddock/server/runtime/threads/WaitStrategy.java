@@ -4,10 +4,10 @@ package io.paddock.server.runtime.threads;
 interface WaitStrategy {
 
     /** The calling thread waits here from now on. */
-    void own();
+    default void own() {}
 
     /** Ends what it has begun, before it looks a last time whether there is something to take. */
-    void settle();
+    default void settle() {}
 
     /**
      * Returns after that time, when it is woken, or for no reason. It does not wait if the time is not positive. What

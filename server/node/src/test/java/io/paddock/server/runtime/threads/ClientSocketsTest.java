@@ -20,7 +20,7 @@ import io.paddock.common.wire.WireOutput;
 import io.paddock.server.auth.ClientLogins;
 import io.paddock.server.auth.CustomProviders;
 import io.paddock.server.clientport.ClientPort;
-import io.paddock.server.clientport.ClientPortOptions;
+import io.paddock.server.clientport.PortOptions;
 import io.paddock.server.clientport.WordPort;
 import io.paddock.server.flow.ByteSemaphore;
 import io.paddock.server.flow.TrafficMemory;
@@ -132,7 +132,7 @@ class ClientSocketsTest {
     @BeforeEach
     void start() throws IOException {
         port = new ClientPort(
-                new ClientPortOptions(1 << 20, 30_000, 0, 0, -1, LOOPS, false),
+                PortOptions.unlimited(1 << 20, 30_000, -1, LOOPS, false),
                 Rig::meter,
                 new NoWords(),
                 ClientLogins.NONE,
@@ -142,7 +142,7 @@ class ClientSocketsTest {
                 broken -> rig.fatal.compareAndSet(null, broken));
         port.serve(meter -> rig.shard(memory));
         rig.start(() -> port.onApplied(filter -> filter.matches(rig.newestLink())));
-        address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        address = port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
     }
 
     @AfterEach
@@ -205,8 +205,8 @@ class ClientSocketsTest {
     void whatComesAfterTheEndOfThePortIsIgnored() throws Exception {
         close();
         port.close();
-        port.onApplied();
-        port.onApplied();
+        port.onApplied(filter -> true);
+        port.onApplied(filter -> true);
     }
 
     @Test
@@ -309,7 +309,7 @@ class ClientSocketsTest {
 
     @Test
     void aPortThatIsInUseIsReported() {
-        assertThatThrownBy(() -> port.bind(address)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> port.bind(address, null)).isInstanceOf(IOException.class);
     }
 
     @Test

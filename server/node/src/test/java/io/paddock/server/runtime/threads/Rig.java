@@ -12,7 +12,6 @@ import io.paddock.server.replica.context.Beginning;
 import io.paddock.server.replica.context.ReplicaListener;
 import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.stream.Applied;
-import io.paddock.server.runtime.clients.ThreadClock;
 import io.paddock.server.runtime.history.LogThread;
 import io.paddock.server.runtime.machine.ServerClock;
 import io.paddock.server.session.EverybodyMay;
@@ -61,8 +60,8 @@ final class Rig {
         // Who drives has to be woken: its tick is no help.
         long tickIntervalMs = loop == null ? ReplicaDriver.tickIntervalMs(TICK_MS, false) : TimeUnit.HOURS.toMillis(1);
         // With this tickTime, a deferred apply never times out.
-        replicaThread =
-                new ReplicaThread(Integer.MAX_VALUE, tickIntervalMs, gate, metrics.newCounters(), this::fail, loop);
+        replicaThread = new ReplicaThread(
+                Integer.MAX_VALUE, tickIntervalMs, ServerClock.REAL, gate, metrics.newCounters(), this::fail, loop);
         contents.accept(tree);
         disk.createDirectories(LOGS);
         TxnLog log = new TxnLog(disk, LOGS, 0, new TxnLogOptions(1 << 20, true, 1000, -1), TxnLogListener.NONE);
@@ -111,7 +110,7 @@ final class Rig {
                         new Term(tree, gate, submissions(), tail, batch -> {}),
                         new AccessRules(AuthOptions.DEFAULT),
                         new EverybodyMay(),
-                        new ThreadClock(ServerClock.REAL),
+                        ServerClock.REAL,
                         new SilentMeter());
     }
 

@@ -46,7 +46,7 @@ final class SpaceCheck {
     }
 
     private static void checkHeap(ServerConfig config, DataSize size, long heapBytes, Report report) {
-        int loops = CoreSettings.clientPort(config).ioThreads();
+        int loops = CoreSettings.ioThreads(config);
         long treeBytes = size.heapBytes();
         long neededMb = HeapNeed.megabytes(treeBytes, loops);
         report.describe(size.znodes() + " znodes take " + SizeText.of(treeBytes) + " in Paddock and need a heap of "

@@ -1,4 +1,4 @@
-package io.paddock.server.admin;
+package io.paddock.server.metrics;
 
 import java.net.InetSocketAddress;
 
@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
  * The connection of a follower or an observer to this server.
  *
  * @param establishedMs wall clock
+ * @param queuedBytes in the queue or in the socket's buffer
  * @param requests that the learner forwarded for its clients
  * @param lastZxid the last one sent to the learner; -1 if there was none
  */
