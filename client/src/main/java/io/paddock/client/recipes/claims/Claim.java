@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>A claim waits until it is granted or fails. A claim that fails while it waits deletes its znodes. A granted claim that fails is
  * lost, and keeps its remaining znodes until its holder leaves: the holder may still be using what they protect.
  *
- * <p>Thread-safe. The client is the {@linkplain Znodes#steps view for steps}, so the futures are not for the application.
+ * <p>Thread-safe. The client is the view from {@code Znodes.steps}, so the futures are not for the application.
  */
 public abstract class Claim {
 

@@ -1,22 +1,16 @@
 /**
- * The runtime room: assembles a server of the other rooms, gives them threads and a clock, and ends it.
+ * Assembles a server, gives it threads and a clock, and stops it. Decisions about data are in the core and in {@code
+ * storage}.
  *
- * <p>Here is what programs and scripts name, and the assembly: {@link PaddockServer} is a running server, {@link Main}
- * the process around it, with its exit codes, {@link PurgeMain} the command that removes old files. Everything else has
- * a room of its own:
+ * <p>{@link PaddockServer} is a running server, {@link Main} the process around it, and {@link PurgeMain} the command
+ * that removes old files.
  *
- * <ul>
- *   <li>{@code machine}: the disk, the time and the network that a server runs on
- *   <li>{@code settings}: what the configuration means to other rooms
- *   <li>{@code threads}: the replica thread; how threads wait, hand over and share
- *   <li>{@code history}: log and snapshots on disk, and their threads
- *   <li>{@code clients}: serving clients, from the open port to the last answer
- *   <li>{@code member}: how a server runs, as a member of an ensemble or alone
- *   <li>{@code audit}: the audit log
- *   <li>{@code monitoring}: what operators see and ask
- *   <li>{@code rehearsal}: short lives of servers, recorded for a faster start
- * </ul>
+ * <p>The subpackages have the parts: {@code machine} (disk, time and network), {@code settings} (options for the
+ * core), {@code threads} (the replica thread and the tree lock), {@code history} (the threads of the log and of
+ * snapshots), {@code clients} (the client port), {@code member} (a standalone server, or a member of an ensemble) and
+ * {@code scripts} (answers for the scripts). {@code monitoring}, {@code logging} and {@code audit} report to
+ * operators.
  *
- * <p><b>Uses:</b> every room but {@code rehearsal}. Only {@code embedded} depends on this one.
+ * <p><b>Uses:</b> every other package of this module except {@code embedded}.
  */
 package io.paddock.server.runtime;

@@ -94,7 +94,11 @@ public final class Attachments {
         }
     }
 
-    /** @param inTree the session's end is not committed, so a later leader may continue it */
+    /**
+     * Tells the client that it cannot resume its session.
+     *
+     * @param inTree the session's end is not committed, so a later leader may continue it
+     */
     public void refuse(Resumption resumption, boolean inTree) {
         Attachment attachment = resumption.attachment();
         if (resuming.remove(attachment)) {

@@ -40,7 +40,11 @@ public final class LookingVoters {
         this.electedMs = electedMs;
     }
 
-    /** @param nowAbsent voters that had no part in the election of this peer, or cannot be reached now */
+    /**
+     * That voter is still looking for a leader.
+     *
+     * @param nowAbsent voters that had no part in the election of this peer, or cannot be reached now
+     */
     public void onLookingHeard(long sid, Set<Long> nowAbsent, long nowMs) {
         if (!quorums.isVoter(sid) || nowMs - electedMs <= LATE_MS) {
             return;
@@ -79,7 +83,11 @@ public final class LookingVoters {
         absent.remove(sid);
     }
 
-    /** @param came voters that have come, or need not come */
+    /**
+     * Whether no quorum is left without the voters that look elsewhere or are absent.
+     *
+     * @param came voters that have come, or need not come
+     */
     public boolean leaveNoQuorum(LongPredicate came) {
         return !looking.isEmpty()
                 && !quorums.isQuorum(sid -> came.test(sid) || (!looking.contains(sid) && !absent.contains(sid)));

@@ -19,7 +19,11 @@ public final class ReportConfirmation {
         return confirmedMs;
     }
 
-    /** @param quorumFollowedAtMs the latest time at which the leader is known to have had a quorum */
+    /**
+     * Advances the confirmed time.
+     *
+     * @param quorumFollowedAtMs the latest time at which the leader is known to have had a quorum
+     */
     public void update(long quorumFollowedAtMs, long lastExpiryZxid, long committedZxid) {
         if (committedZxid >= awaitedZxid) {
             confirmedMs = nextMs;

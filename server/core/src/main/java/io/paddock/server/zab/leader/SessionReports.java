@@ -19,7 +19,11 @@ public final class SessionReports {
     private final ArrayDeque<Long> timesMs = new ArrayDeque<>();
     private long confirmed;
 
-    /** @param ms when this server sent or received the report */
+    /**
+     * Adds a report.
+     *
+     * @param ms when this server sent or received the report
+     */
     public void add(long ms) {
         timesMs.add(ms);
     }
