@@ -44,9 +44,9 @@ final class SpaceModel {
     SpaceModel() {
         put(Path.ROOT, new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 1, true));
         put(Path.of("/zookeeper"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 2, true));
-        put(Path.of("/zookeeper/config"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 0, false));
+        put(Path.of("/zookeeper/config"), new Znode(0, Acl.READ_ONLY, 0, OpCode.CREATE, 0, false));
         put(Path.of("/zookeeper/quota"), new Znode(0, Acl.OPEN, 0, OpCode.CREATE, 0, false));
-        znodeBytes = new Tree(0).heapBytes();
+        znodeBytes = new Tree(0).heapBytes() - aclBytes;
     }
 
     long bytes() {
