@@ -78,7 +78,7 @@ public final class WriteResults {
         private long bytes;
         private long completeAfterZxid;
 
-        /** Built by the first question after a change, so that writes pay for no hash table. Several readers may build it at once. */
+        /** Null until the session's first question, so most writes pay for no hash table. Several readers may build it at once. */
         private volatile Map<Integer, Result> byXid;
 
         private Session(long id) {
@@ -96,12 +96,6 @@ public final class WriteResults {
                 byXid = index;
             }
             return index.get(xid);
-        }
-
-        private void onChanged() {
-            if (byXid != null) {
-                byXid = null;
-            }
         }
     }
 
@@ -232,7 +226,9 @@ public final class WriteResults {
         session.count++;
         session.bytes += result.bytes;
         bytes += result.bytes;
-        session.onChanged();
+        if (session.byXid != null) {
+            session.byXid.put(result.xid, result);
+        }
         link(newest, result);
         link(result, null);
     }
@@ -262,7 +258,9 @@ public final class WriteResults {
         session.bytes -= result.bytes;
         session.completeAfterZxid = result.zxid;
         bytes -= result.bytes;
-        session.onChanged();
+        if (session.byXid != null) {
+            session.byXid.remove(result.xid, result);
+        }
     }
 
     private void evictOldest() {

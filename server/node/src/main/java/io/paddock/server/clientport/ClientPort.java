@@ -416,11 +416,11 @@ public final class ClientPort {
                 loop.services.guarded(shard -> shard.stopReading(admitted::countDown));
             });
         }
-        // A stalled loop is not worth waiting for.
-        for (long leftMs = msMax; loopsRespond() && leftMs > 0; leftMs -= CLOSE_MS_MAX) {
-            if (admitted.await(Math.min(leftMs, CLOSE_MS_MAX), TimeUnit.MILLISECONDS)) {
-                return;
-            }
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(msMax);
+        boolean done = false;
+        while (!done && loopsRespond()) { // A stalled loop is not worth waiting for.
+            long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+            done = admitted.await(Math.min(leftMs, CLOSE_MS_MAX), TimeUnit.MILLISECONDS) || leftMs <= CLOSE_MS_MAX;
         }
     }
 
