@@ -307,6 +307,7 @@ public final class Database {
     /** Waits until what was handed over is on disk, and releases the directories. */
     public void stop() throws InterruptedException {
         boolean quiet = logThread == null || logThread.stop();
+        quiet &= watcher == null || watcher.stop();
         quiet &= snapshotThread == null || snapshotThread.stop();
         if (lock != null && quiet) {
             lock.close();

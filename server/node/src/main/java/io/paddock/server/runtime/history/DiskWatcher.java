@@ -2,7 +2,9 @@ package io.paddock.server.runtime.history;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.runtime.threads.ReplicaThread;
@@ -18,15 +20,20 @@ import io.paddock.server.storage.space.LogSpace;
 import io.paddock.server.storage.space.TreeSize;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Steps the {@link DiskPolicy} on the log thread, and hands its effects to the replica and snapshot threads. Owned by the log thread. */
+/** Steps the {@link DiskPolicy} on the log thread, and hands its effects to other threads. Owned by the log thread. */
 final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatcher.class);
+
+    private static final long STOP_SECONDS = 10;
 
     /** @param counters of the log thread */
     record Parts(
@@ -43,6 +50,16 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     /** Separate from the log thread's mailbox, where events would wait behind the writes that a hold delays. */
     private final BlockingQueue<DiskEvent> events = new LinkedBlockingQueue<>();
+
+    /** For short work, which must not wait behind a snapshot of several minutes. Its thread exists only while there is work. */
+    private final ExecutorService shortWork = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            SECONDS,
+            new LinkedBlockingQueue<>(),
+            new DefaultThreadFactory("paddock-disk", true),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     private TxnLog log;
 
@@ -62,6 +79,12 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     void start() {
         parts.logThread.watchBy(this);
         policy.start(nowMs());
+    }
+
+    /** Returns false if a reserve file may still be written. Any thread. */
+    boolean stop() throws InterruptedException {
+        shortWork.shutdown();
+        return shortWork.awaitTermination(STOP_SECONDS, SECONDS);
     }
 
     /** Any thread. */
@@ -107,7 +130,8 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
 
     @Override
     public void purge(int keep) {
-        submit(() -> parts.snapshots.purgeForSpace(keep, parts.logSpace::isClosed));
+        Executor executor = keep == 0 ? shortWork : work -> parts.snapshots.runLater(0, work);
+        submit(executor, () -> parts.snapshots.purgeForSpace(keep, parts.logSpace::isClosed));
     }
 
     @Override
@@ -133,19 +157,21 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     @SuppressWarnings(
             "FutureReturnValueIgnored") // The snapshot thread logs a failure, and completes the future with null.
     public void takeSnapshot() {
+        parts.replicaThread.post(
+                () -> awaitedZxid = Long.MAX_VALUE); // After a timeout, the event would end the wait of the next run.
         parts.snapshots.take().thenAccept(taken -> post(taken == null ? Result.FAILED : Result.SNAPSHOT_WRITTEN));
     }
 
     @Override
     public void growReserveFiles() {
-        submit(() -> {
+        submit(shortWork, () -> {
             parts.space.growReserveFiles(Long.MAX_VALUE);
             return Result.RESERVE_FILES_GROWN;
         });
     }
 
-    private void submit(Callable<DiskEvent> work) {
-        parts.snapshots.runLater(0, () -> {
+    private void submit(Executor executor, Callable<DiskEvent> work) {
+        executor.execute(() -> {
             DiskEvent result = Result.FAILED;
             try {
                 result = work.call();

@@ -235,7 +235,7 @@ public final class SnapshotThread {
         runLater(PURGE_AGAIN_MS, this::purge); // The history was truncated or replaced meanwhile.
     }
 
-    /** Purges as {@link Retention#removableForSpace} says, or not at all if {@code snapshots} is 0. Call it on this thread. */
+    /** Purges as {@link Retention#removableForSpace} says, on this thread. If {@code snapshots} is 0 it only lists the files, on any thread. */
     DiskEvent purgeForSpace(int snapshots, LongPredicate isClosed) throws IOException {
         return new DiskEvent.Purged(snapshots > 0 && tryPurgeForSpace(snapshots, isClosed), retention.inventory());
     }

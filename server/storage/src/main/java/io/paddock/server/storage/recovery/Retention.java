@@ -8,6 +8,7 @@ import io.paddock.server.storage.snapshot.RenamedCopy;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotReader;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,12 +110,21 @@ public final class Retention {
                 snapshots.isEmpty() ? 0 : firstLogNeeded(snapshots.get(0).zxid());
         long logBytes = 0;
         for (LogFile log : LogFile.list(disk, logDirectory)) {
-            logBytes += log.zxid() < firstLog ? 0 : disk.size(log.path());
+            logBytes += log.zxid() < firstLog ? 0 : sizeIfPresent(log.path());
         }
         return new Inventory(
                 snapshots.size(),
-                snapshots.isEmpty() ? 0 : disk.size(snapshots.get(0).path()),
+                snapshots.isEmpty() ? 0 : sizeIfPresent(snapshots.get(0).path()),
                 logBytes);
+    }
+
+    /** A truncation or a received snapshot may remove a file after it was listed. */
+    private long sizeIfPresent(Path file) throws IOException {
+        try {
+            return disk.size(file);
+        } catch (NoSuchFileException e) {
+            return 0;
+        }
     }
 
     private List<Path> removable(int keep, LongPredicate isClosed) throws IOException {

@@ -26,6 +26,7 @@ final class SpaceReclaimer {
     private static final long RETRY_MS = 10_000;
     private static final long WARNING_INTERVAL_MS = 600_000;
     private static final long COMMIT_WAIT_MS = 200;
+    private static final long UNSET = Long.MIN_VALUE;
 
     /** More than a new log file preallocates, so that compactions without a purge do not cause each other. */
     private static final long UNPURGED_GAIN_MIN = 512 << 10;
@@ -90,6 +91,9 @@ final class SpaceReclaimer {
 
     void step(long nowMs, long nowAppendedBytes) {
         appendedBytes = nowAppendedBytes;
+        if (commitDeadlineMs == UNSET) { // Only now, because ending the log file takes time.
+            commitDeadlineMs = nowMs + COMMIT_WAIT_MS;
+        }
         if (nowMs >= nextStepMs()) {
             takeSnapshot();
         }
@@ -178,7 +182,7 @@ final class SpaceReclaimer {
             phase = Phase.COMMIT;
             keepsOne = hasShrunk();
             compactedAtBytes = appendedBytes;
-            commitDeadlineMs = nowMs + COMMIT_WAIT_MS;
+            commitDeadlineMs = UNSET;
             effects.endLogFile();
         } else {
             onReclaimed(purged.files());
