@@ -17,10 +17,15 @@ class InstalledModulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"maven.install.skip", "maven.deploy.skip"})
     void modulesOfTestsAreNeitherInstalledNorDeployed(String property) throws Exception {
-        XPathNodes modules = find(Installation.repository(), "/project/modules/module[starts-with(., 'src-test/')]");
+        XPathNodes modules = find(
+                Installation.repository(),
+                "/project/modules/module[starts-with(., 'src-test/') or contains(., '/tests')]");
         assertThat(modules).isNotEmpty();
         for (Node module : modules) {
             Path folder = Installation.repository().resolve(module.getTextContent());
+            boolean inherits =
+                    find(folder, "/project/parent/artifactId[. != 'paddock']").size() > 0;
+            folder = inherits ? Installation.repository().resolve("src-test") : folder;
             assertThat(find(folder, "/project/properties/" + property + "[. = 'true']"))
                     .as("%s in %s/pom.xml", property, folder)
                     .hasSize(1);
