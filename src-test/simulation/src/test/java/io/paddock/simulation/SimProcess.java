@@ -22,6 +22,7 @@ import io.paddock.server.replica.context.ReplicaOptions;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.SpaceUsage;
+import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
@@ -282,6 +283,9 @@ final class SimProcess implements PeerWorld {
         } catch (LeftHistory left) {
             storage.distrust(left.zxid(), left.getMessage());
             peer.kill(left.getMessage());
+            return;
+        } catch (SimDisk.PowerLoss e) { // A learner shrinks its reserve file for a snapshot.
+            peer.crash();
             return;
         }
         space = driver.nextTickMs() == tickMs ? space : replica.space();
