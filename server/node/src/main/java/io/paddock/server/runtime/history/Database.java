@@ -64,6 +64,7 @@ public final class Database {
     private DirectoryLock lock;
     private DiskSpace space;
     private DiskWatcher watcher;
+    private HistoryKeeper keeper;
     private StorageListener listener;
     private LogThread logThread;
     private SnapshotThread snapshotThread;
@@ -152,6 +153,7 @@ public final class Database {
         watcher = new DiskWatcher(
                 new DiskWatcher.Parts(space, listener, logThread, snapshotThread, replicaThread, changes, counters),
                 effects -> new DiskPolicy(space, retain, config.sessions().tickMs(), schedule::isAgreed, effects));
+        keeper = config.ensemble() == null ? null : newKeeper();
     }
 
     private SnapshotSchedule newSchedule() {
@@ -180,8 +182,12 @@ public final class Database {
         return new TxnLog(disk, directories.logs(), Math.max(0, lastZxid), StorageSettings.log(config), listener);
     }
 
-    /** Does to the files what a leader asks for. */
+    /** Changes the files as a leader asks; null on a standalone server. There is only one, because it remembers the quarantine. */
     public HistoryKeeper keeper() {
+        return keeper;
+    }
+
+    private HistoryKeeper newKeeper() {
         HistoryKeeper.Options options = new HistoryKeeper.Options(
                 config.ensemble().ensemble(),
                 config.serverId(),
