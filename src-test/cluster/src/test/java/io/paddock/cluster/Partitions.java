@@ -10,6 +10,7 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Seeds;
 import io.paddock.testsupport.TestEnsemble;
 import io.paddock.testsupport.network.FragileNetwork;
+import io.paddock.testsupport.network.ProxiedNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,9 @@ final class Partitions {
                         .config("syncLimit", "6")
                         .config("initLimit", "20")
                         .config("maxSessionTimeout", "40000"))) {
+            if (network instanceof ProxiedNetwork proxied) {
+                proxied.proxyElectionConnections();
+            }
             ensemble.start(LIMIT);
             try {
                 new Partitions(network, ensemble).happen(new Random(seed));

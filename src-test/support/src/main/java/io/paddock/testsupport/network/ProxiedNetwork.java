@@ -16,13 +16,29 @@ public final class ProxiedNetwork implements FragileNetwork {
 
     private final Map<Way, Gate> gates = new HashMap<>();
     private final Map<Door, Proxy> proxies = new HashMap<>();
+    private final Map<Long, Integer> electionPorts = new HashMap<>();
 
     @Override
     public String line(long at, long peer, int quorumPort, int electionPort) throws IOException {
         if (at == peer) {
             return LOOPBACK.line(at, peer, quorumPort, electionPort);
         }
+        electionPorts.put(peer, electionPort);
         return LOOPBACK.line(at, peer, portTo(at, peer, quorumPort), portTo(at, peer, electionPort));
+    }
+
+    /**
+     * A server with a lower ID asks the other to open their election connection, and names its real port for that. The connection then bypasses the
+     * proxies, and votes cross a partition. After this call the proxies put their own port into that request. Call it when all servers are configured,
+     * before they start.
+     */
+    public void proxyElectionConnections() {
+        electionPorts.forEach((from, fromPort) -> electionPorts.forEach((to, toPort) -> {
+            if (from < to) {
+                int back = proxies.get(new Door(to, fromPort)).port();
+                proxies.get(new Door(from, toPort)).replaceInFirstBytes(":" + fromPort, ":" + back);
+            }
+        }));
     }
 
     /** Returns a second port that leads to this loopback port. */

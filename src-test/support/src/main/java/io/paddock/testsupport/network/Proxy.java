@@ -1,5 +1,7 @@
 package io.paddock.testsupport.network;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -7,6 +9,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * A port that stands for another one. What goes there and what comes back, bytes, ends and resets alike, each passes a gate:
@@ -21,6 +25,7 @@ final class Proxy implements AutoCloseable {
     private final Gate there;
     private final Gate back;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private volatile UnaryOperator<String> rewriteFirst = UnaryOperator.identity();
 
     /** @param target a port of the loopback address */
     Proxy(int target, Gate there, Gate back) throws IOException {
@@ -32,6 +37,14 @@ final class Proxy implements AutoCloseable {
 
     int port() {
         return listening.getLocalPort();
+    }
+
+    /** Applies to the first read of each later connection to the target. The texts must have the same length. */
+    void replaceInFirstBytes(String text, String replacement) {
+        if (text.length() != replacement.length()) {
+            throw new IllegalArgumentException("'" + replacement + "' does not have the length of '" + text + "'");
+        }
+        rewriteFirst = first -> first.replaceFirst(Pattern.quote(text), replacement);
     }
 
     private void acceptAll() {
@@ -53,19 +66,21 @@ final class Proxy implements AutoCloseable {
             open.add(far);
             near.setTcpNoDelay(true);
             far.setTcpNoDelay(true);
-            thread(() -> carry(near, far, there));
-            carry(far, near, back);
+            thread(() -> carry(near, far, there, rewriteFirst));
+            carry(far, near, back, UnaryOperator.identity());
         } catch (IOException refused) {
             end(near, back);
         }
     }
 
     /** Ends when one side does. */
-    private void carry(Socket from, Socket to, Gate gate) {
+    private void carry(Socket from, Socket to, Gate gate, UnaryOperator<String> rewrite) {
         byte[] buffer = new byte[BUFFER_BYTES];
         try {
             InputStream in = from.getInputStream();
-            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            int count = in.read(buffer);
+            buffer = rewrite.apply(new String(buffer, ISO_8859_1)).getBytes(ISO_8859_1);
+            for (; count >= 0; count = in.read(buffer)) {
                 gate.pass(count);
                 to.getOutputStream().write(buffer, 0, count);
             }
