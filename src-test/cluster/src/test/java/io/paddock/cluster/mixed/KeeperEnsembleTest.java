@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,8 +49,7 @@ class KeeperEnsembleTest {
     /** One test, because each start of an ensemble takes seconds. */
     @Test
     void theWritesSurviveALeaderChangeAndAnOlderServerFollowsAndLeads() throws Exception {
-        Installation older =
-                System.getProperty("paddock.release") == null ? Installation.apache() : Installation.release();
+        Installation older = serverWithoutExtensions();
         try (TestEnsemble ensemble = TestEnsemble.of(
                 directory,
                 Collections.nCopies(3, Installation.paddock()),
@@ -87,6 +87,24 @@ class KeeperEnsembleTest {
             expectOnlyReads(ensemble);
             expectModel(ensemble, workload);
         }
+    }
+
+    /** Releases since be4c6172 have the extensions, so ZooKeeper takes their place. */
+    private static Installation serverWithoutExtensions() throws IOException {
+        if (System.getProperty("paddock.release") == null) {
+            return Installation.apache();
+        }
+        Installation release = Installation.release();
+        for (java.nio.file.Path entry : release.classPath()) {
+            if (entry.toString().endsWith(".jar")) {
+                try (ZipFile jar = new ZipFile(entry.toFile())) {
+                    if (jar.getEntry("io/paddock/server/read/KeeperReads.class") != null) {
+                        return Installation.apache();
+                    }
+                }
+            }
+        }
+        return release;
     }
 
     /** The highest ID wins an election, unless another server has a transaction that is still on its way to it. */
