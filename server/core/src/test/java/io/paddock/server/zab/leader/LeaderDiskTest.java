@@ -8,6 +8,7 @@ import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Proposal;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,14 +20,14 @@ class LeaderDiskTest {
 
     private final History history = Zab.history(1);
     private final Recorder world = new Recorder(() -> history);
-    private byte[] payload = new byte[36];
+    private int payloadBytes = 36;
 
     @ParameterizedTest(name = "room of {0} MB, whose backlog it writes in {1} steps")
     @CsvSource({"64, 50, false", "64, 200, true", "4096, 200, false", "4096, 2000, true"})
     void aDiskThatMovesIsBorneUnlessItWritesTooLittleInTenSeconds(long roomMb, int steps, boolean resigns) {
         history.allowWaiting(roomMb << 20);
         LeaderDisk disk = new LeaderDisk(Zab.self(1, 3, history), 0);
-        payload = new byte[100_000];
+        payloadBytes = 100_000;
         int backlog = fill();
         String trouble = null;
         for (int step = 1; step <= 500 && trouble == null; step++) {
@@ -72,7 +73,8 @@ class LeaderDiskTest {
     private int fill() {
         int committed = 0;
         for (; !history.lag().holdsWritesBack(); committed++) {
-            history.append(new Proposal(Zab.txn(history.end() + 1).txn(), payload), world);
+            Proposal small = Zab.txn(history.end() + 1);
+            history.append(new Proposal(small.txn(), Arrays.copyOf(small.payload(), payloadBytes)), world);
             history.commitOldest();
             world.take();
         }
