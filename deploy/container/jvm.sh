@@ -24,9 +24,9 @@ fit_memory() {
   local heap direct
   # A file of options could hold any choice.
   [[ ! $chosen =~ [[:space:]]@|-XX:(VMOptionsFile|Flags)= ]] || return 0
-  # Java refuses to start with an initial heap above the maximum.
-  if [[ -z $chosen_server_heap && ! $chosen =~ -Xms|(Initial|Min)HeapSize= ]]; then
-    SERVER_JVMFLAGS="-Xmx$(default_heap "$1")m ${SERVER_JVMFLAGS#* }"
+  if [ -z "$chosen_server_heap" ]; then
+    # Java refuses to start with an initial heap above the maximum.
+    SERVER_JVMFLAGS="-Xmx$(largest "$(default_heap "$1")" "$(initial_heap)")m ${SERVER_JVMFLAGS#* }"
   fi
   heap=$(($(server_heap_bytes) >> 20))
   # If the heap leaves too little, the server warns. It still runs while it does not fill its heap.
@@ -43,6 +43,18 @@ default_heap() {
   ((usual + usual / 8 <= spare)) || usual=0
   largest "$heap" "$usual" $heap_mb_min
 }
+
+# Prints the largest initial heap that the operator has asked for, rounded up, or 0.
+initial_heap() (
+  set -f
+  heap=0
+  for flag in $chosen; do
+    [[ $flag =~ ^(-Xms|-XX:(Initial|Min)HeapSize=)([0-9]+[kKmMgGtT]?)$ ]] || continue
+    bytes_of "-Xmx${BASH_REMATCH[3]}"
+    heap=$(largest "$heap" $(((bytes + (1 << 20) - 1) >> 20)))
+  done
+  echo "$heap"
+)
 
 # The JVM does not overwrite a dump, so a fixed name limits a container that keeps failing to one. The volumes of a container
 # often share a disk, which the dump must not fill.

@@ -182,15 +182,10 @@ class RenderingTest(unittest.TestCase):
                     render({"heapMb": 1536, "resources": {"limits": {"memory": limit}}})
 
     def test_heap_fits_the_limit_with_an_initial_heap(self):
-        for limit, flag, heap in (
-            ("1Gi", "-Xms680m", "682"),
-            ("512Mi", "-Xms256M", "292"),
-            ("1Gi", "-XX:InitialHeapSize=800000k", "782"),
-            ("3Gi", "-Xms1g", "2048"),
-            (None, "-Xms1G", "1024"),
-        ):
-            with self.subTest(limit=limit, flag=flag):
-                self.assertEqual(environment({"jvmFlags": [flag], "resources": {"limits": {"memory": limit}}})["ZK_SERVER_HEAP"], heap)
+        self.assertNotIn("ZK_SERVER_HEAP", environment({"jvmFlags": ["-Xms680m"]}))
+        for flag, heap in (("-Xms256M", "680"), ("-XX:InitialHeapSize=800000k", "782"), ("-Xms1G", "1024")):
+            with self.subTest(flag):
+                self.assertEqual(environment({"jvmFlags": [flag], "resources": {"limits": None}})["ZK_SERVER_HEAP"], heap)
         with self.assertRaisesRegex(Refused, "jvmFlags asks for a heap of 1024 MB"):
             render({"jvmFlags": ["-Xms1g"]})
 

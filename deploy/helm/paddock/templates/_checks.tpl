@@ -14,7 +14,7 @@
 {{- fail (printf "Both Services would be named %s. Change service.name or service.headlessName." (include "paddock.clientName" .)) }}
 {{- end }}
 {{- $source := empty .Values.heapMb | ternary "jvmFlags" "heapMb" }}
-{{- $heapMb := include "paddock.heapMb" . | int }}
+{{- $heapMb := include "paddock.heapMb" . | default (include "paddock.initialHeapMb" .) | int }}
 {{- range .Values.jvmFlags }}
 {{- if regexMatch "^-Xmx[0-9]+[mMgG]$" . }}
 {{- $source = print . " in jvmFlags" }}

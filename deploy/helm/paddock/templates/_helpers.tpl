@@ -68,16 +68,10 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- $result }}
 {{- end }}
 
-{{/*
-Empty if the container derives the heap from its memory limit. It does not if jvmFlags has an initial heap. The chart then leaves
-the same room for the JVM and direct memory as default_heap in deploy/container/jvm.sh.
-*/}}
+{{/* Empty if the container derives the heap from its memory limit. */}}
 {{- define "paddock.heapMb" -}}
-{{- $limit := include "paddock.limitMb" . | int }}
-{{- $initial := include "paddock.initialHeapMb" . }}
 {{- if .Values.heapMb }}{{ int .Values.heapMb }}
-{{- else if not $limit }}{{ max 680 (int $initial) }}
-{{- else if $initial }}{{ min (div (mul $limit 2) 3) (div (mul (sub $limit 128) 16) 21) | max 32 (int $initial) }}
+{{- else if eq (include "paddock.limitMb" .) "0" }}{{ include "paddock.initialHeapMb" . | int | max 680 }}
 {{- end }}
 {{- end }}
 

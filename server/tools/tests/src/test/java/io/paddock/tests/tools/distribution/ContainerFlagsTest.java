@@ -29,7 +29,9 @@ class ContainerFlagsTest extends WithOneServer {
             1024  | 256  | ''                           | 256  | ''
             1024  | 2000 | ''                           | 2000 | 250
             2048  | ''   | -Xmx1g                       | 1024 | 832
-            1024  | ''   | -Xms800m                     | 1000 | 125
+            1024  | ''   | -Xms800m                     | 800  | 100
+            1024  | ''   | -XX:InitialHeapSize=800000k  | 782  | 97
+            512   | ''   | -Xms256M                     | 292  | 74
             1024  | ''   | -XX:MaxDirectMemorySize=100m | 682  | ''
             1024  | ''   | @options                     | 1000 | ''
             """)
