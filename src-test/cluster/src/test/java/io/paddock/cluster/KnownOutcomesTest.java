@@ -81,7 +81,7 @@ class KnownOutcomesTest {
 
     private void startWriters(String connectString) throws Exception {
         for (int i = 0; i < CLIENTS; i++) {
-            writers.add(new OrderedWriter(connectString, "/writer" + i));
+            writers.add(new OrderedWriter(connectString, "/writer" + i, Duration.ZERO));
         }
         awaitProgress();
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A client with 8 writes in flight: in turn a versioned set, a sequential create, and a multi that does both and deletes the new znodes. It knows
@@ -31,6 +32,7 @@ public final class OrderedWriter implements AutoCloseable {
     private static final byte[] DATA = new byte[100];
 
     private final String path;
+    private final Duration pause;
     private final Client client;
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicInteger completed = new AtomicInteger();
@@ -41,8 +43,10 @@ public final class OrderedWriter implements AutoCloseable {
     private int version;
     private int children;
 
-    public OrderedWriter(String connectString, String path) throws InterruptedException {
+    /** @param pause limits the rate: the writer waits this long after every {@link #IN_FLIGHT} writes */
+    public OrderedWriter(String connectString, String path, Duration pause) throws InterruptedException {
         this.path = path;
+        this.pause = pause;
         this.client = Client.builder(connectString)
                 .sessionTimeout(Duration.ofSeconds(20))
                 .listener(state -> connections.addAndGet(state == SessionState.CONNECTED ? 1 : 0))
@@ -61,7 +65,9 @@ public final class OrderedWriter implements AutoCloseable {
                 long zxid = zxids.remove().get();
                 assertThat(zxid).as("the zxid of a write to %s", path).isGreaterThan(lastZxid);
                 lastZxid = zxid;
-                completed.incrementAndGet();
+                if (completed.incrementAndGet() % IN_FLIGHT == 0) {
+                    LockSupport.parkNanos(pause.toNanos());
+                }
             }
         }
         return null;

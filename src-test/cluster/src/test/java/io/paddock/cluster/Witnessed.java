@@ -37,6 +37,7 @@ final class Witnessed implements AutoCloseable {
     private final Client client;
     private final Random random;
     private final String name;
+    private final Duration pauseMax;
     private final Thread thread = new Thread(this::work, "witnessed");
     private final long session;
     private int values;
@@ -44,7 +45,9 @@ final class Witnessed implements AutoCloseable {
     private volatile Throwable failure;
 
     /** @param history shared, and its lock */
-    Witnessed(String connectString, String name, History history, long seed) throws InterruptedException {
+    Witnessed(String connectString, String name, History history, long seed, Duration pauseMax)
+            throws InterruptedException {
+        this.pauseMax = pauseMax;
         this.name = name;
         this.history = history;
         this.random = new Random(seed);
@@ -58,7 +61,7 @@ final class Witnessed implements AutoCloseable {
         try {
             while (!stopping) {
                 act();
-                Thread.sleep(random.nextInt(4)); // The pace of a client, nothing is waited for.
+                Thread.sleep(random.nextInt((int) pauseMax.toMillis())); // The pace of a client, nothing is waited for.
             }
         } catch (InterruptedException | RuntimeException | AssertionError e) {
             failure = e;

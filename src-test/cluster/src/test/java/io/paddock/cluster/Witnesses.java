@@ -26,6 +26,11 @@ public final class Witnesses implements AutoCloseable {
 
     /** @param connectStrings one client for each */
     public Witnesses(List<String> connectStrings, Random random) throws InterruptedException {
+        this(connectStrings, random, Duration.ofMillis(4));
+    }
+
+    /** @param pauseMax each client waits for a random time below this between two operations */
+    public Witnesses(List<String> connectStrings, Random random, Duration pauseMax) throws InterruptedException {
         try (Client first = Client.open(connectStrings.get(0))) {
             for (String path : List.of("/q", "/m0", "/m1")) {
                 Operation made;
@@ -35,7 +40,7 @@ public final class Witnesses implements AutoCloseable {
             }
         }
         for (String connectString : connectStrings) {
-            clients.add(new Witnessed(connectString, "c" + clients.size() + "-", history, random.nextLong()));
+            clients.add(new Witnessed(connectString, "c" + clients.size() + "-", history, random.nextLong(), pauseMax));
         }
     }
 

@@ -96,7 +96,11 @@ class EnsembleSoak {
 
     /** A small heap and frequent snapshots. Everything that is bounded on disk reaches its bound during the warm-up. */
     private void configure(ServerSetup setup, List<String> archive) {
+        boolean survivor = setup.dataDir().endsWith("server" + Faults.SURVIVOR + "/data");
         List<String> jvm = new ArrayList<>(archive);
+        if (!survivor) {
+            jvm.add("-XX:TieredStopAtLevel=1"); // These processes end before the optimizing compiler pays off.
+        }
         jvm.addAll(List.of("-ea:io.paddock...", "-Xmx128m", "-XX:MaxDirectMemorySize=64m"));
         jvm.addAll(List.of("-XX:+HeapDumpOnOutOfMemoryError", "-XX:+ExitOnOutOfMemoryError"));
         setup.jvm(jvm.toArray(String[]::new))
@@ -106,11 +110,11 @@ class EnsembleSoak {
                 .config("syncLimit", "6")
                 .config("initLimit", "20")
                 .config("maxSessionTimeout", Long.toString(SESSION_TIMEOUT_MAX.toMillis()))
-                .config("snapCount", "20000")
+                .config("snapCount", "5000")
                 .config("autopurge.purgeInterval", "5s")
                 .config("autopurge.snapRetainCount", "5")
                 .config("sessionJournalMaxBytes", "1048576");
-        if (setup.dataDir().endsWith("server" + Faults.SURVIVOR + "/data")) {
+        if (survivor) {
             probe.configure(setup);
         }
     }

@@ -17,7 +17,8 @@ import java.util.concurrent.ExecutionException;
 /** The clients of one round, in their own subtree, and the checks of what they saw. Owned by the round. */
 final class Load implements AutoCloseable {
 
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    /** Between the steps of a client. Clients at full speed would slow the restarts, so that a run would have fewer faults. */
+    private static final Duration PAUSE = Duration.ofMillis(40);
 
     private final String all;
     private final String root;
@@ -37,8 +38,8 @@ final class Load implements AutoCloseable {
         }
         List<String> recorded = new ArrayList<>(List.of(all + root));
         servers.forEach(server -> recorded.add(server + root));
-        witnesses = new Witnesses(recorded, random);
-        writer = new OrderedWriter(all, root + "/ordered");
+        witnesses = new Witnesses(recorded, random, PAUSE);
+        writer = new OrderedWriter(all, root + "/ordered", PAUSE);
         sessions = new Repeater(
                 "sessions", PAUSE, new ShortSessions(all, root + "/sessions", new Random(random.nextLong())));
         watches = new Repeater("watches", PAUSE, longSessions);

@@ -34,6 +34,7 @@ final class Programs {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", JAVA_HOME);
+        builder.environment().put("JVMFLAGS", "-XX:TieredStopAtLevel=1");
         builder.environment().put("ZOO_LOG_DIR", output.getParent().toString());
         Process process = builder.start();
         try {
