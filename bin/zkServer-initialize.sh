@@ -59,10 +59,23 @@ data_dir=$cfg_data_dir
 [ -n "$data_dir" ] || fail "Unable to determine dataDir from $config"
 data_log_dir=${cfg_data_log_dir:-$data_dir}
 
+has_transactions() {
+  local file
+  for file in "$data_dir"/version-2/snapshot.[1-9a-f]* "$data_log_dir"/version-2/log.*; do
+    [ ! -f "$file" ] || return 0
+  done
+  return 1
+}
+
 if $force; then
   pid_file=${ZOOPIDFILE:-$cfg_pid_dir/zookeeper_server.pid}
   if [ -f "$pid_file" ] && is_server_of "$(cat "$pid_file")" "$data_dir" "$config"; then
     fail "A server is running on $data_dir (process $(cat "$pid_file")): stop it first"
+  fi
+  # A server under a supervisor has no PID file. If that server is empty, it may go on: in a container it cannot be stopped first.
+  read -r holder 2>/dev/null <"$data_dir/version-2/paddock.lock" || holder=''
+  if is_server_of "$holder" "$data_dir" "$config" && has_transactions; then
+    fail "A server is running on $data_dir (process $holder): stop it first"
   fi
   echo "Force enabled, data/txnlog directories will be re-initialized"
 else

@@ -113,6 +113,28 @@ class ZkServerInitializeScriptTest {
     }
 
     @Test
+    void aServerWithoutAPidFileIsProtectedOnceItHasData() throws IOException {
+        Map<String, String> elsewhere =
+                Map.of("ZOOPIDFILE", folder.resolve("pid").toString());
+        String file = server.file().toString();
+        paddock.zkServer(elsewhere, "start", file);
+        try {
+            assertThat(initialize("--force", "--configfile=" + file).exitCode()).isZero();
+            paddock.zkServer(elsewhere, "restart", file);
+            paddock.run(Map.of(), paddock.script("zkCli.sh"), "-server", "127.0.0.1:" + server.port(), "create", "/a");
+
+            Outcome forced = initialize("--force", "--configfile=" + file);
+
+            assertThat(forced.exitCode()).isEqualTo(1);
+            assertThat(forced.out()).contains("process " + Files.readString(folder.resolve("pid")));
+            assertThat(logs.resolve("version-2/log.1")).exists();
+        } finally {
+            paddock.zkServer(elsewhere, "stop", file);
+        }
+        assertThat(initialize("--force", "--configfile=" + file).exitCode()).isZero();
+    }
+
+    @Test
     void mistakesAreSaid() throws IOException {
         assertThat(initialize("--configfile=/nowhere"))
                 .isEqualTo(new Outcome(1, "Unable to find config file at /nowhere\n", ""));
