@@ -62,6 +62,14 @@ text_of() (
 if [ -z "$ZOOCFGDIR" ]; then
   ZOOCFGDIR=$ZOOKEEPER_PREFIX/conf
   [ -d "$ZOOCFGDIR" ] || [ -L "$ZOOCFGDIR" ] || ZOOCFGDIR=$ZOOKEEPER_PREFIX/etc/zookeeper
+  # The server writes this path into zoo.cfg, so it must not lead through a release that an upgrade replaces.
+  [ ! -L "$ZOOCFGDIR" ] || ZOOCFGDIR=$(cd "$ZOOCFGDIR" 2>/dev/null && pwd -P || echo "$ZOOCFGDIR")
+fi
+# The Debian package gives its configuration directory to the user paddock, and the scripts execute files from there.
+if [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ] && [ -d "$ZOOCFGDIR" ] && [ ! -O "$ZOOCFGDIR" ]; then
+  zk_env_owner=$(stat -Lc %U "$ZOOCFGDIR")
+  echo "Error: root must not run this command, because $zk_env_owner can change $ZOOCFGDIR. Prefix it with: sudo -u $zk_env_owner" >&2
+  exit 1
 fi
 zk_env_config=$ZOOCFGDIR/zoo.cfg
 for zk_env_file in zookeeper-env.sh java.env; do

@@ -246,6 +246,15 @@ class ScriptEnvironmentTest extends WithOneServer {
     }
 
     @Test
+    void aLinkedConfigurationDirectoryIsUsedByItsRealPath() throws IOException {
+        Path conf = paddock.home().resolve("conf");
+        Files.move(conf, paddock.base().resolve("shipped conf"));
+        Files.createSymbolicLink(conf, server.file().getParent());
+        assertThat(paddock.zkServer("print-cmd").err())
+                .endsWith("Using config: " + server.file().toRealPath() + "\n");
+    }
+
+    @Test
     void withoutAnyJavaTheErrorSaysSo() throws IOException {
         Path tools = Files.createDirectories(paddock.base().resolve("tools"));
         for (String tool : new String[] {"bash", "dirname", "readlink", "env"}) {
