@@ -203,6 +203,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>chart</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.basedir}/../deploy/helm/paddock/Chart.yaml" todir="${project.build.directory}" overwrite="true"/>
+                <echo file="${project.build.directory}/Chart.yaml" append="true"
+                      message="annotations: {paddock/commit: '${paddock.commit}'}&#10;"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Beside the archive and the .deb, for sha512sum -c. -->
             <id>checksum</id>
             <phase>package</phase>

@@ -11,6 +11,7 @@
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
         <include>LICENSE</include>
+        <include>NOTICE</include>
         <include>docs/**</include>
         <include>examples/**</include>
       </includes>
@@ -28,12 +29,11 @@
     <fileSet>
       <directory>${project.basedir}/../conf</directory>
       <outputDirectory>conf</outputDirectory>
-      <excludes>
-        <!-- The operator's own, where the checkout is also run from. -->
-        <exclude>zoo.cfg</exclude>
-        <exclude>java.env</exclude>
-        <exclude>zookeeper-env.sh</exclude>
-      </excludes>
+      <!-- A checkout that has run a server may hold keys and passwords here. -->
+      <includes>
+        <include>logback.xml</include>
+        <include>zoo_sample.cfg</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -48,6 +48,7 @@
       <outputDirectory>deploy</outputDirectory>
       <excludes>
         <exclude>**/*.sh</exclude>
+        <exclude>helm/paddock/Chart.yaml</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -63,6 +64,11 @@
     </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>${project.build.directory}/Chart.yaml</source>
+      <outputDirectory>deploy/helm/paddock</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
     <file>
       <source>${project.basedir}/src/assembly/version.properties</source>
       <outputDirectory>.</outputDirectory>

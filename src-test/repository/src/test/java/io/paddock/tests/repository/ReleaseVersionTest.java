@@ -8,7 +8,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
@@ -43,19 +45,25 @@ class ReleaseVersionTest {
     }
 
     @Test
-    void theManifestOfEachJarHasTheVersionAndACommit() throws IOException {
+    void theJarsHaveTheVersionAndTheSameCommitAsTheChart() throws IOException {
         List<String> versions = new ArrayList<>();
+        Set<String> commits = new HashSet<>();
         Path lib = ROOT.resolve("server/target/paddock/lib");
         try (DirectoryStream<Path> files = Files.newDirectoryStream(lib, "{paddock,zookeeper}-*.jar")) {
             for (Path file : files) {
                 try (JarFile jar = new JarFile(file.toFile())) {
                     Attributes manifest = jar.getManifest().getMainAttributes();
                     versions.add(manifest.getValue("Implementation-Version"));
+                    commits.add(manifest.getValue("Git-Commit"));
                     assertThat(manifest.getValue("Git-Commit")).as("%s", file).matches("[0-9a-f]{40}(-dirty)?|unknown");
                 }
             }
         }
         assertThat(versions).containsOnly(Installation.projectVersion());
+        assertThat(commits).hasSize(1);
+        assertThat(lib.resolveSibling("deploy/helm/paddock/Chart.yaml"))
+                .content()
+                .contains(commits);
     }
 
     private static List<String> numbers(Path file, String before) throws IOException {
