@@ -32,6 +32,8 @@ class Step:
     programs: tuple[tuple[str, str], ...] = ()
     """The programs that the command needs and does not check for, each with its Debian package."""
     root: bool = False
+    lint: bool = False
+    """Maven also runs the linter, the format check and Javadoc. They take minutes, so one step for each JDK has them."""
     jdk: int | None = 17
     minutes_max: float = 120
     """Ends a step that hangs. A step should need at most 45 minutes."""

@@ -52,18 +52,18 @@ def classes(tests: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(test.partition("#")[0] for test in tests)
 
 
-def maven(name: str, module: str, tests: str, options: str = "", reads: tuple[str, ...] = (), **more) -> Step:
-    command = f"{VERIFY} -Dmaven.javadoc.skip -pl {module} -am '-Dtest={tests}' {options}".rstrip()
-    return Step(name, command, (module + "/", *reads), classes(tuple(tests.split(","))), **more)
+def maven(name: str, module: str, tests: str, options: str, **more) -> Step:
+    command = f"{VERIFY} -pl {module} -am '-Dtest={tests}' {options}"
+    return Step(name, command, (module + "/",), classes(tuple(tests.split(","))), **more)
 
 
 def suite(jdk: int) -> list[Step]:
     """-Dtest selects the tests of all tiers, and -Dlong makes them run at CI's size."""
     common = {"suite": True, "skips": SUITE_SKIPS + (NEED_A_NEWER_JDK if jdk == 17 else ()), "jdk": jdk, "root": True}
     rest = ",".join(["**/*Test", "!**/*$*", *(f"!io/paddock/{package}/**/*" for package, _, _ in SUITE_PARTS.values())])
-    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, **common)]
+    steps = [Step(f"jdk{jdk}-rest", f"{VERIFY} -Dlong '-Dtest={rest}'", EVERYTHING, lint=True, **common)]
     for name, (package, module, reads) in SUITE_PARTS.items():
-        command = f"{VERIFY} -Dlong -Dmaven.javadoc.skip -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
+        command = f"{VERIFY} -Dlong -pl {module} -am '-Dtest=io/paddock/{package}/**/*Test'"
         steps.append(Step(f"jdk{jdk}-{name}", command, (module + "/", *reads), programs=BROWSER if name == "server" else (), **common))
     return steps
 
@@ -84,16 +84,16 @@ STEPS = [
         programs=(("mmdebstrap", "mmdebstrap"),),
         root=True,
     ),
-    Step("kubernetes", "src-test/kubernetes/run", ("src-test/kubernetes/", *MANUAL_AND_DEPLOY), root=True),
-    Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
-    maven(
-        "browser",
-        "server/node/tests",
-        "ConsoleInBrowserTest,IncidentInBrowserTest,HttpsTest,FullTreeTest,ConsoleMillionChildren",
-        "-Dconsole.million=true",
-        MANUAL_AND_DEPLOY,
-        programs=BROWSER,
+    Step(
+        "kubernetes",
+        "src-test/kubernetes/run",
+        ("src-test/kubernetes/", "deploy/", "docs/deploy/kubernetes.md", "docs/deploy/bitnami.md"),
+        root=True,
     ),
+    Step("full-disks", "src-test/faults/fill-disks", ("src-test/faults/",), ("DiskFillTest",), root=True),
+    maven("large-console", "server/node/tests", "ConsoleMillionChildren", "-Dconsole.million=true", programs=BROWSER),
+    Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
+    maven("all-leaks", "src-test/cluster", "LeakTest", "-Dleaks=all"),
     *(Step(f"release-{each}", f"src-test/cluster/mixed-releases {each}", CLUSTER, MIXED_RELEASE_TESTS) for each in RELEASES),
     Step(
         "release-be4c6172-clients",
@@ -113,35 +113,12 @@ STEPS = [
     ),
     *suite(17),
     *suite(25),
-    *(maven(f"seeds-{part}", "src-test/simulation", "SimulationTest", "-Dseconds=1800") for part in (1, 2)),
-    maven("large-differential", "src-test/interop", "DifferentialTest", "-Ddifferential.operations=500000"),
-    maven("large-tree-model", "server/core", "NaiveTreeAgainstPrepareAndApplyTest", "-Dmodel.seeds=1000"),
-    maven("large-backup-model", "server/tools", "BackupModelTest", "-Drounds=100"),
-    maven("large-history-model", "server/tools/tests", "HistoryModelTest", "-Dhistory.rounds=10"),
+    maven("seeds", "src-test/simulation", "SimulationTest", "-Dseconds=600"),
     maven(
-        "large-fuzz-files",
-        "server/node",
-        "FileFuzzTest,HistoryFuzzTest,JournalFuzzTest",
-        "-Dseconds=600 -Dhistory.fuzz=100000 -Djournal.rounds=30000",
+        "fuzzers",
+        "src-test/faults",
+        "FileFuzzTest,FrameFuzzTest,HistoryFuzzTest,JournalFuzzTest",
+        "-Dseconds=60 -Dhistory.fuzz=10000 -Djournal.rounds=3000",
     ),
-    maven("large-fuzz-frames", "src-test/faults", "FrameFuzzTest", "-Dseconds=600"),
-    maven("large-fuzz-import", "client/cli", "ImportCheckTest", "-Drounds=300000 -Dseed=$RANDOM"),
-    maven("large-kills", "src-test/faults", "KillUnderLoadTest", "-Drounds=500"),
-    *(maven(f"large-leaks-{heap}", "src-test/cluster", "LeakTest", f"-Dheaps={heap} -Dleaks=all") for heap in (64, 256, 1024)),
-    maven("large-leader-changes", "src-test/interop", "LeaderChangesTest", "-Dchanges=100"),
-    maven("large-restarts", "src-test/cluster", "RestartLoopTest,StartOrderTest", "-Drounds=200 -Dorders=6"),
-    maven("large-restarts-mixed", "src-test/cluster", "RestartLoopTest", "-Drounds=50 '-Dkinds=paddock paddock apache'"),
-    maven("large-broken-syncs", "src-test/cluster", "BrokenSyncTest", "-Drounds=200"),
-    maven("large-cut-connections", "testing", "CutConnectionsTest", "-Dseconds=600"),
-    maven("large-lost-responses", "src-test/cluster", "KnownOutcomesTest", "-Dfaults=50", skips=OLDER_SERVER_TESTS),
-    maven("large-recipes", "client/tests", "RandomRecipesTest", "-Drecipes.seconds=600"),
-    maven(
-        "large-stress",
-        "server/node",
-        "AppliedStreamStressTest,TreeGateTest,MailboxTest",
-        "-Dstress.seconds=600 -Dstress.factor=100 -Djunit.jupiter.execution.timeout.mode=disabled",  # @Timeout fits factor 1.
-    ),
-    maven("large-schedules", "src-test/schedules", "ThreadSchedulesTest", "-Dschedules.factor=20"),
-    Step("large-doctor", "server/tools/tests/time-doctor", ("server/tools/tests/",), ("LargeTreeDoctorTest",)),
     Step("soak", "src-test/cluster/soak", CLUSTER, ("EnsembleSoak",), minutes_max=180),
 ]

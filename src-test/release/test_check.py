@@ -144,6 +144,20 @@ class CheckTest(unittest.TestCase):
         self.assertEqual(self.check("--status"), {"a": "to do"})
         self.assertEqual(self.check(), {"a": "passed"})
 
+    def test_two_checks_share_the_steps(self) -> None:
+        started, released = self.work / "started", self.work / "released"
+        os.mkfifo(started)
+        os.mkfifo(released)
+        self.define(a={"command": f"touch mine; echo >{started}; cat {released}"}, b={"command": "test ! -e mine && echo b >>../ran"})
+        with subprocess.Popen(self.command, stdout=subprocess.DEVNULL) as first:
+            started.read_text()
+            try:
+                self.assertEqual(self.check(), {"a": "to do", "b": "passed"})
+            finally:
+                released.write_text("")
+        self.assertEqual(first.returncode, 0)
+        self.assertEqual((self.work / "clone-release-check/ran").read_text(), "b\n")
+
     def test_an_interrupted_step_cleans_up_and_leaves_no_result_and_no_process(self) -> None:
         pipe = self.work / "pipe"
         os.mkfifo(pipe)
@@ -155,8 +169,6 @@ class CheckTest(unittest.TestCase):
             with self.subTest(signal=number), subprocess.Popen(self.command, stdout=subprocess.DEVNULL, env=environment) as check:
                 with pipe.open() as lines:
                     self.assertEqual(lines.readline(), "started\n")
-                    self.check()
-                    self.assertIn("another check is running", self.output)
                     check.send_signal(number)
                     self.assertEqual(lines.read(), "cleaned\n")  # The pipe ends when its last writer has exited.
                 self.assertNotEqual(check.wait(), 0)
