@@ -24,11 +24,7 @@ final class Probe {
 
     /** Opens the server's Prometheus port, which has the JVM's metrics. */
     ServerSetup configure(ServerSetup setup) {
-        return setup.config(
-                        "metricsProvider.className",
-                        "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider")
-                .config("metricsProvider.httpHost", "127.0.0.1")
-                .config("metricsProvider.httpPort", Integer.toString(port));
+        return setup.config("metricsPortAddress", "127.0.0.1").config("metricsPort", Integer.toString(port));
     }
 
     /** Runs a full collection first, and leaves its class histogram in the file. */
