@@ -31,7 +31,7 @@ def backup(ns):
     ns.sh("kubectl exec paddock-0 -- zkCli.sh deleteall /client-1; kubectl exec paddock-0 -- zkCli.sh create /after-the-backup")
 
     def restore(script):
-        zxids = re.findall(r"Restored .*?(0x[0-9a-f]+)", ns.sh(script))
+        zxids = re.findall(r"(?s)Restored .*?(0x[0-9a-f]+).*?epoch is (\d+)", ns.sh(script))
         require(len(zxids) == 3 and len(set(zxids)) == 1, f"the jobs have restored {zxids}")
         ns.follow("Restore a backup", 1)
         ensemble.await_leader()

@@ -17,6 +17,7 @@ import org.apache.commons.cli.ParseException;
  * @param committedAtMs when {@code committedZxid} was the last committed transaction; 0 if that is unknown
  * @param whole begin a new backup
  * @param foreign restore also what is a backup of another database
+ * @param epoch in which a restore starts; 0 for the usual one
  * @param keep how many backups stay; 0 for all
  * @param path of the znode to export, else null
  * @param file to which it is exported, else null
@@ -31,6 +32,7 @@ record BackupCall(
         boolean whole,
         boolean foreign,
         boolean json,
+        int epoch,
         int keep,
         long megabytesPerSecond,
         String path,
@@ -48,7 +50,7 @@ record BackupCall(
             usage: zkBackup.sh [--config <conf-dir>] take <folder> [--full] [--keep <backups>] [--rate <MB per second>] [--json]
                    zkBackup.sh list <folder> [--json]
                    zkBackup.sh verify <folder> [--json]
-                   zkBackup.sh [--config <conf-dir>] restore <folder> [--zxid <zxid> | --time <time>] [--foreign] [--json]
+                   zkBackup.sh [--config <conf-dir>] restore <folder> [--zxid <zxid> | --time <time>] [--epoch <epoch>] [--foreign] [--json]
                    zkBackup.sh export <folder> <path> <file> [--zxid <zxid> | --time <time>] [--json]
             """;
 
@@ -65,6 +67,7 @@ record BackupCall(
               --rate     limit the copy speed; default 32, 0 for no limit
               --zxid     the state after this transaction; default: the newest state
               --time     the state at this time: 2026-12-21T14:30:00 (local) or 2026-12-21T14:30:00Z (UTC)
+              --epoch    the new epoch, if the servers would otherwise get different ones
               --foreign  restore even if the backup belongs to another database
               --json     print JSON; list and verify print one line for each backup
             """;
@@ -117,6 +120,7 @@ record BackupCall(
                 call.hasOption("full"),
                 call.hasOption("foreign"),
                 call.hasOption("json"),
+                number(call, "epoch", 0),
                 number(call, "keep", 0),
                 number(call, "rate", RATE_DEFAULT),
                 needed == 1 ? null : words.get(1),
@@ -131,7 +135,8 @@ record BackupCall(
                         .addOption(null, "keep", true, null)
                         .addOption(null, "rate", true, null);
             case LIST, VERIFY -> new Options();
-            case RESTORE -> momentOptions().addOption(null, "foreign", false, null);
+            case RESTORE ->
+                momentOptions().addOption(null, "epoch", true, null).addOption(null, "foreign", false, null);
             case EXPORT -> momentOptions();
         };
     }

@@ -1,6 +1,7 @@
 package io.paddock.server.backup;
 
 import io.paddock.common.PrivateFiles;
+import io.paddock.common.Zxid;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -56,6 +57,13 @@ record BackupFolder(Path folder) {
                             + " nor folders with one. A plain copy of a data directory needs no restore: use it as the dataDir.");
         }
         return BackupSelection.select(backups, moment);
+    }
+
+    long newestEpoch() throws BackupProblem, IOException {
+        return backups().stream()
+                .mapToLong(backup -> Zxid.epoch(backup.manifest().last().zxid()))
+                .max()
+                .orElse(0);
     }
 
     /** Locks a file; returns false if another process holds the lock. */

@@ -53,13 +53,15 @@ final class BackupJson {
     }
 
     /** @param zxid of the restored state, before its sessions were ended */
-    static String restored(Backup backup, Rebuilding rebuilt, long zxid, int ephemerals, List<Path> former) {
+    static String restored(
+            Backup backup, Rebuilding rebuilt, long zxid, int ephemerals, long epoch, List<Path> former) {
         return Json.line(json -> {
             begin(backup, json);
             writeMoment(zxid, rebuilt.timeMs(), json);
             json.writeNumberField("znodes", rebuilt.tree().size());
             json.writeNumberField("ephemerals_deleted", ephemerals);
             writePaths("former_files", former, json);
+            json.writeNumberField("epoch", epoch);
             json.writeEndObject();
         });
     }

@@ -192,24 +192,46 @@ public final class BackupMain {
         PrivateFiles.createDirectories(target.logs());
         target.prepare(true);
         List<Path> former;
+        long epoch;
         try (DirectoryLock lock = DirectoryLock.acquire(target)) {
             assert lock != null;
-            former = new HistoryReplacement(FileDisk.ownerOnly(), target).replaceBy(rebuilt.tree());
+            HistoryReplacement replacement = new HistoryReplacement(FileDisk.ownerOnly(), target);
+            epoch = chooseEpoch(
+                    call, replacement.epochsFor(rebuilt.tree(), new BackupFolder(call.folder()).newestEpoch()));
+            former = replacement.replaceBy(rebuilt.tree(), epoch);
             giveToDirectoryOwner(
                     SnapshotFile.list(new FileDisk(), target.snapshots()).get(0).path());
             former.forEach(this::giveToDirectoryOwner);
         }
         if (call.json()) {
-            out.print(BackupJson.restored(backup, rebuilt, zxid, ephemerals, former));
+            out.print(BackupJson.restored(backup, rebuilt, zxid, ephemerals, epoch, former));
             return;
         }
         out.println("Restored " + rebuilt.tree().size() + " znodes of " + Zxid.toHex(zxid) + ", "
                 + Manifest.timeOf(new Manifest.Point(zxid, rebuilt.timeMs())) + ", to " + target.snapshots());
         out.println("Sessions have ended, and " + ephemerals + " ephemerals with them: clients begin new ones.");
+        out.println("The new epoch is " + epoch + ". In an ensemble, it must be the same on every server.");
         if (!former.isEmpty()) {
             out.println("The former files are in "
                     + String.join(" and ", former.stream().map(Path::toString).toList()));
         }
+    }
+
+    private long chooseEpoch(BackupCall call, HistoryReplacement.Epochs epochs) throws BackupProblem {
+        if (call.epoch() == 0) {
+            if (epochs.replacesUnusedRestore()) {
+                err.println(
+                        "Warning: this server was just restored to another state, so it gets a higher epoch. Restore the other"
+                                + " servers with --epoch " + epochs.usual()
+                                + ", or this server can erase their writes.");
+            }
+            return epochs.usual();
+        }
+        if (call.epoch() < epochs.lowest()) {
+            throw new BackupProblem("--epoch is " + call.epoch() + ", but this server needs at least " + epochs.lowest()
+                    + ". Restore every server with --epoch " + epochs.usual() + ".");
+        }
+        return call.epoch();
     }
 
     /** After a restore by root, the server's user could not read a private file otherwise. */

@@ -173,7 +173,8 @@ class BackupTest {
         assertThat(call(target, "", "export", backups, "/n2", file, "--json").out())
                 .isEqualTo(state + "1,\"file\":\"" + file + "\"}\n");
         assertThat(call(target, "", "restore", backups, "--json").out())
-                .isEqualTo(state + server.tree.size() + ",\"ephemerals_deleted\":0,\"former_files\":[]}\n");
+                .isEqualTo(
+                        state + server.tree.size() + ",\"ephemerals_deleted\":0,\"former_files\":[],\"epoch\":256}\n");
     }
 
     @Test
@@ -304,7 +305,7 @@ class BackupTest {
     void backupsRestoredFilesAndExportsArePrivate() throws IOException {
         fillWithTwoEpochs();
         call(target, "", "restore", backups);
-        call(target, "", "restore", backups);
+        call(target, "", "restore", backups, "--epoch", 512);
         call(target, "", "export", backups, "/", backups.resolve("all.jsonl"));
         assertThat(target.snapshots().resolve("before-restore-1")).isNotEmptyDirectory();
         for (java.nio.file.Path top : List.of(backups, target.snapshots(), target.logs())) {
@@ -459,6 +460,62 @@ class BackupTest {
                         + " has a different transaction 0x5. ");
         assertThat(call(living.directories, "", "restore", backups, "--foreign").exitCode())
                 .isZero();
+    }
+
+    @Test
+    void aRepeatedRestoreKeepsItsEpoch() throws IOException {
+        server.create(5);
+        take();
+        Outcome first = call(target, "", "restore", backups);
+
+        assertThat(first.out()).contains("The new epoch is 256.");
+        assertThat(call(target, "", "restore", backups)).isEqualTo(first);
+        assertThat(call(target, "", "restore", backups, "--epoch", 256)).isEqualTo(first);
+        assertThat(recovered().tree().lastZxid()).isEqualTo(Zxid.of(256, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"data, acceptedEpoch", "txns, log.10000000001"})
+    void aRestoreWithWhichAServerHasRunIsHistory(String directory, String file) throws IOException {
+        server.create(5);
+        take();
+        call(target, "", "restore", backups);
+        Files.writeString(folder.resolve("target/" + directory + "/version-2/" + file), "257");
+
+        Outcome second = call(target, "", "restore", backups, "--foreign");
+
+        assertThat(second.out()).contains("The new epoch is 512.");
+        assertThat(second.err()).isEmpty();
+    }
+
+    @Test
+    void anotherStateNeverGetsTheSameZxidAndTheOtherServersCanFollow() throws IOException {
+        server.create(5);
+        take();
+        call(target, "", "restore", backups, "--zxid", 3);
+
+        Outcome refused = call(target, "", "restore", backups, "--epoch", 256);
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("needs at least 257", "--epoch 512");
+        Outcome second = call(target, "", "restore", backups);
+        assertThat(second.out()).contains("The new epoch is 512.");
+        assertThat(second.err()).contains("Restore the other servers with --epoch 512");
+
+        DataDirs other = DataDirs.of(folder.resolve("other"), folder.resolve("other"));
+        call(other, "", "restore", backups, "--epoch", 512);
+        assertThat(other.snapshots().resolve("snapshot.20000000000"))
+                .hasSameBinaryContentAs(target.snapshots().resolve("snapshot.20000000000"));
+    }
+
+    @Test
+    void aNewMachineStartsAboveEveryBackup() throws IOException {
+        server.create(5);
+        take();
+        call(target, "", "restore", backups);
+        call(target, "", "take", backups, "--full");
+
+        DataDirs empty = DataDirs.of(folder.resolve("empty"), folder.resolve("empty"));
+        assertThat(call(empty, "", "restore", backups, "--zxid", 3).out()).contains("The new epoch is 512.");
     }
 
     @Test

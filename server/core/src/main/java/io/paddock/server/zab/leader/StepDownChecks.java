@@ -106,7 +106,7 @@ public final class StepDownChecks {
         if (learner.follower()
                 && learner.acceptedEpoch() > epoch
                 && self.quorums().isVoter(learner.sid())) {
-            requireNotAhead(learner, epoch);
+            requireNotAhead(learner, epoch, effects);
             History history = self.history();
             history.persistEpochs(learner.acceptedEpoch(), history.currentEpoch(), effects);
             return Resignation.planned("server " + learner.sid() + " has promised epoch " + learner.acceptedEpoch()
@@ -119,7 +119,7 @@ public final class StepDownChecks {
      * No voter of this ensemble has more than its leader. One that does belongs to another ensemble, and its data would replace ours in the next
      * election. A voter whose vote is still unknown is rejected too, and connects again.
      */
-    private void requireNotAhead(Learner voter, long epoch) {
+    private void requireNotAhead(Learner voter, long epoch, EnsembleEffects effects) {
         HistoryEnd vote = votes.get(voter.sid());
         if (vote == null) {
             throw new ProtocolViolation("server " + voter.sid() + " has promised epoch " + voter.acceptedEpoch()
@@ -130,6 +130,7 @@ public final class StepDownChecks {
         // The voter's epoch files may be older than data that was copied beside them.
         boolean isAhead = vote.isAheadOf(own) || Zxid.epoch(vote.zxid()) > epoch;
         if (isAhead) {
+            effects.rejectsVoterAhead(voter.sid());
             throw new ProtocolViolation("server " + voter.sid() + " votes for " + vote
                     + ", which is ahead of this leader in epoch " + epoch
                     + ". Rejecting it; check whether its data or its candidate's belongs to another ensemble");

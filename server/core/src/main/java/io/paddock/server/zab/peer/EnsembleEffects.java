@@ -88,4 +88,7 @@ public interface EnsembleEffects {
 
     /** For the log: the leader limits the write rate while that voter synchronizes ({@code CatchUpThrottle}). */
     default void throttlesWrites(long sid, long bytesPerSecond) {}
+
+    /** For the log: that voter has a later history than its leader, which only an operator can cause. */
+    default void rejectsVoterAhead(long sid) {}
 }

@@ -102,6 +102,14 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
+    public void rejectsVoterAhead(long voter) {
+        LOG.warn(
+                "Server {} is ahead of this leader, and would erase the ensemble's writes if it won an election. Stop it now."
+                        + " Its data belongs to another ensemble, or its restore has printed a higher epoch",
+                voter);
+    }
+
+    @Override
     public void runExclusive(Runnable change) {
         replicaThread.driver().runExclusive(change);
     }

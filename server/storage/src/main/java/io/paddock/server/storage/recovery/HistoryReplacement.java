@@ -2,7 +2,9 @@ package io.paddock.server.storage.recovery;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.tree.Tree;
@@ -21,7 +23,8 @@ import java.util.List;
  *       against a member that still has the former history, and that member gets the state from the leader. Clients have
  *       seen no later zxid, so none is refused.
  *   <li>Members of an ensemble are restored one by one and do not know of each other. They meet in the same epoch because
- *       it is a round number.
+ *       it is a round number, and because a repeated restore keeps its epoch. A member with a higher epoch than the others
+ *       could not join them, and would erase their writes when it wins an election.
  *   <li>From the moment in which the snapshot has its name a server starts from it; all else is cleared away after that.
  *       So a crash in between leaves the former state or the new one.
  * </ol>
@@ -45,12 +48,53 @@ public final class HistoryReplacement {
     }
 
     /**
+     * The epochs in which a tree may start here.
+     *
+     * @param usual the epoch that all servers choose if their histories are alike
+     * @param replacesUnusedRestore the directory holds another tree from a restore, with which no server has started
+     */
+    public record Epochs(long lowest, long usual, boolean replacesUnusedRestore) {}
+
+    /**
+     * Reads the directories, and changes nothing.
+     *
+     * @param epochInBackups the newest epoch that the backups show, which a new machine's directory does not
+     */
+    public Epochs epochsFor(Tree tree, long epochInBackups) throws IOException {
+        long used = Math.max(Math.max(Zxid.epoch(tree.lastZxid()), epochInBackups), newestEpochOf("log"));
+        used = Math.max(used, new EpochFiles(disk, directories.snapshots()).newest());
+        long newest = Math.max(used, newestEpochOf("snapshot"));
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, directories.snapshots());
+        boolean unused =
+                newest > used && !snapshots.isEmpty() && snapshots.get(0).zxid() == Zxid.of(newest, 0);
+        // Only the same tree may keep the zxid. Another server may have continued from it, and would send this one a
+        // DIFF.
+        if (unused && holds(snapshots.get(0), tree)) {
+            return new Epochs(newest, newest, false);
+        }
+        return new Epochs(newest + 1, (newest / EPOCHS + 1) * EPOCHS, unused);
+    }
+
+    private boolean holds(SnapshotFile snapshot, Tree tree) throws IOException {
+        long zxid = tree.lastZxid();
+        tree.lastZxid(snapshot.zxid());
+        try (TreeCapture capture = tree.capture();
+                DiskFile file = disk.read(snapshot.path())) {
+            FileComparison comparison = new FileComparison(file);
+            SnapshotWriter.stream(capture, SnapshotOptions.DEFAULTS, comparison);
+            return comparison.isEqual();
+        } finally {
+            tree.lastZxid(zxid);
+        }
+    }
+
+    /**
      * Replaces everything by this tree, whose last zxid becomes that of the new beginning.
      *
+     * @param epoch at least the lowest of {@link #epochsFor}
      * @return the folders that hold the former files
      */
-    public List<Path> replaceBy(Tree tree) throws IOException {
-        long epoch = (newestEpoch(tree.lastZxid()) / EPOCHS + 1) * EPOCHS;
+    public List<Path> replaceBy(Tree tree, long epoch) throws IOException {
         tree.lastZxid(Zxid.of(epoch, 0));
         Path snapshot;
         try (TreeCapture capture = tree.capture()) {
@@ -79,17 +123,17 @@ public final class HistoryReplacement {
                 || name.equals(Quarantine.MARKER);
     }
 
-    /** Of all that the files here and the state itself tell. */
-    private long newestEpoch(long stateZxid) throws IOException {
-        long newest = Zxid.epoch(stateZxid);
+    /** @param kind "log" or "snapshot" */
+    private long newestEpochOf(String kind) throws IOException {
+        long newest = 0;
         for (Path directory : new LinkedHashSet<>(List.of(directories.snapshots(), directories.logs()))) {
             for (String name : disk.list(directory)) {
                 FileName parsed = FileName.of(name);
-                if (parsed.names("log") || parsed.names("snapshot")) {
+                if (parsed.names(kind)) {
                     newest = Math.max(newest, Zxid.epoch(parsed.zxid()));
                 }
             }
         }
-        return Math.max(newest, new EpochFiles(disk, directories.snapshots()).newest());
+        return newest;
     }
 }

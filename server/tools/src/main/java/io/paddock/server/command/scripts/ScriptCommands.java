@@ -129,6 +129,7 @@ public final class ScriptCommands {
                         FOLDER,
                         ZXID,
                         TIME,
+                        "--epoch N: The new epoch, if the servers would otherwise get different ones.",
                         "--foreign: Restore even if the backup belongs to another database.",
                         JSON),
                 command(

@@ -61,6 +61,7 @@ class ZkBackupScriptTest extends WithOneServer {
         assertThat(refused.err()).contains("is in use by another server (process " + server.pid() + ")");
         paddock.zkServer("stop", server.file().toString());
         assertThat(backup("restore", backups, "--zxid", before).out()).startsWith("Restored 6 znodes of 0x");
+        assertThat(backup("restore", backups, "--zxid", before).out()).contains("The new epoch is 256.");
         paddock.zkServer("start", server.file().toString());
         try (Client client = client()) {
             assertThat(client.blocking().getData("/app/node").text()).isEqualTo("two");
