@@ -10,6 +10,7 @@ import io.paddock.testsupport.network.FragileNetwork;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -36,6 +37,8 @@ final class Faults {
         DROP_OUTBOUND
     }
 
+    private static final Set<Kind> ENDS_ONE_PROCESS = Set.of(Kind.KILL, Kind.STOP, Kind.KILL_AGAIN_DURING_START);
+
     private final TestEnsemble ensemble;
     private final FragileNetwork network;
     private final Random random;
@@ -58,6 +61,9 @@ final class Faults {
         long anyServer = random.nextInt(1, 4);
         long otherThanSurvivor = random.nextInt(1, 3);
 
+        if (aimsAtLeader && ENDS_ONE_PROCESS.contains(kind) && ensemble.leader() == SURVIVOR) {
+            deposeSurvivor();
+        }
         long leader = ensemble.leader();
         long aim = aimsAtLeader && leader != 0 ? leader : anyServer;
         List<Long> targets = switch (kind) {
@@ -74,6 +80,21 @@ final class Faults {
         for (long sid : targets) {
             end(kind, ensemble.server(sid));
         }
+        awaitRecovery();
+    }
+
+    /** The survivor leads most of the time, so a leader would seldom be killed otherwise. */
+    private void deposeSurvivor() throws IOException, InterruptedException {
+        journal.accept(Kind.ISOLATE + " [" + SURVIVOR + "] until another server leads");
+        begin(Kind.ISOLATE, SURVIVOR, 0);
+        Eventually.eventually(
+                EnsembleSoak.LIMIT,
+                () -> assertThat(ensemble.leader()).as("the leader").isIn(1L, 2L));
+        network.heal();
+        awaitRecovery();
+    }
+
+    private void awaitRecovery() throws IOException {
         ensemble.awaitServing(EnsembleSoak.LIMIT);
         expectAllAlive();
         for (long sid : ensemble.sids()) {
