@@ -15,6 +15,8 @@ find_container_flags() {
   container_flags=(-Dpaddock.start.exitZeroOnSigterm=true)
   if find_memory "${1-}" && [ "$memory_total" -lt "$memory_machine" ]; then
     fit_memory $((memory_total / 1024))
+  else
+    set_default_heap "$ZK_SERVER_HEAP"
   fi
   [[ $chosen == *HeapDumpPath=* || $chosen == *-XX:-HeapDumpOnOutOfMemoryError* ]] || place_heap_dump
 }
@@ -24,10 +26,7 @@ fit_memory() {
   local heap direct
   # A file of options could hold any choice.
   [[ ! $chosen =~ [[:space:]]@|-XX:(VMOptionsFile|Flags)= ]] || return 0
-  if [ -z "$chosen_server_heap" ]; then
-    # Java refuses to start with an initial heap above the maximum.
-    SERVER_JVMFLAGS="-Xmx$(largest "$(default_heap "$1")" "$(initial_heap)")m ${SERVER_JVMFLAGS#* }"
-  fi
+  set_default_heap "$(default_heap "$1")"
   heap=$(($(server_heap_bytes) >> 20))
   # If the heap leaves too little, the server warns. It still runs while it does not fill its heap.
   direct=$(largest $(($1 - heap - heap / 16 - jvm_mb)) $((heap / 8)) $direct_mb_min)
@@ -42,6 +41,11 @@ default_heap() {
   # A tree may already need the usual heap, so that heap stays wherever it fits.
   ((usual + usual / 8 <= spare)) || usual=0
   largest "$heap" "$usual" $heap_mb_min
+}
+
+# set_default_heap SIZE: Java refuses to start with an initial heap above the maximum, so that heap wins.
+set_default_heap() {
+  [ -n "$chosen_server_heap" ] || SERVER_JVMFLAGS="-Xmx$(largest "$1" "$(initial_heap)")m ${SERVER_JVMFLAGS#* }"
 }
 
 # Prints the largest initial heap that the operator has asked for, rounded up, or 0.

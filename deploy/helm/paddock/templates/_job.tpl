@@ -33,7 +33,7 @@ spec:
       command:
         - zkBackup.sh
         {{- range .args }}
-        - {{ include "paddock.literal" . }}
+        - {{ toString . | include "paddock.literal" }}
         {{- end }}
       env:
         - {name: JVMFLAGS, value: {{ join " " $flags | include "paddock.literal" }}}

@@ -19,6 +19,7 @@ class ContainerFlagsTest extends WithOneServer {
     @CsvSource(delimiter = '|', textBlock = """
             max   | ''   | ''                           | 1000 | ''
             32768 | ''   | ''                           | 1000 | ''
+            32768 | ''   | -Xms1500m                    | 1500 | ''
             128   | ''   | ''                           | 32   | ''
             256   | ''   | ''                           | 60   | ''
             512   | ''   | ''                           | 292  | 74
