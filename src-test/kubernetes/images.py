@@ -14,6 +14,7 @@ class Images:
     def __init__(self, options, log):
         self._options = options
         self._log = log
+        self.engine = shlex.split(options.build)[0]
         self.release_directory = options.release
         self.release = self._paddock("release", options.release)
         self.current = self._paddock("current", options.distribution)
@@ -44,8 +45,7 @@ class Images:
         return f"{self._options.repository}:{kind}-{digest.hexdigest()[:12]}"
 
     def _exists(self, name):
-        program = shlex.split(self._options.build)[0]
-        return subprocess.run([program, "image", "inspect", name], capture_output=True).returncode == 0
+        return subprocess.run([self.engine, "image", "inspect", name], capture_output=True).returncode == 0
 
     def _build(self, name, context, containerfile, argument):
         print(f"Building {name}", flush=True)

@@ -13,6 +13,7 @@ from pathlib import Path
 import manual
 import namespace
 import scenarios_data
+import scenarios_image
 import scenarios_rollouts
 import test_rendering
 from images import Images
@@ -34,6 +35,7 @@ SCENARIOS = {
         scenarios_data.memory,
         scenarios_rollouts.manifest,
         scenarios_data.single,
+        scenarios_image.container,
         test_rendering.rendering,
     )
 }

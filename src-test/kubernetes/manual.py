@@ -9,9 +9,10 @@ PAGES = ("docs/deploy/kubernetes.md", "docs/deploy/bitnami.md")
 IMAGE = re.compile(r"registry\.example\.com/paddock:[0-9.]+")
 
 
-def _read():
+def read(*pages):
+    """Returns each block by its heading and its number below that heading."""
     blocks = {}
-    for page in PAGES:
+    for page in pages:
         for match in re.finditer(r"^#+ ([^\n]+)|^```\w*\n(.*?)^```", (ROOT / page).read_text(), re.MULTILINE | re.DOTALL):
             if match[1]:
                 heading, number = match[1], 0
@@ -21,7 +22,7 @@ def _read():
     return blocks
 
 
-_blocks = _read()
+_blocks = read(*PAGES)
 _used = set()
 
 

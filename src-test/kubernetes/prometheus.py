@@ -7,6 +7,7 @@ import urllib.parse
 
 import yaml
 
+import manual
 from namespace import eventually, fetch, require
 
 INTERVAL = "10s"
@@ -75,6 +76,13 @@ class Prometheus:
         """Returns the labels of each series in the result, or None if Prometheus does not answer."""
         answer = fetch(f"http://{self._address}/api/v1/query?" + urllib.parse.urlencode({"query": expression}))
         return [series["metric"] for series in json.loads(answer)["data"]["result"]] if answer else None
+
+    def panel(self, title):
+        """Returns the labels of each series that this panel of the dashboard has shown in the last hour."""
+        panels = json.loads((manual.ROOT / "deploy/grafana/paddock.json").read_text())["panels"]
+        (expression,) = [panel["targets"][0]["expr"] for panel in panels if panel.get("title") == title]
+        expression = re.sub(r"\$\w+", ".*", expression.replace("$job", "paddock"))
+        return self.query(f"last_over_time(({expression})[1h:{INTERVAL}])")
 
     def fired(self, severity):
         """Returns the names of the alerts that have fired since the start."""

@@ -46,7 +46,7 @@ def backup(ns):
     ns.sh("helm uninstall paddock --cascade=foreground; kubectl delete pvc -l app=paddock; kubectl wait --for=delete pod -l app=paddock --timeout=5m")
     ns.sh("helm install paddock deploy/helm/paddock -f my-values.yaml --set image=registry.example.com/paddock:1,backup.suspend=true")
     ensemble.await_leader()
-    option = f"--set 'restore.args={{--time,{time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(point))}}}'"
+    option = f"--set 'restore.args={{--epoch,1000,--time,{time.strftime('%Y-%m-%dT%H:%M:%SZ', time.gmtime(point))}}}'"
     restore(manual.block("Restore a backup", 0).replace("--show-only", f"{option} --show-only"))
     restored = client.verify(writes=early_writes)
     require(restored < client.writes, "the restore has ignored the point in time")

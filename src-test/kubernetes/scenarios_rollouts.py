@@ -15,6 +15,12 @@ def finish(ensemble, client, prometheus, stops=3):
     ensemble.require_clean_exits(stops)
 
 
+def transfers(ns):
+    """The leaders' log lines about a transfer of their leadership."""
+    logs = "".join(file.read_text() for file in ns.results.glob("paddock-*.log"))
+    return set(re.findall(r".* LEADING .* transfers leadership to .*", logs))
+
+
 def install(ns):
     """An installation with the optional objects; the leader's pod is deleted; a bad update is rolled back."""
     ensemble = Ensemble(ns).install(
@@ -44,10 +50,13 @@ def install(ns):
 
     ns.sh("helm upgrade paddock deploy/helm/paddock --reset-then-reuse-values --set image=localhost/missing:1,imagePullPolicy=Never")
     eventually("the pod with the missing image", lambda: "ErrImageNeverPull" in fetch(f"{ns.api}/pods/paddock-2"))
+    eventually("Prometheus to see that pod down", lambda: prometheus.query('max_over_time(up{instance="paddock-2"}[20s]) == 0'))
     ns.refuses(f"{DRY_RUN} --set replicas=4", "previous rolling update")
     client.check()
     ns.follow("Change the configuration or the image", 2)
     finish(ensemble, client, prometheus, stops=2)
+    series = sorted(each["instance"] for each in prometheus.panel("Ready"))
+    require(series == sorted(ensemble.pods()), f"the dashboard shows the series {series}")
 
 
 def upgrade(ns):
@@ -62,7 +71,10 @@ def upgrade(ns):
     images = {pod["spec"]["containers"][0]["image"] for pod in ensemble.pods().values()}
     require(images == {ns.images.current}, f"the pods run {images}")
     client.check()
+    before = transfers(ns)
     ns.sh(r"upgrade --set 'config.autopurge\.purgeInterval=auto'")
+    made = transfers(ns) - before
+    require(1 <= len(made) <= 2, f"the rolling update has caused these transfers of leadership: {made}")
     require("also runs after a snapshot" in ns.server_log("paddock-0"), "the server does not purge by size")
     finish(ensemble, client, prometheus)
 
