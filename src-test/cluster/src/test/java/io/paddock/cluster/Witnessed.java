@@ -7,6 +7,7 @@ import io.paddock.client.NewNode;
 import io.paddock.client.NodeData;
 import io.paddock.client.RefusedException;
 import io.paddock.client.Transaction;
+import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.history.Call;
 import io.paddock.testsupport.history.History;
 import io.paddock.testsupport.history.Operation;
@@ -23,7 +24,7 @@ import java.util.Set;
  */
 final class Witnessed implements AutoCloseable {
 
-    private static final Duration SESSION = Duration.ofSeconds(40);
+    private static final Duration SESSION = Duration.ofSeconds(60);
     private static final Set<Integer> JUDGED =
             Set.of(Result.NO_NODE, Result.BAD_VERSION, Result.NODE_EXISTS, Result.NOT_EMPTY);
 
@@ -181,6 +182,11 @@ final class Witnessed implements AutoCloseable {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Waits until this client's server has renewed its session and has reached the leader. Fails if the session has expired. */
+    void awaitSync(Duration limit) {
+        Eventually.eventually(limit, () -> client.blocking().sync("/"));
     }
 
     /** Does nothing more. */

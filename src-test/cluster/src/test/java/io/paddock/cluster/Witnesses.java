@@ -44,6 +44,11 @@ public final class Witnesses implements AutoCloseable {
         }
     }
 
+    /** A client that has only one server would lose its session if the next fault hit that server before the client has reconnected. */
+    public void awaitConnections(Duration limit) {
+        clients.forEach(client -> client.awaitSync(limit));
+    }
+
     /** They do nothing more, once they have done enough to be judged: the faults may have left them little time. */
     public void finish() throws InterruptedException {
         Eventually.eventually(Duration.ofSeconds(90), () -> {

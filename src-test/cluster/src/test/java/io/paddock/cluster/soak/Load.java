@@ -45,8 +45,9 @@ final class Load implements AutoCloseable {
         watches = new Repeater("watches", PAUSE, longSessions);
     }
 
-    /** Returns when a write that was sent after this call has succeeded. */
+    /** Returns when the recorded clients are connected, and a write that was sent after this call has succeeded. */
     void awaitProgress() throws InterruptedException, ExecutionException {
+        witnesses.awaitConnections(EnsembleSoak.LIMIT);
         writer.awaitMoreThan(writer.completed() + 2 * OrderedWriter.IN_FLIGHT, EnsembleSoak.LIMIT);
     }
 
