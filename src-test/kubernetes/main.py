@@ -4,6 +4,7 @@ import argparse
 import os
 import shutil
 import signal
+import subprocess
 import sys
 import time
 import traceback
@@ -69,7 +70,7 @@ def main():
     parser.add_argument("--build", default="docker build")
     parser.add_argument("--load")
     parser.add_argument("--repository", default="localhost/paddock")
-    parser.add_argument("--jobs", type=int, default=max(2, os.cpu_count() // 2))
+    parser.add_argument("--jobs", type=int, default=max(3, os.cpu_count() // 2))
     parser.add_argument("scenarios", nargs="*")
     options = parser.parse_intermixed_args()
     if options.list:
@@ -82,6 +83,11 @@ def main():
     if missing := [program for program in ("kubectl", "helm", "prometheus", "openssl", "javac") if not shutil.which(program)]:
         parser.exit(2, f"Error: install {', '.join(missing)}, which are not in PATH.\n")
 
+    names = list(dict.fromkeys(options.scenarios or SCENARIOS))
+    existing = subprocess.check_output(["kubectl", "--context", options.context, "get", "namespaces", "-oname"], text=True).split()
+    if taken := [namespace.PREFIX + name for name in names if f"namespace/{namespace.PREFIX}{name}" in existing]:
+        parser.exit(2, f"Error: another run uses or has left the namespaces {' '.join(taken)}. Wait for that run, or delete them.\n")
+
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     started = time.monotonic()
     RESULTS.mkdir(parents=True, exist_ok=True)
@@ -90,7 +96,7 @@ def main():
     print(f"The images were ready after {time.monotonic() - started:.0f} s. The logs go to {RESULTS}", flush=True)
     with ThreadPoolExecutor(options.jobs) as pool:
         try:
-            results = list(pool.map(lambda name: run(name, options.context, images), dict.fromkeys(options.scenarios or SCENARIOS)))
+            results = list(pool.map(lambda name: run(name, options.context, images), names))
         except KeyboardInterrupt:
             print("Interrupted. Deleting the namespaces.", flush=True)
             namespace.interrupted.set()

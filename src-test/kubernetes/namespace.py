@@ -18,6 +18,7 @@ import yaml
 
 import manual
 
+PREFIX = "paddock-test-"
 PATIENCE_SECONDS = 300
 COMMAND_SECONDS = 600
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -68,7 +69,7 @@ class Namespace(ExitStack):
 
     def __init__(self, scenario, context, images, results):
         super().__init__()
-        self.name = f"paddock-test-{scenario}"
+        self.name = PREFIX + scenario
         self.images = images
         self.results = results / scenario
         self.notes = []
