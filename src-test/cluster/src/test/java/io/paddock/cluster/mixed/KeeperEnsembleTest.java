@@ -66,10 +66,13 @@ class KeeperEnsembleTest {
                 workload.send(client, 200);
                 ensemble.server(3).kill();
                 workload.expectResponses(client);
-
-                ensemble.replace(3, older);
-                ensemble.start(LIMIT);
-                assertThat(ensemble.mode(3)).isEqualTo("follower");
+            }
+            ensemble.replace(3, older);
+            ensemble.start(LIMIT);
+            assertThat(ensemble.mode(3)).isEqualTo("follower");
+            // A raw client sends no pings, so the first session may not outlast that start.
+            try (RawClient client = RawClient.session(ensemble.server(1).port())) {
+                flags(client); // Switches the session to Keeper's dialect.
                 for (int batch = 0; batch < 5; batch++) {
                     workload.send(client, 200);
                     workload.expectResponses(client);
