@@ -457,11 +457,9 @@ class ElectionPortTest {
             peers.at(3, 1, three.port());
             PeerPort one = peers.started(1, told);
             one.notify(3, looking(1, 1));
-            try (RawPeer dialled = RawPeer.dial(peers.electionPort(1)).greet(3, three.address());
-                    RawPeer knock = three.accept()) {
+            try (RawPeer dialled = RawPeer.dial(peers.electionPort(1)).greet(3, three.address())) {
+                // When this arrives, server 1 has finished its own dial or canceled it, perhaps before it connected.
                 assertThat(dialled.readNotification().round()).isEqualTo(1);
-                // The knock may have been called off before its greeting.
-                knock.read(Greeting.PREFIX_BYTES);
                 one.notify(3, looking(1, 2));
                 assertThat(dialled.readNotification().round()).isEqualTo(2);
                 dialled.send(looking(3, 2));
