@@ -161,7 +161,9 @@ class CheckTest(unittest.TestCase):
     def test_an_interrupted_step_cleans_up_and_leaves_no_result_and_no_process(self) -> None:
         pipe = self.work / "pipe"
         os.mkfifo(pipe)
-        self.commit("script", f"exec 3>{pipe}; trap 'echo cleaned >&3' EXIT; $DETACH tail -f /dev/null & echo started >&3; wait")
+        # The child reports its own start: until then it has the parent's trap, and has not detached.
+        child = "$DETACH sh -c 'echo started >&3; exec tail -f /dev/null'"
+        self.commit("script", f"exec 3>{pipe}; trap 'echo cleaned >&3' EXIT; {child} & wait")
         self.define(a={"command": "true && bash script"})
         # A check that is killed cannot search for detached processes.
         for number, detach in [(signal.SIGINT, "setsid"), (signal.SIGTERM, "setsid"), (signal.SIGKILL, "")]:
