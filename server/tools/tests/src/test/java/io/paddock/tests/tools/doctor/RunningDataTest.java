@@ -80,6 +80,9 @@ class RunningDataTest {
                 .config("weight.3", "1");
         try (TestEnsemble ensemble =
                 TestEnsemble.of(directory, Collections.nCopies(3, Installation.apache()), 0, weighted)) {
+            // Server 2 must not lead, because its end would close the client's connection.
+            ensemble.server(1).start();
+            ensemble.awaitServing(1, LIMIT);
             ensemble.start(LIMIT);
             try (Client client = Client.open(ensemble.server(1).connectString())) {
                 write(client, 1);
