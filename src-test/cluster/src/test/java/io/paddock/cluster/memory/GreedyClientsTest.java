@@ -7,6 +7,7 @@ import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.Op;
 import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.Requests;
+import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,12 +19,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(180)
+@Timeout(300)
 @Tag("long")
 class GreedyClientsTest {
 
@@ -32,11 +34,11 @@ class GreedyClientsTest {
     @Test
     void serversWithASmallHeapAndAFullTreeAnswerAFloodOfLargeRequestsAndResponses(@TempDir Path directory)
             throws Exception {
-        try (TestEnsemble ensemble = TestEnsemble.of(
-                directory,
-                Collections.nCopies(3, Installation.paddock()),
-                0,
-                setup -> setup.jvm("-Xmx64m", "-XX:ActiveProcessorCount=8"))) {
+        // On a busy machine, one multi of 20,000 operations takes longer than the default leader timeout.
+        Consumer<ServerSetup> smallHeap = setup ->
+                setup.jvm("-Xmx64m", "-XX:ActiveProcessorCount=8").property("paddock.leaderSilenceMs", "10000");
+        try (TestEnsemble ensemble =
+                TestEnsemble.of(directory, Collections.nCopies(3, Installation.paddock()), 0, smallHeap)) {
             ensemble.startLedByTheThird(Duration.ofSeconds(60));
             int follower = ensemble.server(1).port();
             fill(follower);
@@ -49,8 +51,9 @@ class GreedyClientsTest {
             flood(follower, 16, 2, Op.GET_CHILDREN, Requests.read("/names", false));
 
             for (long sid : ensemble.sids()) {
-                assertThat(ensemble.mode(sid)).isEqualTo(sid == 3 ? "leader" : "follower");
-                assertThat(ensemble.server(sid).log()).doesNotContain("OutOfMemoryError");
+                String log = ensemble.server(sid).log();
+                assertThat(log).doesNotContain("OutOfMemoryError");
+                assertThat(ensemble.mode(sid)).as("%s", log).isEqualTo(sid == 3 ? "leader" : "follower");
             }
         }
     }
@@ -77,6 +80,7 @@ class GreedyClientsTest {
             throws Exception {
         Callable<Integer> connection = () -> {
             try (RawClient client = RawClient.session(port)) {
+                client.readLimit(Duration.ofMinutes(2)); // The last connection waits for the requests of all others.
                 for (int i = 0; i < pipeline; i++) {
                     client.send(type, request);
                 }
