@@ -141,7 +141,8 @@ class EnsembleSoak {
     }
 
     private void runRound(int round, LongSessions longSessions) throws Exception {
-        String root = "/round" + round;
+        // A server keeps metrics for up to 1,000 top-level znodes. A new one in each round would look like a leak.
+        String root = "/rounds/" + round;
         Backups backups = new Backups(ensemble.directoryOf(random.nextInt(1, 4)));
         int backupAfter = random.nextInt(FAULTS_PER_ROUND);
         List<String> servers = List.of(ensemble.connectString().split(",", -1));
