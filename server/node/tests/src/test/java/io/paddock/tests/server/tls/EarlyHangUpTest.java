@@ -23,6 +23,7 @@ import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.tls.LiveTls;
 import io.paddock.testsupport.TestAuthority;
+import java.io.Closeable;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
@@ -71,8 +72,15 @@ class EarlyHangUpTest {
                     .bind("127.0.0.1", 0)
                     .sync()
                     .channel();
-            knock(settings, (InetSocketAddress) port.localAddress());
-            assertThat(heard.get(60, TimeUnit.SECONDS)).isEqualTo(expected);
+            try (SSLSocket socket = connect(settings, (InetSocketAddress) port.localAddress())) {
+                // A closed socket answers the server's session ticket with a reset, which ends a half-closed
+                // connection.
+                Closeable end = halfClosure ? socket::shutdownOutput : socket;
+                try (end) {
+                    socket.getOutputStream().write("knock".getBytes(US_ASCII));
+                }
+                assertThat(heard.get(60, TimeUnit.SECONDS)).isEqualTo(expected);
+            }
         } finally {
             loop.shutdownGracefully(0, 10, TimeUnit.SECONDS).sync();
         }
@@ -90,12 +98,11 @@ class EarlyHangUpTest {
         return TlsSettings.read("ssl.quorum.", keys::get, true);
     }
 
-    private static void knock(TlsSettings settings, InetSocketAddress at) throws Exception {
-        try (SSLSocket socket = (SSLSocket)
-                TlsContext.load(settings).sslContext().getSocketFactory().createSocket(at.getAddress(), at.getPort())) {
-            socket.setEnabledProtocols(new String[] {"TLSv1.3"});
-            socket.getOutputStream().write("knock".getBytes(US_ASCII));
-        }
+    private static SSLSocket connect(TlsSettings settings, InetSocketAddress at) throws Exception {
+        SSLSocket socket = (SSLSocket)
+                TlsContext.load(settings).sslContext().getSocketFactory().createSocket(at.getAddress(), at.getPort());
+        socket.setEnabledProtocols(new String[] {"TLSv1.3"});
+        return socket;
     }
 
     /** Sees the end of the socket, whatever TLS makes of it. */
