@@ -73,7 +73,8 @@ class TlsScriptsTest {
                 .contains("zookeeper.ssl.trustStore.");
 
         Files.writeString(file, "");
-        Outcome plain = shell(file, "ls", "/");
+        // The shell tries again until its timeout has passed.
+        Outcome plain = shell(file, "-timeout", "8000", "ls", "/");
         assertThat(plain.exitCode()).isEqualTo(1);
         assertThat(plain.err()).contains("this port requires TLS").doesNotContain("leader");
     }
@@ -164,8 +165,8 @@ class TlsScriptsTest {
     }
 
     private Outcome shell(Path configuration, String... command) throws IOException {
-        Stream<String> options = Stream.of(
-                "-server", "localhost:" + port, "-timeout", "2000", "-client-configuration", configuration.toString());
+        Stream<String> options =
+                Stream.of("-server", "localhost:" + port, "-client-configuration", configuration.toString());
         String[] all = Stream.concat(options, Stream.of(command)).toArray(String[]::new);
         return paddock.run(Map.of(), paddock.script("zkCli.sh"), all);
     }
