@@ -69,6 +69,17 @@ class TrackedWriteScenarioTest {
         recoverAt(2, client, RECOVERED, RECOVERED, RECOVERED, RECOVERED, RECOVERED);
     }
 
+    /** The model checks the type of each result only in its own subtree. */
+    @Test
+    void aRecoveredMultiHasTheStatOfEachCreate() {
+        start(ClientStage.stage(3, 0, Variant.USUAL));
+        ClientSession client = trackingClientAt(1);
+        loseResponses(
+                client,
+                new Multi(List.of(new Create(OpCode.CREATE, ExtensionRequests.SUBTREE, new byte[1], Acl.OPEN, 0, 0))));
+        recoverAt(2, client, RECOVERED);
+    }
+
     @Test
     void writesThatWereNotExecutedAreSentAgain() {
         start(ClientStage.stage(3, 0, Variant.USUAL));

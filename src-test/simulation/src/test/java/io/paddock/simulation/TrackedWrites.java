@@ -1,8 +1,11 @@
 package io.paddock.simulation;
 
 import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.ConnectRequest;
+import io.paddock.common.protocol.Create;
+import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.ReplyHeader;
 import io.paddock.common.protocol.ServerReply;
 import io.paddock.common.protocol.ServerReply.WriteResultReply;
@@ -109,6 +112,18 @@ final class TrackedWrites {
         workload.reached(RarePath.LOST_WRITE_UNKNOWN);
     }
 
+    /** In a recovered response to a multi, every create has the result of a create2 (client protocol, section 3.12). */
+    private static ClientRequest withStats(ClientRequest write) {
+        if (!(write instanceof Multi multi)) {
+            return write;
+        }
+        return new Multi(multi.ops().stream()
+                .map(op -> op instanceof Create create && create.op() == OpCode.CREATE
+                        ? new Create(OpCode.CREATE2, create.path(), create.data(), create.acl(), create.flags(), 0)
+                        : op)
+                .toList());
+    }
+
     private void onExecuted(WireInput in) {
         Sent sent = ledger.oldestLost();
         ledger.resolveOldest(WriteStatus.EXECUTED);
@@ -118,7 +133,7 @@ final class TrackedWrites {
         }
         Response response = new Response(
                 header.zxid(), header.err(), header.err() == 0 ? ServerReply.read(sent.body.op(), in) : null);
-        responses.checkWrite(sent.body, response, sent.write.committed());
+        responses.checkWrite(withStats(sent.body), response, sent.write.committed());
         fates.add(Fate.RECOVERED);
         workload.reached(RarePath.LOST_WRITE_RECOVERED);
         workload.answered(header.zxid());
