@@ -257,8 +257,9 @@ class ShellComparisonTest {
         List<String> lines = LINES.lines().toList();
         ShellOutcome apache = ShellKind.APACHE.run(folder, lines, "-server", first.connectString());
         ShellOutcome ours = ShellKind.PADDOCK.run(folder, lines, "-server", second.connectString());
-        assertThat(linesOf(ours.normalized().withoutEvents().out()))
-                .isEqualTo(linesOf(apache.normalized().withoutEvents().out()));
+        // ZooKeeper's shell prints its prompt in pieces, so an event can split the server's address.
+        assertThat(linesOf(ours.withoutEvents().normalized().out()))
+                .isEqualTo(linesOf(apache.withoutEvents().normalized().out()));
         assertThat(linesOf(ours.normalized().err()))
                 .isEqualTo(linesOf(apache.normalized().err()));
         assertThat(ours.events()).isEqualTo(apache.events());
