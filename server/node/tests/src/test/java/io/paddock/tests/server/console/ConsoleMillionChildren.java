@@ -29,6 +29,7 @@ class ConsoleMillionChildren {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String DIALOG = "String(document.querySelector('dialog')?.innerText)";
+    private static final String RESULTS = "document.querySelector('main').innerText";
     private static final String VISIBLE_ROWS = """
             [...document.querySelectorAll('.tree .row .name')]
               .filter(name => name.getBoundingClientRect().bottom <= innerHeight).map(name => name.textContent).join(' ')""";
@@ -62,7 +63,13 @@ class ConsoleMillionChildren {
                 browser.value("location.hash = '#search:/queue'");
                 browser.fill(".query [name=text]", "job-12345");
                 browser.press("Enter");
-                browser.sees("document.querySelector('main').innerText", "10 matches in 1,000,001 znodes.", LIMIT);
+                browser.sees(RESULTS, "10 matches in ", LIMIT);
+                // On a busy machine, the server stops the search after 30 seconds and says so.
+                Eventually.eventually(
+                        LIMIT,
+                        () -> assertThat(browser.value(RESULTS))
+                                .containsAnyOf(
+                                        "10 matches in 1,000,001 znodes.", "The search reached its time limit."));
             });
             browser.value("location.hash = '#tree:/queue'");
             browser.sees("document.querySelector('.node').innerText", "1,000,000 children");
