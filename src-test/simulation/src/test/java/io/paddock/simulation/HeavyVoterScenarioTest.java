@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
+import io.paddock.server.zab.Discovering;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,23 @@ class HeavyVoterScenarioTest {
         stage.peer(1).wipe();
         stage.peer(3).pause(3_000);
         stage.boot(1, 2);
+        requireDataEverywhere(stage);
+    }
+
+    /** Server 3 has the last write, wins the election and fails. Server 1 must not elect server 2 in the next round. */
+    @Test
+    void anEmptyVoterWaitsForTheNewestDataInLaterRoundsToo() {
+        Stage stage = ensemble(2);
+        stage.peer(2).kill("test");
+        stage.done(stage.session(stage.leaderOf(1, 3)).create("/a"));
+        stage.peer(1).wipe();
+        stage.boot(1, 2);
+        stage.await("server 1 has chosen a leader", () -> stage.peer(1).replicaRole() instanceof Discovering);
+        stage.peer(3).kill("test");
+        stage.pass(30_000);
+        assertThat(stage.peer(2).serves()).isFalse();
+
+        stage.boot(3);
         requireDataEverywhere(stage);
     }
 

@@ -1,6 +1,8 @@
 package io.paddock.server.election;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
@@ -9,7 +11,8 @@ import java.util.function.LongPredicate;
  *
  * <p>The other voters cannot elect a leader that would restore this voter, so it must vote although it may have lost its disk. No quorum
  * then protects the acknowledged writes. The best remaining history is on some other voter, so this voter waits for the votes of all voters.
- * It does not lead once a voter has reported transactions.
+ * It does not lead once a voter has reported transactions. In no round does it choose a leader with less than a voter reported last, because
+ * that voter may have failed since.
  *
  * <p>Owned by the replica thread.
  */
@@ -26,6 +29,9 @@ final class EmptyVoterGuard {
     private final long startedMs;
     private final TreeSet<Long> unheard;
     private final TreeSet<Long> withData = new TreeSet<>();
+
+    /** Only the last vote of a voter counts, because the history that an earlier vote names may no longer exist. */
+    private final TreeMap<Long, Vote> lastVotes = new TreeMap<>();
 
     /** When the last voter sent its first message. A first message may be stale, so the voter gets time to send another. */
     private long lastNewcomerMs;
@@ -46,6 +52,9 @@ final class EmptyVoterGuard {
         if (!followsFormerProcess && unheard.remove(voter)) {
             lastNewcomerMs = nowMs;
         }
+        if (!followsFormerProcess) {
+            lastVotes.put(voter, n.vote());
+        }
         if (n.vote().zxid() > 0 || (hasLeader && n.vote().peerEpoch() > 0)) {
             withData.add(voter);
         }
@@ -55,6 +64,15 @@ final class EmptyVoterGuard {
         int factor = unheard.stream().allMatch(isUnreachable::test) ? 1 : REACHABLE_WAIT_FACTOR;
         return nowMs - lastNewcomerMs >= options.finalizeWaitMs()
                 && (unheard.isEmpty() || (nowMs - startedMs) / factor >= options.newcomersMs());
+    }
+
+    /** Returns the voters that reported a newer history than this vote's. The history of a server that cannot lead does not count. */
+    List<Long> votersAheadOf(Vote vote, LongPredicate canLead) {
+        return lastVotes.entrySet().stream()
+                .filter(last -> canLead.test(last.getValue().leader())
+                        && last.getValue().isAheadOf(vote))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     boolean mayLead() {
@@ -73,7 +91,12 @@ final class EmptyVoterGuard {
                         + " do not respond. If they have data, stop this server, empty its data directory and start them first";
     }
 
-    String obstacle() {
+    /** @param ahead the result of {@link #votersAheadOf} for this server's vote */
+    String obstacle(List<Long> ahead) {
+        if (!ahead.isEmpty()) {
+            return "this server has no data and every quorum needs it, so it waits for the voters " + ahead
+                    + ", which reported newer data than the others (start them, or restart this server to give up that data)";
+        }
         return mayLead()
                 ? "this server has no data and every quorum needs it, so it waits for the votes of all voters"
                 : "this server has no data but the voters " + withData + " do, so it will not lead"

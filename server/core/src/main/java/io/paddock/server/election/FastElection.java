@@ -171,7 +171,7 @@ public final class FastElection {
         if (newEnsemble != null) {
             obstacles.add(newEnsemble.obstacle());
         } else if (emptyVoter != null) {
-            obstacles.add(emptyVoter.obstacle());
+            obstacles.add(emptyVoter.obstacle(proposal == null ? List.of() : votersAheadOf(proposal)));
         } else if (candidacy != null && candidacy.blank()) {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (zkServer-initialize.sh --force --myid=" + sid
@@ -425,7 +425,7 @@ public final class FastElection {
         return oracle.exists()
                 && proposal.leader() == sid
                 && !candidacy.blank()
-                && mayDecide(nowMs)
+                && mayDecide(proposal, nowMs)
                 && maySafelyLead()
                 && oracle.deciders(deciders, voter -> mayAnswer(voter, nowMs)).isQuorum(this::supports);
     }
@@ -505,7 +505,7 @@ public final class FastElection {
         if (n.round() == round) {
             heard.put(from, news);
         }
-        if (!mayDecide(nowMs)) {
+        if (!mayDecide(n.vote(), nowMs)) {
             return;
         }
         if (n.round() == round && isQuorumOf(heard, news, Heard::sameLeader) && leadsItself(heard, leader, round)) {
@@ -563,7 +563,7 @@ public final class FastElection {
 
     /** Is there a quorum for what we propose, and does anybody remain whose vote could still change it? */
     private void judge(long nowMs) {
-        if (!looks() || candidacy.blank() || !mayDecide(nowMs) || !mayBeElected()) {
+        if (!looks() || candidacy.blank() || !mayDecide(proposal, nowMs) || !mayBeElected()) {
             decideAtMs = -1;
             return;
         }
@@ -588,8 +588,14 @@ public final class FastElection {
         return own != null && own.state() != PeerState.FOLLOWING;
     }
 
-    private boolean mayDecide(long nowMs) {
-        return emptyVoter == null || emptyVoter.mayDecide(unreachable::contains, nowMs);
+    private boolean mayDecide(Vote vote, long nowMs) {
+        return emptyVoter == null
+                || (emptyVoter.mayDecide(unreachable::contains, nowMs)
+                        && votersAheadOf(vote).isEmpty());
+    }
+
+    private List<Long> votersAheadOf(Vote vote) {
+        return emptyVoter.votersAheadOf(vote, candidate -> deciders.weight(candidate) > 0);
     }
 
     /** An empty voter always votes for the best history, which may be the only one with the acknowledged writes. */
