@@ -9,6 +9,8 @@ import io.paddock.server.zab.Discovering;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Server 1 belongs to every quorum, and loses its disk (H19). */
 class HeavyVoterScenarioTest {
@@ -34,21 +36,44 @@ class HeavyVoterScenarioTest {
         requireDataEverywhere(stage);
     }
 
-    /** Server 3 has the last write, wins the election and fails. Server 1 must not elect server 2 in the next round. */
+    /** Server 3 wins the election and fails. Server 1 must not elect server 2 in the next round. */
     @Test
     void anEmptyVoterWaitsForTheNewestDataInLaterRoundsToo() {
-        Stage stage = ensemble(2);
-        stage.peer(2).kill("test");
-        stage.done(stage.session(stage.leaderOf(1, 3)).create("/a"));
-        stage.peer(1).wipe();
-        stage.boot(1, 2);
+        Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);
         stage.await("server 1 has chosen a leader", () -> stage.peer(1).replicaRole() instanceof Discovering);
         stage.peer(3).kill("test");
-        stage.pass(30_000);
+        stage.pass(20_000);
         assertThat(stage.peer(2).serves()).isFalse();
 
         stage.boot(3);
         requireDataEverywhere(stage);
+    }
+
+    /** Without its epoch, the data of server 1 loses against the older data of server 2. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 10})
+    void anInterruptedFirstSynchronizationDoesNotEndTheWait(long weight) {
+        int withDataAndNoEpoch = 0;
+        for (int diskChanges = 0; diskChanges < 30; diskChanges++) {
+            Stage stage = afterDiskLossWithAWriteOnlyOnServer3(weight);
+            SimPeer empty = stage.peer(1);
+            stage.await("server 1 has chosen a leader", () -> empty.replicaRole() instanceof Discovering);
+            empty.storage().losePowerAfter(diskChanges);
+            stage.await("server 1 fails or serves", () -> !empty.isUp() || empty.serves());
+            if (empty.isUp()) {
+                break;
+            }
+            stage.peer(3).kill("test");
+            stage.await("server 1 is back", empty::isUp);
+            if (empty.durable().zxid > 0 && empty.currentEpochOnDisk() == 0) {
+                withDataAndNoEpoch++;
+            }
+            stage.pass(20_000);
+
+            stage.boot(3);
+            requireDataEverywhere(stage);
+        }
+        assertThat(withDataAndNoEpoch).isPositive();
     }
 
     /** Server 2 still votes for the history that server 1 had before. */
@@ -112,6 +137,16 @@ class HeavyVoterScenarioTest {
         stage.done(stage.session(stage.peer(2)).create("/a"));
         stage.pass(200);
         stage.peer(1).wipe();
+        return stage;
+    }
+
+    private static Stage afterDiskLossWithAWriteOnlyOnServer3(long weight) {
+        Stage stage = ensemble(weight);
+        stage.peer(2).kill("test");
+        stage.done(stage.session(stage.leaderOf(1, 3)).create("/a"));
+        stage.pass(200);
+        stage.peer(1).wipe();
+        stage.boot(1, 2);
         return stage;
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.election;
 
+import io.paddock.common.Zxid;
+
 /**
  * What a peer stands for when it begins to look.
  *
@@ -11,9 +13,6 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch) {
 
     /** A voter with an empty data directory, that may be new. */
     public static final Candidacy FRESH = new Candidacy(Kind.VOTER, -1, Vote.NO_EPOCH);
-
-    /** A voter with an empty tree that has not been part of any epoch. */
-    static final Candidacy EMPTY = new Candidacy(Kind.VOTER, 0, 0);
 
     public enum Kind {
         /** The only server there is, which is no member of an ensemble: nobody votes, and it leads from its start on. */
@@ -33,6 +32,14 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch) {
     /** Without data, as far as anybody can tell: acknowledgements may have been forgotten (hazard H19). */
     public boolean blank() {
         return zxid == -1;
+    }
+
+    /**
+     * Whether this voter has never completed a synchronization. It is empty, or it failed after writing a leader's data and before writing
+     * the epoch. The data of a standalone server has the epoch 0 and is complete.
+     */
+    boolean isBeforeFirstEpoch() {
+        return kind == Kind.VOTER && currentEpoch == 0 && (zxid == 0 || (zxid > 0 && Zxid.epoch(zxid) > 0));
     }
 
     /** Whether what it says is counted. */

@@ -227,7 +227,7 @@ public final class FastElection {
         newEnsemble = candidacy.equals(Candidacy.FRESH)
                 ? new NewEnsemble(sid, deciders, options.newcomersMs(), options.finalizeWaitMs())
                 : null;
-        if (!candidacy.equals(Candidacy.EMPTY) || current.voters().size() == 1 || current.decidesWithout(sid)) {
+        if (!candidacy.isBeforeFirstEpoch() || current.voters().size() == 1 || current.decidesWithout(sid)) {
             emptyVoter = null;
         } else if (emptyVoter == null) {
             emptyVoter = new EmptyVoterGuard(sid, current.voters(), options, nowMs);
@@ -608,7 +608,9 @@ public final class FastElection {
     }
 
     private boolean maySafelyLead() {
-        return (emptyVoter == null || emptyVoter.mayLead())
+        // Data without an epoch may lead, because an operator may have copied it to every server. Any vote with an
+        // epoch beats it.
+        return (emptyVoter == null || emptyVoter.mayLead() || candidacy.zxid() > 0)
                 && configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
     }
 
