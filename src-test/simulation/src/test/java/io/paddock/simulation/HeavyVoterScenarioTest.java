@@ -49,6 +49,31 @@ class HeavyVoterScenarioTest {
         requireDataEverywhere(stage);
     }
 
+    /** A leader reports the zxid of its election, which is older than the data of server 2. */
+    @Test
+    void anEmptyVoterWaitsForALeaderThatFailsAfterItsReport() {
+        Stage stage = ensemble(2);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(3);
+        Probe session = stage.session(stage.peer(3));
+        stage.pass(200);
+        stage.peer(2).kill("test");
+        stage.done(session.create("/a"));
+        stage.peer(1).wipe();
+        stage.peer(3).kill("test");
+        stage.boot(1);
+        stage.pass(100);
+        Notification leads =
+                Notification.of(PeerState.LEADING, new Vote(3, 0, stage.peer(3).currentEpochOnDisk()), 1, "");
+        stage.simulation().world().network().notify(3, 1, leads);
+        stage.pass(100);
+        stage.boot(2);
+        stage.pass(20_000);
+        assertThat(stage.peer(2).serves()).isFalse();
+
+        stage.boot(3);
+        requireDataEverywhere(stage);
+    }
+
     /** Without its epoch, the data of server 1 loses against the older data of server 2. */
     @ParameterizedTest
     @ValueSource(longs = {2, 10})

@@ -1,18 +1,18 @@
 package io.paddock.server.election;
 
+import io.paddock.server.ensemble.Quorums;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
- * Restrains a voter that has no history although every quorum needs it, because of weights, groups or an ensemble of two (hazard H19).
+ * Restrains a voter that has never completed a synchronization although every quorum needs it, because of weights, groups or an ensemble of two (hazard H19).
  *
  * <p>The other voters cannot elect a leader that would restore this voter, so it must vote although it may have lost its disk. No quorum
  * then protects the acknowledged writes. The best remaining history is on some other voter, so this voter waits for the votes of all voters.
- * It does not lead once a voter has reported transactions. In no round does it choose a leader with less than a voter reported last, because
- * that voter may have failed since.
+ * While its tree is empty, it does not lead once a voter has reported transactions. It elects no leader whose history is older than a
+ * voter's last vote, because that voter may have failed since.
  *
  * <p>Owned by the replica thread.
  */
@@ -48,12 +48,15 @@ final class EmptyVoterGuard {
     /** A voter that has a leader reports the zxid of that leader's election, which says nothing about the voter's present history. */
     void onHeard(long voter, Notification n, long nowMs) {
         boolean hasLeader = n.state() != PeerState.LOOKING;
-        boolean followsFormerProcess = hasLeader && n.vote().leader() == sid;
-        if (!followsFormerProcess && unheard.remove(voter)) {
-            lastNewcomerMs = nowMs;
-        }
-        if (!followsFormerProcess) {
-            lastVotes.put(voter, n.vote());
+        Vote vote = n.vote();
+        boolean namesFormerProcess = vote.leader() == sid && (hasLeader || vote.peerEpoch() > 0);
+        if (!namesFormerProcess) {
+            if (unheard.remove(voter)) {
+                lastNewcomerMs = nowMs;
+            }
+            // A leader may have more of its epoch than any other server.
+            boolean leads = n.state() == PeerState.LEADING;
+            lastVotes.put(voter, leads ? new Vote(voter, Long.MAX_VALUE, vote.peerEpoch()) : vote);
         }
         if (n.vote().zxid() > 0 || (hasLeader && n.vote().peerEpoch() > 0)) {
             withData.add(voter);
@@ -66,12 +69,15 @@ final class EmptyVoterGuard {
                 && (unheard.isEmpty() || (nowMs - startedMs) / factor >= options.newcomersMs());
     }
 
-    /** Returns the voters that reported a newer history than this vote's. The history of a server that cannot lead does not count. */
-    List<Long> votersAheadOf(Vote vote, LongPredicate canLead) {
-        return lastVotes.entrySet().stream()
-                .filter(last -> canLead.test(last.getValue().leader())
-                        && last.getValue().isAheadOf(vote))
-                .map(Map.Entry::getKey)
+    /** Returns the other candidates that may have a newer history than this vote's. A server without weight cannot lead, and does not count. */
+    List<Long> candidatesAheadOf(Vote vote, Quorums deciders) {
+        return lastVotes.keySet().stream()
+                .filter(deciders::isVoter)
+                .map(lastVotes::get)
+                .filter(last ->
+                        last.leader() != vote.leader() && deciders.weight(last.leader()) > 0 && last.isAheadOf(vote))
+                .map(Vote::leader)
+                .distinct()
                 .toList();
     }
 
@@ -91,11 +97,14 @@ final class EmptyVoterGuard {
                         + " do not respond. If they have data, stop this server, empty its data directory and start them first";
     }
 
-    /** @param ahead the result of {@link #votersAheadOf} for this server's vote */
-    String obstacle(List<Long> ahead) {
+    /** @param ahead the result of {@link #candidatesAheadOf} for this server's vote */
+    String obstacle(List<Long> ahead, boolean hasData) {
         if (!ahead.isEmpty()) {
-            return "this server has no data and every quorum needs it, so it waits for the voters " + ahead
-                    + ", which reported newer data than the others (start them, or restart this server to give up that data)";
+            return "this server may have lost data and every quorum needs it, so it waits for the servers " + ahead
+                    + ", which may have newer data than the others (start them, or restart this server to give up that data)";
+        }
+        if (hasData) {
+            return "this server has never completed a synchronization and every quorum needs it, so it waits for the votes of all voters";
         }
         return mayLead()
                 ? "this server has no data and every quorum needs it, so it waits for the votes of all voters"

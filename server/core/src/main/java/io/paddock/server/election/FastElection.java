@@ -62,7 +62,7 @@ public final class FastElection {
     private Candidacy candidacy;
     /** Null unless this server has no data and may be new. */
     private NewEnsemble newEnsemble;
-    /** Null unless this server has no history although every quorum needs it. */
+    /** Null unless this server has never completed a synchronization although every quorum needs it. */
     private EmptyVoterGuard emptyVoter;
 
     private final CandidateRotation rotation;
@@ -171,7 +171,8 @@ public final class FastElection {
         if (newEnsemble != null) {
             obstacles.add(newEnsemble.obstacle());
         } else if (emptyVoter != null) {
-            obstacles.add(emptyVoter.obstacle(proposal == null ? List.of() : votersAheadOf(proposal)));
+            List<Long> ahead = proposal == null ? List.of() : emptyVoter.candidatesAheadOf(proposal, deciders);
+            obstacles.add(emptyVoter.obstacle(ahead, candidacy.zxid() > 0));
         } else if (candidacy != null && candidacy.blank()) {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (zkServer-initialize.sh --force --myid=" + sid
@@ -199,7 +200,8 @@ public final class FastElection {
 
     /** Returns how the last election may have lost acknowledged writes, or an empty string. */
     public String dataLossWarning() {
-        return emptyVoter != null && current.isQuorum(voter -> voter == sid) ? emptyVoter.warning() : "";
+        boolean isEmpty = emptyVoter != null && candidacy.zxid() == 0;
+        return isEmpty && current.isQuorum(voter -> voter == sid) ? emptyVoter.warning() : "";
     }
 
     private boolean wasHeard(long voter) {
@@ -589,13 +591,11 @@ public final class FastElection {
     }
 
     private boolean mayDecide(Vote vote, long nowMs) {
-        return emptyVoter == null
-                || (emptyVoter.mayDecide(unreachable::contains, nowMs)
-                        && votersAheadOf(vote).isEmpty());
-    }
-
-    private List<Long> votersAheadOf(Vote vote) {
-        return emptyVoter.votersAheadOf(vote, candidate -> deciders.weight(candidate) > 0);
+        if (emptyVoter == null) {
+            return true;
+        }
+        boolean hasNewestData = emptyVoter.candidatesAheadOf(vote, deciders).isEmpty();
+        return hasNewestData && emptyVoter.mayDecide(unreachable::contains, nowMs);
     }
 
     /** An empty voter always votes for the best history, which may be the only one with the acknowledged writes. */
@@ -608,8 +608,7 @@ public final class FastElection {
     }
 
     private boolean maySafelyLead() {
-        // Data without an epoch may lead, because an operator may have copied it to every server. Any vote with an
-        // epoch beats it.
+        // An operator may have copied data beside a currentEpoch of 0 on every server, so such data may lead.
         return (emptyVoter == null || emptyVoter.mayLead() || candidacy.zxid() > 0)
                 && configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
     }
