@@ -7,7 +7,8 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /**
- * Restrains a voter that has never completed a synchronization although every quorum needs it, because of weights, groups or an ensemble of two (hazard H19).
+ * Restrains a voter that has never completed a synchronization although every quorum needs it (hazard H19). Weights, groups or an ensemble
+ * of two can make a voter indispensable.
  *
  * <p>The other voters cannot elect a leader that would restore this voter, so it must vote although it may have lost its disk. No quorum
  * then protects the acknowledged writes. The best remaining history is on some other voter, so this voter waits for the votes of all voters.

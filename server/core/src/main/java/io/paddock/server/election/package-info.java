@@ -4,8 +4,9 @@
  * <p>{@link FastElection} is a deterministic state machine. It is given notifications and the time, and answers with
  * {@link ElectionEffects}. Repeat the inputs and you repeat the run. {@link Notification} and {@link Greeting} are its
  * words on the wire. {@link NewEnsemble} tells whether servers without data begin an ensemble, or have to wait for those
- * that have some. {@link EmptyVoterGuard} restrains a server without data that every quorum needs. {@link ConfigurationCheck} and
- * {@link CandidateRotation} keep elections safe and finite while the servers' member lists differ.
+ * that have some. {@link EmptyVoterGuard} restrains a voter that every quorum needs until it has completed a
+ * synchronization. {@link ConfigurationCheck} and {@link CandidateRotation} keep elections safe and finite while the servers' member
+ * lists differ.
  *
  * <p><b>Owner:</b> the replica thread. <b>Uses:</b> {@code ensemble}, {@code common}. <b>Rules:</b> specification, quorum
  * protocol 4 and 5. <b>Invariants:</b> the round never goes back; within a round our vote changes only to a better one or to the candidate whose turn it is, so one for
