@@ -3,6 +3,7 @@ package io.paddock.server.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,5 +19,17 @@ class EmptyVoterGuardTest {
         assertThat(guard.mayDecide(voter -> unreachable, endMs - 1)).isFalse();
         assertThat(guard.mayDecide(voter -> unreachable, endMs)).isTrue();
         assertThat(guard.warning()).contains("the voters [3] do not respond");
+    }
+
+    @Test
+    void theLogSaysWhyTheServerWaits() {
+        EmptyVoterGuard guard = new EmptyVoterGuard(1, List.of(1L, 2L, 3L), ElectionOptions.DEFAULTS, 0);
+        assertThat(guard.obstacle(List.of(), false)).contains("has no data", "waits for the votes of all voters");
+
+        guard.onHeard(2, Notification.of(PeerState.LOOKING, new Vote(2, 7, 1), 1, ""), 0);
+
+        assertThat(guard.obstacle(List.of(), false)).contains("the voters [2] do, so it will not lead");
+        assertThat(guard.obstacle(List.of(), true)).contains("has never completed a synchronization");
+        assertThat(guard.obstacle(List.of(2L), false)).contains("waits for the servers [2]", "restart this server");
     }
 }
