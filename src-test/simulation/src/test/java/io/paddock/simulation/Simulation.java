@@ -53,6 +53,9 @@ final class Simulation {
     /** Null in a run without planned stops and drains. */
     private MaintenanceFaults maintenance;
 
+    /** Production has parts of megabytes, so tiny parts are a fault that ends with the others. */
+    private boolean hasTinyLogParts;
+
     private FaultPlan faults = FaultPlan.NONE;
     private boolean faultsOn;
     private boolean undecided;
@@ -130,7 +133,8 @@ final class Simulation {
             simulation.peers.values().forEach(peer -> peer.allowWaiting(heaps.between(4_000, 20_000)));
         }
         Luck parts = new Luck(seed ^ 0x9a47);
-        if (parts.chance(0.7)) {
+        simulation.hasTinyLogParts = parts.chance(0.7);
+        if (simulation.hasTinyLogParts) {
             simulation.peers.values().forEach(peer -> peer.storage().limitLogParts(parts.between(1, 8_000)));
         }
         Luck operator = new Luck(seed ^ 0xd4a1);
@@ -424,9 +428,8 @@ final class Simulation {
             peer.storage().slowUntil(0);
             peer.storage().hangUntil(0);
             peer.storage().makeRoom();
-            if (world.zabOptions().counterMax() < ZabOptions.COUNTER_MAX) {
-                // Parts of one transaction can be slower than the clients. The leader notices that only within an
-                // epoch.
+            if (hasTinyLogParts) {
+                // A learner that gets one transaction per round trip is hardly faster than the clients.
                 peer.storage().limitLogParts(SimStorage.DIFF_BYTES_MAX);
             }
             peer.storage().losePowerAfter(-1);
