@@ -11,6 +11,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.protocol.CloseSession;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.SetData;
 import io.paddock.server.replica.context.SessionScope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,36 @@ class LocalSessionScenarioTest {
         clients.move(client, 2);
         clients.finish(RarePath.WRITE_FORWARDED_AGAIN, RarePath.UPGRADED_SESSION_MOVED);
         assertThat(stage.has(stage.peer(2), LOCK.path().toString())).isTrue();
+    }
+
+    /** Server 2 becomes the leader. It proposes the first write before the upgrade, when the session is in neither table. */
+    @Test
+    void aWriteBeforeAnUpgradeSurvivesALeaderChange() {
+        start(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        ClientSession client = clients.connect(2);
+        clients.network().cut(2, 3);
+        CommittedHistory.Write first = client.send(set(A), response -> {});
+        client.send(LOCK);
+        stage.pass(20);
+        assertThat(clients.replaceLeader(1, 2).sid()).isEqualTo(2);
+        clients.finish(RarePath.WRITE_FORWARDED_AGAIN, RarePath.SESSION_UPGRADED);
+        assertThat(CommittedHistory.errorOf(first.committed().txn())).isZero();
+    }
+
+    /** The leader queues both writes, because its disk is behind. */
+    @Test
+    void aWriteBeforeAnUpgradeSurvivesABusyLeader() {
+        stage.simulation().peers().values().forEach(peer -> peer.allowWaiting(4_000));
+        start(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        ClientSession client = clients.connect(3);
+        ClientSession writer = clients.connect(3);
+        clients.hangDisks(500, 3);
+        writer.send(new SetData(B, new byte[2_500], -1));
+        stage.pass(100);
+        CommittedHistory.Write first = client.send(set(A), response -> {});
+        client.send(LOCK);
+        clients.finish(RarePath.SESSION_UPGRADED);
+        assertThat(CommittedHistory.errorOf(first.committed().txn())).isZero();
     }
 
     /** Server 1 forwards the write when the leader has forgotten the session, and would take it for a local one. */

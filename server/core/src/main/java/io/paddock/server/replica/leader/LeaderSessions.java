@@ -18,7 +18,7 @@ record LeaderSessions(SessionTable sessions, LocalSessions locals, ReplicaOption
     /** Other servers vouch for theirs; of its own this one knows whether they live. */
     private boolean isLocal(long id) {
         boolean opensSuch = options.newSessions() != SessionScope.GLOBAL;
-        return opensSuch && (locals.contains(id) || !SessionIds.isOf(options.serverId(), id));
+        return opensSuch && (locals.contains(id) || locals.isUpgrading(id) || !SessionIds.isOf(options.serverId(), id));
     }
 
     @Override

@@ -95,6 +95,7 @@ public final class PendingRequests {
     /** The request gets no response, and its event loop closes the connection. */
     private void drop(PendingRequest request) {
         if (request.createsSession()) {
+            locals.endUpgrade(request.request().sessionId());
             attachments.turnAway(request.attachment());
         } else if (request.request().origin() != null) {
             stream.answered(new Answer(request.request().origin(), 0, null));
@@ -106,7 +107,11 @@ public final class PendingRequests {
     /** Removes and returns the write that became this committed transaction, or returns null. */
     public PendingRequest take(LoggedTxn txn) {
         if (!writes.isEmpty() && writes.peek().isResultOf(txn)) {
-            return writes.remove();
+            PendingRequest taken = writes.remove();
+            if (taken.createsSession()) {
+                locals.endUpgrade(taken.request().sessionId());
+            }
+            return taken;
         } else if (serving == null && txn.header().cxid() != 0 && !SessionMarker.isSessionMoved(txn)) {
             // A write of a held connection should have matched. Sending its writes again could repeat one.
             attachments.close(attachments.of(txn.header().sessionId()), CloseReason.UNKNOWN_OUTCOME);
@@ -180,7 +185,7 @@ public final class PendingRequests {
                 .flatMap(Collection::stream)
                 .sorted(Comparator.comparingLong(PendingRequest::number))
                 .toList();
-        clear();
+        forgetRequests();
         serving = next;
         for (PendingRequest request : all) {
             if (request.isAttached()) {
@@ -195,6 +200,11 @@ public final class PendingRequests {
     /** The term has ended, so nobody waits for an answer. */
     public void clear() {
         serving = Serving.NOBODY;
+        locals.endUpgrades();
+        forgetRequests();
+    }
+
+    private void forgetRequests() {
         barrierPassed = false;
         writes.clear();
         syncs.clear();

@@ -19,6 +19,8 @@ import io.paddock.server.tree.Footprint;
 import io.paddock.server.txn.Outcome;
 import io.paddock.server.txn.SpaceRefusal;
 import io.paddock.server.txn.WriteRequest;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Sessions that only this server knows (server semantics, section 6.7): no transaction opens or ends them, so they cost nobody
@@ -40,6 +42,9 @@ public final class LocalSessions {
     private final ReplicaListener listener;
     private final StepTime time;
     private final PauseDetector ticks;
+
+    /** Sessions that have left the table, and whose creation as global sessions is still pending. */
+    private final Set<Long> upgrading = new HashSet<>();
 
     /** Of the clock of sessions before that of members, at the last tick. */
     private long aheadMs;
@@ -141,6 +146,22 @@ public final class LocalSessions {
     /** It is none of these any more. */
     public void handOver(long id) {
         table.remove(id);
+        upgrading.add(id);
+    }
+
+    /** This server may become the leader or queue writes, and then proposes the session's earlier writes before it creates the global session. */
+    public boolean isUpgrading(long id) {
+        return upgrading.contains(id);
+    }
+
+    /** The session's creation is committed or dropped. */
+    public void endUpgrade(long id) {
+        upgrading.remove(id);
+    }
+
+    /** All pending creations are dropped. */
+    public void endUpgrades() {
+        upgrading.clear();
     }
 
     /** What the client is told: that its session is local, where the leader only knows that it is not in its table. */

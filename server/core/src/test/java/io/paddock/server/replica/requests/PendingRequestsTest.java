@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The simulation covers global sessions. It has no local ones. */
+/** The upgrade of a local session during a hold. */
 class PendingRequestsTest {
 
     private static final long SESSION = 7;
