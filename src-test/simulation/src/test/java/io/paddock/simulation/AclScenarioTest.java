@@ -148,6 +148,26 @@ class AclScenarioTest {
         clients.finish(RarePath.EVENT_HIDDEN_AFTER_RECONNECT);
     }
 
+    /** The replay has the change of the data, but not the deletion, which the ACL hides. So the child watch is still due. */
+    @Test
+    void aChildWatchFiresIfTheReplayHidesTheDeletion() {
+        other.send(new AddWatch(PARENT, AddWatchMode.PERSISTENT));
+        for (int i = 0; i < 10; i++) { // A client asks for the replay on half of its connections.
+            other.send(new GetChildren(PARENT, true));
+            clients.settle();
+            other.disconnect();
+            ann.send(set(PARENT));
+            restrict();
+            ann.send(new Delete(PARENT, -1));
+            clients.settle();
+            clients.reconnect(other, 2);
+            clients.settle();
+            ann.send(create(PARENT, Acl.OPEN));
+            clients.settle();
+        }
+        clients.finish(RarePath.EVENT_HIDDEN_AFTER_RECONNECT);
+    }
+
     @Test
     void aMissedEventWaitsForTheCredentials() {
         other.addCredentials(ANN);

@@ -188,7 +188,7 @@ public final class WatchRequests {
         }
         for (Path path : set.child()) {
             int node = tree.find(path);
-            if (replayed.tellOfChildren(path) || (node == Tree.NONE && replayed.tellOf(path))) {
+            if (replayed.tellOfChildren(path)) {
                 continue;
             }
             if (node == Tree.NONE) {
