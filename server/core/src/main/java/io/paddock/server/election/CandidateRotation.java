@@ -37,11 +37,17 @@ final class CandidateRotation {
     /** When a quorum first took part, since this server last served. */
     private long quorumSinceMs = NEVER;
 
+    /** When a vote last arrived while there was no quorum. */
+    private long quorumBackMs;
+
     CandidateRotation(long sid) {
         this.sid = sid;
     }
 
     void onVote(long voter, Quorums quorums, long nowMs) {
+        if (!hasQuorum(quorums, nowMs)) {
+            quorumBackMs = nowMs;
+        }
         votedMs.put(voter, nowMs);
         if (quorumSinceMs == NEVER && hasQuorum(quorums, nowMs)) {
             quorumSinceMs = nowMs;
@@ -56,6 +62,11 @@ final class CandidateRotation {
 
     boolean isActive(Quorums quorums, long nowMs) {
         return quorumSinceMs <= nowMs - PATIENCE_MS && hasQuorum(quorums, nowMs);
+    }
+
+    /** A quorum that has just come back may agree in the present round, however old that is. So it gets a round's time. */
+    boolean hasHadQuorumFor(long ms, long nowMs) {
+        return nowMs - quorumBackMs > ms;
     }
 
     /** Returns the only candidate of that round, or nothing if the best vote wins. */

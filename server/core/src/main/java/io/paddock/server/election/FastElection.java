@@ -413,7 +413,7 @@ public final class FastElection {
         } else if (decideAtMs < 0 && winsByOracle(nowMs)) {
             decide(proposal, round);
             outcome = new ElectionOutcome.Elected(sid, true);
-        } else if ((votesForUnheard() || hasMissed() || rotates(nowMs))
+        } else if ((votesForUnheard() || hasMissed() || mayEndTurn(nowMs))
                 && nowMs - proposedAtMs > options.unheardMsMax()) {
             beginRound(nowMs, effects);
         } else if (nowMs >= resendAtMs) {
@@ -601,6 +601,10 @@ public final class FastElection {
     /** An empty voter always votes for the best history, which may be the only one with the acknowledged writes. */
     private boolean rotates(long nowMs) {
         return emptyVoter == null && candidacy.votes() && rotation.isActive(deciders, nowMs);
+    }
+
+    private boolean mayEndTurn(long nowMs) {
+        return rotates(nowMs) && rotation.hasHadQuorumFor(options.unheardMsMax(), nowMs);
     }
 
     private boolean mayLead() {

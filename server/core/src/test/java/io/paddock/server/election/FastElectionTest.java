@@ -71,6 +71,25 @@ class FastElectionTest {
         assertThat(elections.elected).containsOnlyKeys(1L, 2L).containsEntry(1L, 2L);
     }
 
+    /** Server 1 pauses after each failed attempt. Its vote must not end the old round in which it then follows (hazard H51). */
+    @Test
+    void aRoundGoesOnWhenAQuorumComesBack() {
+        Elections elections = Elections.of(3, 0);
+        elections.peers.get(2L).onNotFollowed();
+        elections.start(2, 0x100000007L, 1);
+        Vote vote = elections.peers.get(2L).vote();
+        long round = elections.peers.get(2L).round();
+        elections.send(1, 2, Notification.of(PeerState.LOOKING, vote, round, null));
+        elections.pass(5_000);
+
+        elections.send(1, 2, Notification.of(PeerState.LOOKING, vote, round, null));
+        elections.pass(220);
+        elections.send(1, 2, Notification.of(PeerState.FOLLOWING, vote, round, null));
+        elections.deliver();
+
+        assertThat(elections.elected).containsEntry(2L, 2L);
+    }
+
     @Test
     void nobodyWaitsForAPeerThatCannotBeReached() {
         Elections elections = Elections.of(3, 0);
