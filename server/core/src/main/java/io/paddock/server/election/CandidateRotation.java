@@ -64,7 +64,7 @@ final class CandidateRotation {
         return quorumSinceMs <= nowMs - PATIENCE_MS && hasQuorum(quorums, nowMs);
     }
 
-    /** A quorum that has just come back may agree in the present round, however old that is. So it gets a round's time. */
+    /** Whether the present quorum is older than that. A quorum that has just formed again may still agree in the present round. */
     boolean hasHadQuorumFor(long ms, long nowMs) {
         return nowMs - quorumBackMs > ms;
     }

@@ -55,8 +55,9 @@ final class EmptyVoterGuard {
             if (unheard.remove(voter)) {
                 lastNewcomerMs = nowMs;
             }
-            // A leader may have more of its epoch than any other server.
-            boolean leads = n.state() == PeerState.LEADING;
+            // An established leader may have more of its epoch than any other server. Until then, it repeats its vote.
+            boolean mayBeEstablished = vote.peerEpoch() > 0 && !vote.equals(lastVotes.get(voter));
+            boolean leads = n.state() == PeerState.LEADING && mayBeEstablished;
             lastVotes.put(voter, leads ? new Vote(voter, Long.MAX_VALUE, vote.peerEpoch()) : vote);
         }
         if (n.vote().zxid() > 0 || (hasLeader && n.vote().peerEpoch() > 0)) {

@@ -21,6 +21,18 @@ class EmptyVoterGuardTest {
         assertThat(guard.warning()).contains("the voters [3] do not respond");
     }
 
+    @ParameterizedTest(name = "votes in epoch {0}, leads in epoch {1}: awaited {2}")
+    @CsvSource({"0, 0, false", "1, 1, false", "1, 2, true"})
+    void onlyAnEstablishedLeaderMayBeAheadOfItsVote(long voteEpoch, long leaderEpoch, boolean awaited) {
+        EmptyVoterGuard guard = new EmptyVoterGuard(1, List.of(1L, 2L, 3L), ElectionOptions.DEFAULTS, 0);
+        guard.onHeard(3, Notification.of(PeerState.LOOKING, new Vote(3, 7, voteEpoch), 1, ""), 0);
+        guard.onHeard(3, Notification.of(PeerState.LEADING, new Vote(3, 7, leaderEpoch), 1, ""), 0);
+
+        List<Long> ahead = guard.candidatesAheadOf(new Vote(2, 7, leaderEpoch), Elections.ensembleOf(3, 0));
+
+        assertThat(ahead).isEqualTo(awaited ? List.of(3L) : List.of());
+    }
+
     @Test
     void theLogSaysWhyTheServerWaits() {
         EmptyVoterGuard guard = new EmptyVoterGuard(1, List.of(1L, 2L, 3L), ElectionOptions.DEFAULTS, 0);

@@ -143,13 +143,13 @@ public final class LocalSessions {
                 && makesEphemeral(request.body());
     }
 
-    /** It is none of these any more. */
+    /** Begins the upgrade: the session is no longer local. */
     public void handOver(long id) {
         table.remove(id);
         upgrading.add(id);
     }
 
-    /** This server may become the leader or queue writes, and then proposes the session's earlier writes before it creates the global session. */
+    /** Whether the session's upgrade is pending. As a leader, this server may still have to propose the session's earlier writes. */
     public boolean isUpgrading(long id) {
         return upgrading.contains(id);
     }
