@@ -182,20 +182,37 @@ public final class SessionShard {
                 yield null;
             }
             case OPEN -> decode(connection, new WireInput(bytes, from, to));
-            case COMMAND, CLOSING, DISCONNECTED -> null;
+            case CLOSING -> {
+                discard(connection);
+                yield null;
+            }
+            case COMMAND, DISCONNECTED -> null;
         };
     }
 
     private String decode(Connection connection, WireInput frame) {
         long activeBeforeMs = connection.lastActiveMs();
         String problem = decoder.decode(connection, frame);
+        reportIfLate(connection, activeBeforeMs);
+        return problem;
+    }
+
+    /** The frame counts as activity, because the client may still get responses and then trusts its session (G6). */
+    private void discard(Connection connection) {
+        if (connection.sessionId() != 0) {
+            long activeBeforeMs = connection.lastActiveMs();
+            connection.onActive(clock.nowMs());
+            reportIfLate(connection, activeBeforeMs);
+        }
+    }
+
+    private void reportIfLate(Connection connection, long activeBeforeMs) {
         if (connection.lastActiveMs() - activeBeforeMs > connection.timeoutMs() / 2) {
             // The next periodic report could be too late for a client that pings as seldom as it may.
             submissions.addUrgent(
                     new Submission.Touched(List.of(connection.sessionId()), List.of(connection.lastActiveMs())));
             services.sessions().onSilenceEnded(connection, connection.lastActiveMs() - activeBeforeMs);
         }
-        return problem;
     }
 
     private void onRequest(Request request) {

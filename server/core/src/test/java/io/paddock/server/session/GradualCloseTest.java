@@ -2,6 +2,8 @@ package io.paddock.server.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.protocol.Ping;
+import io.paddock.server.replica.Submission;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,6 +47,25 @@ class GradualCloseTest {
         assertThat(busy.closed).isTrue();
         assertThat(busy.takeXids()).containsExactly(read);
         bench.connected().ok(Client.create("/ignored"));
+    }
+
+    /** The client trusts its session after each response that it still gets (G6). */
+    @Test
+    void aDiscardedRequestKeepsTheSessionAlive() {
+        Client stuck = bench.connected();
+        stuck.send(Client.create("/a"));
+        stuck.endBurst();
+        GradualClose closing = bench.shard.closeGradually(() -> true, 0);
+        pollAfter(closing, 0);
+        assertThat(pollAfter(closing, GradualClose.IDLE_WAIT_MS)).isFalse();
+        bench.shard.reportHeartbeats();
+        bench.submitted.clear();
+
+        stuck.send(new Ping());
+        bench.shard.reportHeartbeats();
+
+        assertThat(bench.submitted)
+                .containsExactly(new Submission.Touched(List.of(stuck.session), List.of(bench.nowMs)));
     }
 
     @Test
