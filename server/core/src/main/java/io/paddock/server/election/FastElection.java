@@ -543,6 +543,9 @@ public final class FastElection {
     private boolean prefers(Vote offered, Vote held) {
         if (turn.isEmpty()) {
             return beats(offered, held);
+        } else if (candidacy.kind() == Candidacy.Kind.SUPPORTER) {
+            // It must vote for somebody, or the voters would not count it as present and would never end this round.
+            return held.leader() != turn.getAsLong() && (offered.leader() == turn.getAsLong() || beats(offered, held));
         }
         return offered.leader() == turn.getAsLong() && held.leader() != offered.leader() && !held.isAheadOf(offered);
     }
@@ -603,8 +606,11 @@ public final class FastElection {
         return emptyVoter == null && candidacy.votes() && rotation.isActive(deciders, nowMs);
     }
 
+    /** A supporter would begin the new round without a vote, so nobody would join it there. */
     private boolean mayEndTurn(long nowMs) {
-        return rotates(nowMs) && rotation.hasHadQuorumFor(options.unheardMsMax(), nowMs);
+        return candidacy.kind() == Candidacy.Kind.VOTER
+                && rotates(nowMs)
+                && rotation.hasHadQuorumFor(options.unheardMsMax(), nowMs);
     }
 
     private boolean mayLead() {

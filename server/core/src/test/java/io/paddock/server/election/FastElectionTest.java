@@ -90,6 +90,23 @@ class FastElectionTest {
         assertThat(elections.elected).containsEntry(2L, 2L);
     }
 
+    /** Server 2 is a voter only in a proposed configuration. It takes turns, because the first election had no result (hazard H51). */
+    @Test
+    void aProposedVoterSupportsAVoterThatHasRestarted() {
+        Elections elections = Elections.of(2, 0);
+        Candidacy supporter = new Candidacy(Candidacy.Kind.SUPPORTER, 0x100000007L, 1);
+        elections.start(2, supporter);
+        elections.start(1, 0x100000007L, 1);
+        elections.pass(5_000);
+
+        elections.add(1);
+        elections.start(2, supporter);
+        elections.start(1, 0x100000007L, 1);
+        elections.pass(10_000);
+
+        assertThat(elections.elected).containsEntry(1L, 1L).containsEntry(2L, 1L);
+    }
+
     @Test
     void nobodyWaitsForAPeerThatCannotBeReached() {
         Elections elections = Elections.of(3, 0);
