@@ -537,9 +537,12 @@ final class SimPeer implements Party {
         return "p" + sid;
     }
 
-    /** Its next processes have so much heap for transactions that wait. */
+    /** Its processes have so much heap for transactions that wait. */
     void allowWaiting(long bytes) {
         waitingBytesMax = bytes;
+        if (isUp()) {
+            process().allowWaiting(bytes);
+        }
     }
 
     long waitingBytesMax() {

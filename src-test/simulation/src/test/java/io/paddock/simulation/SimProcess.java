@@ -492,6 +492,10 @@ final class SimProcess implements PeerWorld {
         }
     }
 
+    void allowWaiting(long heapBytes) {
+        history.allowWaiting(heapBytes);
+    }
+
     @Override
     public void sendLogPart(long link, Lack lack, long heapBytes, boolean established) {
         LogPart part = storage.part(link, lack, heapBytes);

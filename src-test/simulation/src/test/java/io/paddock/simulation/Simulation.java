@@ -432,6 +432,10 @@ final class Simulation {
                 // A learner that gets one transaction per round trip is hardly faster than the clients.
                 peer.storage().limitLogParts(SimStorage.DIFF_BYTES_MAX);
             }
+            if (world.zabOptions().counterMax() < ZabOptions.COUNTER_MAX) {
+                // A tiny heap makes tiny parts too. The leader notices a slow learner only within an epoch.
+                peer.allowWaiting(Long.MAX_VALUE);
+            }
             peer.storage().losePowerAfter(-1);
             peer.clock().jumpWall(0);
             peer.boot();
