@@ -69,6 +69,7 @@ final class SimDiskPolicy implements DiskEffects {
     private final ArrayDeque<SimStorage.Task> snapshotThread = new ArrayDeque<>();
 
     private int snapshotsInFlight;
+    private boolean lastSnapshotFailed;
     private long timerMs = Long.MAX_VALUE;
     private long awaitedZxid = Long.MAX_VALUE;
 
@@ -194,6 +195,9 @@ final class SimDiskPolicy implements DiskEffects {
     @Override
     public void publish(DiskLevel level, long uncommittedBytes) {
         peer.space().onMeasured(level);
+        if (level == DiskLevel.DELETES_ONLY && lastSnapshotFailed) {
+            machine.allowOverflow();
+        }
         onReplica(replica -> {
             replica.limitUncommitted(uncommittedBytes);
             if (replica.space().own().disk() != peer.space().capacity().disk()) {
@@ -281,11 +285,13 @@ final class SimDiskPolicy implements DiskEffects {
     private boolean tryWrite(TreeCapture capture) {
         try {
             Path file = writer.write(capture);
+            lastSnapshotFailed = false;
             peer.trace(() -> "writes " + file.getFileName());
             retention.onWritten(file);
             machine.onSnapshotWritten();
             return true;
         } catch (IOException e) {
+            lastSnapshotFailed = true;
             peer.trace(() -> "cannot write a snapshot: " + e.getMessage());
             return false;
         }

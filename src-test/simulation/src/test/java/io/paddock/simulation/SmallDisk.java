@@ -68,8 +68,8 @@ final class SmallDisk {
     }
 
     /**
-     * Whether a failed write breaks no promise. Another program can take the space that the server has counted on. Without autopurge, the sessions and
-     * failed deletes of a random run can use up the floor.
+     * Whether a failed write breaks no promise. Another program can take the space that the server has counted on. Without autopurge, or when no
+     * snapshot fits, the sessions and failed deletes of a random run can use up the floor.
      */
     boolean mayOverflow() {
         return mayOverflow;
