@@ -22,8 +22,8 @@ final class FillingDisks {
     private final BulkWriter writer;
     private boolean healed;
 
-    /** Call before the servers start. */
-    FillingDisks(Simulation simulation, Luck luck) {
+    /** Call before the servers start. With {@code fast}, the client writes 160 to 720 KB/s from the beginning. */
+    FillingDisks(Simulation simulation, Luck luck, boolean fast) {
         this.simulation = simulation;
         this.luck = luck;
         for (SimPeer peer : simulation.peers().values()) {
@@ -42,9 +42,13 @@ final class FillingDisks {
             }
             disks.add(disk);
         }
-        writer = new BulkWriter(
-                simulation.world(), luck.fork(), (int) luck.between(2_000, 12_000), (int) luck.between(1, 6), 300);
-        repeat(5_000, () -> writer.switchTo(MODES[luck.below(MODES.length)]));
+        int valueBytes = (int) luck.between(fast ? 8_000 : 2_000, 12_000);
+        int window = (int) luck.between(fast ? 2 : 1, 6);
+        writer = new BulkWriter(simulation.world(), luck.fork(), valueBytes, window, fast ? 100 : 300);
+        if (fast) {
+            writer.switchTo(luck.chance(0.7) ? Mode.LEAK : Mode.OVERWRITE);
+        }
+        repeat(fast ? 3_000 : 5_000, () -> writer.switchTo(MODES[luck.below(MODES.length)]));
         if (luck.chance(0.5)) {
             repeat(luck.between(500, 8_000), this::resizeForeignFile);
         }

@@ -38,16 +38,27 @@ final class SpaceFaults {
     private final double olderReleaseChance;
     private final double countLimitChance;
     private final boolean fillsDisks;
+    private final boolean fillsFast;
     /** Null unless the disks really fill. */
     private FillingDisks disks;
 
     private boolean healed;
 
     SpaceFaults(Simulation simulation, Luck luck) {
+        this(simulation, luck, false);
+    }
+
+    /** For short runs: the disks always fill, within about 15 s. */
+    static SpaceFaults withFillingDisks(Simulation simulation, Luck luck) {
+        return new SpaceFaults(simulation, luck, true);
+    }
+
+    private SpaceFaults(Simulation simulation, Luck luck, boolean fillsFast) {
+        this.fillsFast = fillsFast;
         this.simulation = simulation;
         this.peers = simulation.peers().values();
         this.luck = luck;
-        this.fillsDisks = luck.chance(0.3);
+        this.fillsDisks = fillsFast || luck.chance(0.3);
         long smallTree = luck.chance(0.7) ? luck.between(TREE_BYTES_MIN, 20_000) : luck.between(20_000, 200_000);
         this.treeBytes = fillsDisks ? FillingDisks.DISK_BYTES_MAX : smallTree;
         this.olderReleaseChance = luck.chance(0.4) && !fillsDisks ? 0.25 : 0;
@@ -65,7 +76,7 @@ final class SpaceFaults {
             });
         }
         if (fillsDisks) {
-            disks = new FillingDisks(simulation, luck.fork());
+            disks = new FillingDisks(simulation, luck.fork(), fillsFast);
             return;
         }
         if (luck.chance(0.7)) {
