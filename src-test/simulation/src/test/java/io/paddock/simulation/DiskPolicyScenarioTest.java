@@ -13,6 +13,7 @@ import io.paddock.common.Path;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.ReserveFile;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,7 +112,7 @@ class DiskPolicyScenarioTest {
         server = stage.peer(1);
         disk = new SmallDisk(server, 100 * DISK_BYTES, RETAIN);
         disk.snapshotByCost(4, 50 * KB, 1_000);
-        disk.purgeBeyond(100 * KB);
+        disk.purgeBy(new PurgeRule(100 * KB));
         clients = new ClientStage(stage);
         writer = newWriter(8_000, 2);
         write(LEAK, treeBytes);
@@ -138,7 +139,54 @@ class DiskPolicyScenarioTest {
         assertThat(snapshots()).hasSize(RETAIN);
     }
 
+    private void startWithDefaults(long diskBytes) {
+        stage = ClientStage.stage(1, 0, Variant.USUAL);
+        server = stage.peer(1);
+        disk = new SmallDisk(server, diskBytes, RETAIN);
+        disk.useDefaults();
+        clients = new ClientStage(stage);
+        writer = newWriter(8_000, 2);
+    }
+
+    @Test
+    void largeOverwritesStayWithinTheBudget() {
+        startWithDefaults(DISK_BYTES);
+        long freeBytes = disk.freeBytes();
+        for (int i = 0; i < 20; i++) {
+            write(OVERWRITE, 100 * KB);
+            assertThat(freeBytes - disk.freeBytes()).isLessThan(DISK_BYTES / 2);
+        }
+    }
+
+    @Test
+    void restartsKeepADayOfHistoryAlsoOnADiskThatIsLow() {
+        startWithDefaults(1L << 40);
+        disk.leaveFree(100L << 30);
+        List<String> files = server.storage().files();
+        for (int i = 0; i < 6; i++) {
+            write(OVERWRITE, KB);
+            restart();
+            stage.pass(1_500);
+        }
+        assertThat(server.storage().files()).containsAll(files);
+
+        server.clock().jumpWall(PurgeRule.HISTORY.toMillis());
+        restart();
+        stage.pass(100);
+        assertThat(snapshots()).hasSize(RETAIN);
+    }
+
     // The server's own writes.
+
+    @Test
+    void overwritesOutlastAPurgeThatTakesManyHolds() {
+        startOneServer(RETAIN);
+        disk.slowDownSnapshotThread(250);
+        writer = newWriter(8_000, 16);
+        write(OVERWRITE, 2 * DISK_BYTES);
+
+        assertThat(writer.refusals()).isZero();
+    }
 
     @Test
     void aLeakIsRefusedBeforeTheDiskIsFullAndDeletesReturnTheSpace() {

@@ -1,6 +1,8 @@
 package io.paddock.simulation;
 
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.storage.recovery.PurgeRule;
+import io.paddock.server.storage.recovery.Retention;
 import io.paddock.simulation.BulkWriter.Mode;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +29,17 @@ final class FillingDisks {
         this.simulation = simulation;
         this.luck = luck;
         for (SimPeer peer : simulation.peers().values()) {
-            int retain = luck.chance(0.15) ? 0 : (int) luck.between(3, 6);
+            boolean defaults = luck.chance(0.5);
+            int retain = luck.chance(0.15) ? 0 : defaults ? Retention.KEEP_MIN : (int) luck.between(3, 6);
             SmallDisk disk = new SmallDisk(peer, luck.between(DISK_BYTES_MIN, DISK_BYTES_MAX), retain);
             int snapCount = (int) luck.between(200, 2_000);
-            if (snapCount % 2 == 0) {
+            if (defaults) {
+                disk.useDefaults();
+            } else if (snapCount % 2 == 0) {
                 disk.snapshotEvery(snapCount);
             } else {
                 disk.snapshotByCost(snapCount / 50, LARGE_SNAPSHOT_BYTES, SETTLE_MS);
-                disk.purgeBeyond(disk.totalBytes() / 4);
+                disk.purgeBy(PurgeRule.forVolume(disk.totalBytes()));
             }
             disk.slowDownSnapshotThread(luck.chance(0.3) ? luck.between(20, 400) : 3);
             if (retain == 0) {

@@ -28,6 +28,7 @@ import io.paddock.server.storage.space.LogSpace;
 import io.paddock.server.storage.space.TreeSize;
 import io.paddock.server.storage.transfer.SnapshotIntake;
 import io.paddock.server.tree.TreeCapture;
+import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
@@ -68,6 +69,7 @@ final class SimDiskPolicy implements DiskEffects {
     /** The first task is in progress. */
     private final ArrayDeque<SimStorage.Task> snapshotThread = new ArrayDeque<>();
 
+    private boolean leads;
     private int snapshotsInFlight;
     private boolean lastSnapshotFailed;
     private long timerMs = Long.MAX_VALUE;
@@ -112,6 +114,9 @@ final class SimDiskPolicy implements DiskEffects {
 
     void start() {
         policy.start(peer.localMs());
+        if (machine.rule() != null) {
+            submit(this::purgeByRule);
+        }
         storage.wake();
     }
 
@@ -160,6 +165,11 @@ final class SimDiskPolicy implements DiskEffects {
     // The replica thread.
 
     void afterStep(Replica replica) {
+        boolean led = leads;
+        leads = replica.role() instanceof Leading;
+        if (leads && !led) {
+            schedule.onLeading();
+        }
         if (replica.serves()) {
             schedule.onAgreed();
         } else {
@@ -258,7 +268,7 @@ final class SimDiskPolicy implements DiskEffects {
         if (snapshotsInFlight > 0) {
             return false;
         }
-        snapshot(result -> {});
+        snapshot(result -> schedule.onFinished(result == Result.SNAPSHOT_WRITTEN));
         return true;
     }
 
@@ -274,8 +284,8 @@ final class SimDiskPolicy implements DiskEffects {
                     boolean written = capture != null && changes.isStill(history) && tryWrite(capture);
                     snapshotsInFlight--;
                     done.accept(written ? Result.SNAPSHOT_WRITTEN : Result.FAILED);
-                    if (written && machine.retain() > 0 && machine.budgetBytes() > 0) {
-                        submit(this::purgeBySize);
+                    if (written && machine.rule() != null) {
+                        submit(this::purgeByRule);
                     }
                 }
             });
@@ -330,9 +340,12 @@ final class SimDiskPolicy implements DiskEffects {
         });
     }
 
-    private void purgeBySize() throws IOException {
+    private void purgeByRule() throws IOException {
         if (!changes.isUnderWay()) {
-            remove(retention.removableBeyond(machine.retain(), machine.budgetBytes()), machine.retain());
+            remove(
+                    retention.removableBeyond(
+                            machine.retain(), machine.rule(), peer.clock().wallMs()),
+                    machine.retain());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 
 /** The file system of a machine whose server runs the disk policy, and the server's settings for it. Outlives the processes. */
@@ -13,7 +14,7 @@ final class SmallDisk {
     private final int retain;
     private long totalBytes;
     private SnapshotSchedule.Options schedule = SnapshotSchedule.Options.every(Integer.MAX_VALUE);
-    private long budgetBytes;
+    private PurgeRule rule;
     private long snapshotThreadMs = 3;
     private boolean mayOverflow;
     private Runnable beforeCompaction = () -> {};
@@ -90,17 +91,23 @@ final class SmallDisk {
     }
 
     /** As without a configured purge interval. */
-    void purgeBeyond(long bytes) {
-        budgetBytes = bytes;
+    void purgeBy(PurgeRule newRule) {
+        rule = newRule;
     }
 
-    /** 0 if only a low disk causes a purge. */
-    long budgetBytes() {
-        return budgetBytes;
+    /** The shipped schedule and retention. Applies from the next start. */
+    void useDefaults() {
+        snapshotByCost(100_000, SnapshotSchedule.Options.LARGE_BYTES, SnapshotSchedule.Options.SETTLE_MS);
+        purgeBy(PurgeRule.forVolume(totalBytes));
+    }
+
+    /** Null if only a low disk causes a purge. */
+    PurgeRule rule() {
+        return retain == 0 ? null : rule;
     }
 
     SnapshotSchedule.Options schedule() {
-        return schedule;
+        return rule() == null ? schedule : schedule.withLogFilesUpTo(rule.logFileBytes());
     }
 
     /** Each task of the snapshot thread takes up to that long. */

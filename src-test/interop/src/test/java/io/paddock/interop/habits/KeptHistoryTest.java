@@ -51,12 +51,9 @@ class KeptHistoryTest {
     }
 
     @Test
-    void ownHistoryIsThinnedOutUntilApachesServerHasBeenThere() throws IOException {
+    void autopurgeIsOnUntilApachesServerHasBeenThere() throws IOException {
         assertThat(run(Installation.paddock(), 6)).contains(GOES).doesNotContain(STAYS);
-        try (ServerProcess server = setup(Installation.paddock()).start()) {
-            eventually(LIMIT, () -> assertThat(files()).doesNotContain("snapshot.0", "log.1"));
-            server.stop();
-        }
+        assertThat(files()).as("the history of the last day").contains("snapshot.0", "log.1");
         run(Installation.apache(), 2);
         SortedSet<String> both = files();
         assertThat(run(Installation.paddock(), 5)).contains(STAYS);

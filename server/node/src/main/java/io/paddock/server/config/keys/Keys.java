@@ -72,7 +72,7 @@ public final class Keys {
     /**
      * Time between two <a href="docs/concepts/durability.md#purging-old-snapshots-and-logs">purges</a>: hours, or a number with {@code ms},
      * {@code s}, {@code m}, {@code h} or {@code d}. 0 disables purging. Unless the key is set, the server purges only a data directory that
-     * only Paddock has written, and also whenever snapshots and logs exceed 1 GiB.
+     * only Paddock has written, and keeps the last day while snapshots and logs fit into 1 GiB.
      */
     public static final Key PURGE_INTERVAL = file(Form.TEXT, "autopurge.purgeInterval", "24");
     /** Number of snapshots that a purge keeps, at least 3. */
@@ -82,7 +82,7 @@ public final class Keys {
      * it also takes a snapshot then. Unset: only if the <a href="docs/concepts/durability.md#snapshots">log is worth one</a>.
      */
     public static final Key SNAP_COUNT = property(Form.INT, "snapCount", "100000");
-    /** Like {@code snapCount}, but in KiB of transaction log, and with the same difference between set and unset. 0 disables it. */
+    /** Like {@code snapCount}, but in KiB of transaction log, and with the same difference between set and unset. 0 disables it. If neither key is set, the default autopurge lowers it to at most 128 MiB. */
     public static final Key SNAP_SIZE_LIMIT = property(Form.LONG, "snapSizeLimitInKb", "4194304");
     /** Snapshot compression: {@code gz} or {@code snappy}. Empty means no compression. */
     public static final Key SNAPSHOT_COMPRESSION = property(Form.TEXT, "snapshot.compression.method", "");

@@ -17,6 +17,7 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
 import io.paddock.server.storage.recovery.GivenSnapshot;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.QuarantineFolders;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
@@ -145,7 +146,8 @@ public final class Database {
                 metrics.newCounters(),
                 files,
                 changes);
-        schedule = new SnapshotSchedule(StorageSettings.schedule(config), new Random(), snapshotThread::tryRequest);
+        schedule = new SnapshotSchedule(scheduleOptions(), new Random(), snapshotThread::tryRequest);
+        snapshotThread.reportTo(schedule::onFinished);
         snapshotThread.captureForOperatorBy(replicaThread::captureIfShown);
         snapshotThread.giveWayWhile(schedule::hasTime);
         schedule.onTreeSize(TreeSize.of(recovered.tree()).snapshotBytes());
@@ -168,6 +170,18 @@ public final class Database {
                         space, listener, logThread, snapshotThread, schedule, replicaThread, changes, counters),
                 effects -> new DiskPolicy(space, retain, config.sessions().tickMs(), schedule::isAgreed, effects));
         keeper = config.ensemble() == null ? null : newKeeper();
+    }
+
+    /** Without the default purge, more snapshots would only take more space. */
+    private SnapshotSchedule.Options scheduleOptions() {
+        SnapshotSchedule.Options options = StorageSettings.schedule(config);
+        return purges() && !config.purge().asked()
+                ? options.withLogFilesUpTo(purgeRule().logFileBytes())
+                : options;
+    }
+
+    private PurgeRule purgeRule() {
+        return PurgeRule.forVolume(disk.totalBytes(directories.logs()));
     }
 
     /** The replica thread calls this after it has applied transactions. */
@@ -268,13 +282,15 @@ public final class Database {
                     purge.intervalText(),
                     purge.retainSnapshots(),
                     purge.asked() ? " as configured" : " by default, because this server wrote all the data here");
-            snapshotThread.startPurging(purge.interval());
             if (!purge.asked()) {
+                PurgeRule rule = purgeRule();
                 LOG.info(
-                        "Autopurge also runs after a snapshot when snapshots and logs exceed {}, because autopurge.purgeInterval is not set",
-                        SizeText.of(Retention.BUDGET_BYTES));
-                snapshotThread.purgeBeyond(Retention.BUDGET_BYTES);
+                        "Autopurge also runs after a snapshot, and keeps the last {} hours while snapshots and logs fit into {}, because autopurge.purgeInterval is not set",
+                        PurgeRule.HISTORY.toHours(),
+                        SizeText.of(rule.budgetBytes()));
+                snapshotThread.purgeBy(rule);
             }
+            snapshotThread.startPurging(purge.interval());
         } else if (purge.isOn()) {
             LOG.info(
                     "Autopurge is off: {} contains data from another server, and autopurge.purgeInterval"

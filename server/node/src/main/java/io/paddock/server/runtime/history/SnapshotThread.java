@@ -7,6 +7,7 @@ import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.SnapshotWriter;
 import io.paddock.server.storage.space.DiskEvent;
@@ -21,6 +22,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread that writes snapshots, one at a time, and removes what they made superfluous. A snapshot that fails loses
- * nothing: the log holds the same transactions, and the next one is tried when the log has grown again.
+ * nothing: the log holds the same transactions, and the schedule asks for another.
  */
 public final class SnapshotThread {
 
@@ -55,10 +57,11 @@ public final class SnapshotThread {
 
     private Supplier<CompletableFuture<TreeCapture>> captureForOperator;
     private BooleanSupplier hasTime = () -> false;
+    private Consumer<Boolean> onFinished = written -> {};
 
     private volatile boolean purges;
-    /** 0 if there is no purge by size. */
-    private volatile long budgetBytes;
+    /** Null if a purge keeps only the configured number of snapshots. */
+    private volatile PurgeRule rule;
 
     /** Somebody waits for the one that is being written, or has asked for the next. Written by any thread. */
     private volatile boolean urgent;
@@ -96,12 +99,17 @@ public final class SnapshotThread {
     @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
     public void startPurging(Duration interval) {
         purges = true;
-        executor.scheduleWithFixedDelay(() -> purge(false), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(this::purge, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Also purges after each snapshot, as {@link Retention#removableBeyond} says. */
-    public void purgeBeyond(long bytes) {
-        budgetBytes = bytes;
+    /** Purges by this rule, and also after each snapshot. Call before {@link #startPurging}. */
+    public void purgeBy(PurgeRule newRule) {
+        rule = newRule;
+    }
+
+    /** The listener learns whether each snapshot of {@link #tryRequest} was written. Call before the first one. */
+    void reportTo(Consumer<Boolean> listener) {
+        onFinished = listener;
     }
 
     /** Snapshots that nobody waits for give way to the log while that is true. To be called before the first one. */
@@ -159,6 +167,9 @@ public final class SnapshotThread {
                     if (failure != null) {
                         LOG.error("Unexpected error in the snapshot thread", failure);
                     }
+                    if (!awaited) {
+                        onFinished.accept(done != null);
+                    }
                     CompletableFuture<DataAccess.Taken> waiting = takeNext();
                     taken.complete(done);
                     if (waiting != null && executor.isShutdown()) {
@@ -200,19 +211,19 @@ public final class SnapshotThread {
                 }
             }
             counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-            if (budgetBytes > 0) {
-                runLater(0, () -> purge(true));
+            if (rule != null) {
+                runLater(0, this::purge);
             }
             return new DataAccess.Taken(file, image.zxid());
         } catch (HistoryChanged e) {
             LOG.info(
-                    "Skipping snapshot {}: the log was truncated or replaced in the meantime. The next one is taken when the log has grown.",
+                    "Skipping snapshot {}: the log was truncated or replaced in the meantime.",
                     Zxid.toHex(image.zxid()));
             return null;
         } catch (TreeCapture.Outgrown e) {
             LOG.warn(
                     "Snapshot {} was aborted: {}. No data is lost, because the transaction log is"
-                            + " complete. The server retries when the log has grown. Give this server a heap of"
+                            + " complete. The server retries later. Give this server a heap of"
                             + " three times its data size (ZK_SERVER_HEAP).",
                     Zxid.toHex(image.zxid()),
                     e.getMessage());
@@ -220,7 +231,7 @@ public final class SnapshotThread {
         } catch (IOException e) {
             LOG.warn(
                     "Cannot write snapshot 0x{}: {}. No data is lost, because the transaction log is"
-                            + " complete. The server retries when the log has grown. Check whether the disk of"
+                            + " complete. The server retries later. Check whether the disk of"
                             + " dataDir is full or failing.",
                     Long.toHexString(image.zxid()),
                     e.getMessage());
@@ -240,12 +251,14 @@ public final class SnapshotThread {
     }
 
     /** The snapshots that stay are read without the lock: a leader's snapshot would wait for it, and the leader not for that. */
-    private void purge(boolean bySize) {
+    private void purge() {
         long history = changes.current();
         try {
             List<Path> removable = history == HistoryChanges.CHANGING
                     ? List.of()
-                    : bySize ? retention.removableBeyond(keep, budgetBytes) : retention.removable(keep);
+                    : rule != null
+                            ? retention.removableBeyond(keep, rule, System.currentTimeMillis())
+                            : retention.removable(keep);
             if (tryRemove(removable, history)) {
                 return;
             }
@@ -255,7 +268,7 @@ public final class SnapshotThread {
                 return;
             }
         }
-        runLater(PURGE_AGAIN_MS, () -> purge(bySize)); // The history was truncated or replaced meanwhile.
+        runLater(PURGE_AGAIN_MS, this::purge); // The history was truncated or replaced meanwhile.
     }
 
     /** Purges as {@link Retention#removableForSpace} says, on this thread. If {@code snapshots} is 0 it only lists the files, on any thread. */

@@ -7,6 +7,7 @@ import io.paddock.server.admin.http.DataAccess;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.recovery.HistoryChanges;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.Retention;
 import io.paddock.server.storage.snapshot.Compression;
 import io.paddock.server.storage.snapshot.SnapshotOptions;
@@ -170,7 +171,7 @@ class SnapshotThreadTest {
                 writer.write(image);
             }
         }
-        thread.purgeBeyond(1);
+        thread.purgeBy(new PurgeRule(1));
         tree.lastZxid(5);
         captured.complete(tree.capture());
         thread.take().join();

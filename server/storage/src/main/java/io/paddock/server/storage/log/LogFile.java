@@ -57,6 +57,13 @@ public record LogFile(Path path, long zxid) {
         return strays;
     }
 
+    /** Returns the wall clock time of the first transaction, without verifying it; 0 if the file is empty or gone. */
+    public long firstTimeMs(Disk disk) throws IOException {
+        int timeAt = LogFormat.HEADER_BYTES + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET + Long.BYTES;
+        ByteBuffer time = disk.tryRead(path, timeAt, Long.BYTES);
+        return time == null ? 0 : time.getLong(0);
+    }
+
     /** Whether the log begins with another transaction than its name says. One that cannot be read is no copy, but damaged. */
     private static boolean isRenamedCopy(Disk disk, LogFile log) throws IOException {
         int zxidAt = LogFormat.HEADER_BYTES + LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET;

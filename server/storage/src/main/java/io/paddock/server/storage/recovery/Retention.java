@@ -37,9 +37,6 @@ public final class Retention {
     /** Fewer snapshots are kept only to free a full disk. */
     public static final int KEEP_MIN = 3;
 
-    /** Without a configured interval, older snapshots and logs stay only while all of them take less than this. */
-    public static final long BUDGET_BYTES = 1L << 30;
-
     private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
     private final Disk disk;
@@ -89,13 +86,15 @@ public final class Retention {
     }
 
     /**
-     * What to remove after a snapshot, so that snapshots and logs take at most {@code budgetBytes}. At least {@code keep} snapshots stay, whatever
-     * their size. Of the snapshots that are known to be whole, it reads only the newest.
+     * What the default autopurge removes: the files that the rule's history does not need, and the oldest ones beyond its budget. At least
+     * {@code keep} snapshots stay, whatever their size and age. Of the snapshots that are known to be whole, it reads only the newest.
      */
-    public List<Path> removableBeyond(int keep, long budgetBytes) throws IOException {
+    public List<Path> removableBeyond(int keep, PurgeRule rule, long wallMs) throws IOException {
         List<SnapshotFile> snapshots = SnapshotFile.list(disk, snapDirectory);
         List<LogFile> logs = LogFile.list(disk, logDirectory);
         int log = logs.size();
+        long oldZxid = newestLogBefore(logs, wallMs - PurgeRule.HISTORY.toMillis());
+        int needed = 0;
         int fitting = 0;
         long bytes = 0;
         for (SnapshotFile snapshot : snapshots) {
@@ -103,13 +102,27 @@ public final class Retention {
             while (log > 0 && (log == logs.size() || logs.get(log).zxid() > snapshot.zxid())) {
                 bytes += sizeIfPresent(logs.get(--log).path());
             }
-            if (bytes > budgetBytes) {
+            if (bytes > rule.triggerBytes()) {
                 return removableByAutopurge(Math.max(keep, fitting), 1);
             }
-            // A purge goes below the budget, so that small snapshots do not cause one each.
-            fitting += bytes <= budgetBytes / 4 * 3 ? 1 : 0;
+            fitting += bytes <= rule.targetBytes() ? 1 : 0;
+            needed++;
+            if (snapshot.zxid() <= oldZxid) {
+                return removableByAutopurge(Math.max(keep, needed), 1);
+            }
         }
         return List.of();
+    }
+
+    /** Returns the zxid of the newest log that begins before that time, or -1. The times of files would not survive a copy of the directory. */
+    private long newestLogBefore(List<LogFile> logs, long wallMs) throws IOException {
+        for (int i = logs.size() - 1; i >= 0; i--) {
+            long timeMs = logs.get(i).firstTimeMs(disk);
+            if (timeMs > 0 && timeMs < wallMs) {
+                return logs.get(i).zxid();
+            }
+        }
+        return -1;
     }
 
     private List<Path> removableByAutopurge(int keep, int reread) throws IOException {
@@ -145,8 +158,8 @@ public final class Retention {
         return removableForSpace(1, zxid -> false);
     }
 
-    /** The number of snapshots, usable or not, and the sizes of the newest snapshot and of the logs that it needs. */
-    public record Inventory(int snapshots, long snapshotBytes, long logBytes) {}
+    /** The number of snapshots, usable or not, and the sizes of the newest snapshot, of the logs that it needs, and of all files. */
+    public record Inventory(int snapshots, long snapshotBytes, long logBytes, long totalBytes) {}
 
     /** Verifies nothing. */
     public Inventory inventory() throws IOException {
@@ -154,13 +167,20 @@ public final class Retention {
         long firstLog =
                 snapshots.isEmpty() ? 0 : firstLogNeeded(snapshots.get(0).zxid());
         long logBytes = 0;
+        long totalBytes = 0;
+        for (SnapshotFile snapshot : snapshots) {
+            totalBytes += sizeIfPresent(snapshot.path());
+        }
         for (LogFile log : LogFile.list(disk, logDirectory)) {
-            logBytes += log.zxid() < firstLog ? 0 : sizeIfPresent(log.path());
+            long bytes = sizeIfPresent(log.path());
+            logBytes += log.zxid() < firstLog ? 0 : bytes;
+            totalBytes += bytes;
         }
         return new Inventory(
                 snapshots.size(),
                 snapshots.isEmpty() ? 0 : sizeIfPresent(snapshots.get(0).path()),
-                logBytes);
+                logBytes,
+                totalBytes);
     }
 
     /** A truncation or a received snapshot may remove a file after it was listed. */
@@ -220,6 +240,9 @@ public final class Retention {
 
     /** Remembers the last answer no, because a server asks every second while its disk is low. */
     private boolean isCovered(LogFile log, long snapshotZxid) throws IOException {
+        if (firstLogNeeded(snapshotZxid + 1) > log.zxid()) {
+            return true; // The next file shows it. The disk could fill while a long file is read.
+        }
         Map.Entry<LogFile, Long> question = Map.entry(log, snapshotZxid);
         if (!question.equals(notCovered) && LogExtent.endsBy(disk, log, snapshotZxid)) {
             return true;

@@ -43,6 +43,14 @@ public final class SnapshotSchedule {
         public static Options every(int snapCount) {
             return new Options(snapCount, 0, true, false, false, LARGE_BYTES, SETTLE_MS);
         }
+
+        /** Shortens the log files, so that a purge can keep up with large writes. A limit that the operator has set takes precedence. */
+        public Options withLogFilesUpTo(long bytes) {
+            long limit = snapSizeBytes > 0 ? Math.min(snapSizeBytes, bytes) : bytes;
+            return countIsSet || sizeIsSet
+                    ? this
+                    : new Options(snapCount, limit, false, false, standalone, largeBytes, settleMs);
+        }
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
@@ -53,6 +61,8 @@ public final class SnapshotSchedule {
     /** Small writes to random znodes replay about 4 times slower per byte than a snapshot loads. So this share replays a little faster than the snapshot loads. */
     private static final double SHARE_MAX = 1.0 / 5;
 
+    private static final long RETRY_MS_MIN = 10_000;
+    private static final long RETRY_MS_MAX = 3_600_000;
     private static final long UNSET = Long.MAX_VALUE;
 
     private final Options options;
@@ -71,6 +81,13 @@ public final class SnapshotSchedule {
     private long appendedBytes;
     /** The value of {@link #appendedBytes} when the last snapshot began; negative if recovery has replayed a log. */
     private long coveredBytes;
+
+    /** Whether the last snapshot has failed, and its retry is not due yet. */
+    private boolean failed;
+
+    private long retryAtMs = UNSET;
+    /** Doubles with each failure in a row, because an attempt can take minutes. */
+    private long retryDelayMs = RETRY_MS_MIN;
 
     private boolean agreed;
     /** Whether the server has served for long enough to take a large snapshot. */
@@ -138,6 +155,17 @@ public final class SnapshotSchedule {
     public synchronized void onReplaced() {
         coveredBytes = appendedBytes;
         owed &= !isLarge();
+        onFinished(true);
+    }
+
+    /** A snapshot that this schedule has asked for has ended. One that was not written is retried, also if the log does not grow. */
+    public synchronized void onFinished(boolean written) {
+        failed = !written;
+        unsaved |= failed;
+        retryAtMs = UNSET;
+        if (written) {
+            retryDelayMs = RETRY_MS_MIN;
+        }
     }
 
     /** The tree shows only committed transactions. Call whenever that is so: it costs nothing when nothing is owed. */
@@ -164,6 +192,15 @@ public final class SnapshotSchedule {
      */
     public synchronized void step(long nowMs, long nowAppendedBytes) {
         appendedBytes = nowAppendedBytes;
+        if (failed && retryAtMs == UNSET) {
+            retryAtMs = nowMs + retryDelayMs;
+            retryDelayMs = Math.min(RETRY_MS_MAX, 2 * retryDelayMs);
+        } else if (nowMs >= retryAtMs) {
+            failed = false;
+            retryAtMs = UNSET;
+            owed = true;
+            takeIfOwed();
+        }
         if (agreed && !settled) {
             settledAtMs = Math.min(settledAtMs, nowMs + upperHalf(options.settleMs, shareDraw));
             settled = nowMs >= settledAtMs;
@@ -214,7 +251,7 @@ public final class SnapshotSchedule {
         early = true;
         if (!mayTake()) {
             owed = true;
-        } else if (!tryTake()) {
+        } else if (!tryTake() && demanded) {
             LOG.warn("Too busy to snap, skipping");
         }
     }

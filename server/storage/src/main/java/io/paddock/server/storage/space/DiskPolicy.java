@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * the log, whenever the log has taken a part of the remaining space, and the leader keeps fewer writes in flight as the space shrinks.
  *
  * <p>Backpressure is better than an error. So before the level gets worse, the policy holds the log while {@link SpaceReclaimer} frees space.
+ * One hold is short, and a busy machine may need many times as long. So near the reserve, each further stride of the log waits again.
  *
  * <p>Owned by the log thread, except where a method says otherwise.
  */
@@ -48,6 +49,7 @@ public final class DiskPolicy {
     /** The runs of the reclaimer that the present hold has asked for; 0 without a hold. */
     private int heldRuns;
 
+    private long heldAtBytes;
     private long holdEndMs;
     private long nextLowWarningMs = Long.MIN_VALUE;
     private long nextRefusalWarningMs = Long.MIN_VALUE;
@@ -115,9 +117,17 @@ public final class DiskPolicy {
         while (!holdsLog() || !reclaimer.isRunning() || nowMs >= holdEndMs) {
             DiskUsage measured = measure();
             if (heldRuns == RUNS_PER_HOLD || !measured.level().isWorseThan(usage.level())) {
+                boolean grew = !holdsLog()
+                        && appendedBytes - heldAtBytes
+                                >= space.limits(space.log()).marginBytes() / 8;
                 heldRuns = 0;
                 publish(measured, appendedBytes, nowMs);
                 reclaimer.onChecked(measured, nowMs);
+                if (grew && reclaimer.promisesSpace() && isNearReserve(measured.log())) {
+                    heldRuns = 1;
+                    heldAtBytes = appendedBytes;
+                    holdEndMs = nowMs + holdMsMax;
+                }
                 return;
             }
             if (heldRuns++ == 0) {
@@ -125,6 +135,12 @@ public final class DiskPolicy {
             }
             reclaimer.request(nowMs);
         }
+    }
+
+    private boolean isNearReserve(Volume log) {
+        long spareBytes = log.freeBytes() + space.borrowedBytes(space.log()) - log.reserveBytes();
+        return log.level() != DiskLevel.DELETES_ONLY
+                && spareBytes < 4 * space.limits(space.log()).marginBytes();
     }
 
     /** While this is true, the log thread writes nothing. It only delivers events and calls {@link #step}. */

@@ -2,6 +2,7 @@ package io.paddock.server.storage.space;
 
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.space.DiskUsage;
+import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.recovery.Retention.Inventory;
 import io.paddock.server.storage.space.DiskEvent.Result;
 import io.paddock.server.storage.space.DiskSpace.FileSystem;
@@ -34,6 +35,8 @@ final class SpaceReclaimer {
     /** The steps of a run, in order. Each waits for the result of one effect. */
     private enum Phase {
         IDLE,
+        /** A disk that is only low may be so because of other programs. Then a purge would erase the history and gain little. */
+        INVENTORY,
         PURGE,
         /** The ended log file can go only if the snapshot holds its last transaction, which may not be committed yet. */
         COMMIT,
@@ -62,6 +65,9 @@ final class SpaceReclaimer {
     private long requestedSnapshotBytes;
     private boolean hadToFree;
 
+    /** The value of {@link #appendedBytes} when the last successful compaction began. */
+    private long freedAtBytes;
+
     // The present purge.
     private int keep;
     private boolean keepsOne;
@@ -85,6 +91,14 @@ final class SpaceReclaimer {
         return phase != Phase.IDLE;
     }
 
+    /** Whether the present run is likely to free space: the log has grown by more than a snapshot since the last compaction. */
+    boolean promisesSpace() {
+        return retain > 0
+                && isRunning()
+                && phase != Phase.RESERVE_FILES
+                && appendedBytes - freedAtBytes > space.snapshotBytes();
+    }
+
     long nextStepMs() {
         return phase == Phase.COMMIT ? commitDeadlineMs : Long.MAX_VALUE;
     }
@@ -102,6 +116,8 @@ final class SpaceReclaimer {
     void onEvent(DiskEvent event, long nowMs) {
         if (event instanceof DiskEvent.Refused) {
             starved = true;
+        } else if (event instanceof DiskEvent.Purged listed && phase == Phase.INVENTORY) {
+            onInventory(listed.files());
         } else if (event instanceof DiskEvent.Purged purged) {
             onPurged(purged, nowMs);
         } else if (event == Result.LOG_APPLIED && phase == Phase.COMMIT) {
@@ -153,8 +169,10 @@ final class SpaceReclaimer {
         requestedSnapshotBytes = space.snapshotBytes();
         hadToFree = mustFree();
         keepsOne = hasShrunk();
-        if (hadToFree || (retain > 0 && isLow())) {
+        if (hadToFree) {
             purge(Phase.PURGE, retain);
+        } else if (retain > 0 && isLow()) {
+            purge(Phase.INVENTORY, 0);
         } else {
             growReserveFiles();
         }
@@ -164,6 +182,15 @@ final class SpaceReclaimer {
         phase = next;
         keep = snapshots;
         effects.purge(keep);
+    }
+
+    private void onInventory(Inventory files) {
+        long freeBytes = Math.min(freeBytes(space.log()), freeBytes(space.data()));
+        if (mustFree() || files.totalBytes() >= Math.min(PurgeRule.BUDGET_BYTES_MAX, freeBytes / 4)) {
+            purge(Phase.PURGE, retain);
+        } else {
+            growReserveFiles();
+        }
     }
 
     private void onPurged(DiskEvent.Purged purged, long nowMs) {
@@ -201,6 +228,7 @@ final class SpaceReclaimer {
     private void onReclaimed(Inventory files) {
         if (phase == Phase.SECOND_PURGE) {
             space.endCompaction();
+            freedAtBytes = compactedAtBytes;
             shortageSnapshotBytes = keepsOne ? compactedSnapshotBytes : shortageSnapshotBytes;
         } else if (hadToFree && hasShrunk() && gainBytes(files) < marginBytes() / 2) {
             shortageSnapshotBytes = space.snapshotBytes();

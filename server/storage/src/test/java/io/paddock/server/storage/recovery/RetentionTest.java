@@ -198,19 +198,19 @@ class RetentionTest {
     }
 
     @Test
-    void aPurgeBySizeBeginsAboveTheBudgetAndCountsTheLogs() throws IOException {
+    void aPurgeBySizeBeginsNearTheBudgetAndCountsTheLogs() throws IOException {
         Retention retention = new Retention(disk, SNAPSHOTS, LOGS);
         snapshots(1, 2, 3, 4, 5, 6, 7, 8);
         long each = disk.size(SNAPSHOTS.resolve("snapshot.1"));
-        assertThat(retention.removableBeyond(3, 8 * each)).isEmpty();
+        assertThat(retention.removableBeyond(3, new PurgeRule(10 * each), 0)).isEmpty();
 
         try (DiskFile log = disk.create(LOGS.resolve("log.8"))) {
             log.write(0, ByteBuffer.allocate((int) each));
         }
-        assertThat(retention.removableBeyond(3, 8 * each))
-                .as("5 snapshots and the log are 3/4 of it")
-                .hasSize(3);
-        assertThat(retention.removableBeyond(4, 1))
+        assertThat(retention.removableBeyond(3, new PurgeRule(10 * each), 0))
+                .as("6 snapshots and the log fit into 3/4 of it")
+                .hasSize(2);
+        assertThat(retention.removableBeyond(4, new PurgeRule(1), 0))
                 .as("the configured number stays")
                 .hasSize(4);
     }
@@ -223,7 +223,7 @@ class RetentionTest {
         logs("log.1", "log.11", "log.21", "log.2f");
 
         assertThat(retention.removable(3)).containsExactly(LOGS.resolve("log.1"));
-        assertThat(retention.removableBeyond(3, 1)).containsExactly(LOGS.resolve("log.1"));
+        assertThat(retention.removableBeyond(3, new PurgeRule(1), 0)).containsExactly(LOGS.resolve("log.1"));
         assertThat(retention.removableForSpace(3, zxid -> false)).hasSize(3);
     }
 

@@ -39,6 +39,11 @@ class SnapshotScheduleTest {
             records=100 records=100 agreed           | 1 | 0
             agreed lost records=100                  | 0 | 0
             agreed lost records=100 agreed           | 1 | 0
+            agreed records=100 failed ms=0 ms=9999   | 1 | 0
+            agreed records=100 failed ms=0 ms=10000 ms=99000 | 2 | 0
+            agreed records=100 failed ms=0 ms=10000 failed ms=10000 ms=29999 | 2 | 0
+            agreed records=100 failed lost leads agreed | 2 | 0
+            agreed records=100 failed ms=0 records=100 saved ms=10000 | 2 | 0
             """)
     void aSnapshotIsTakenWhenItIsDueAndWhatIsShownWasAgreedUpon(String events, int snapshots, int skipped) {
         try (LogLines log = new LogLines(SnapshotSchedule.class)) {
@@ -58,6 +63,8 @@ class SnapshotScheduleTest {
             case "written" -> schedule.onRecovered(number, 0, true);
             case "agreed" -> schedule.onAgreed();
             case "leads" -> schedule.onLeading();
+            case "failed", "saved" -> schedule.onFinished(event.equals("saved"));
+            case "ms" -> schedule.step(number, 0);
             case "lost" -> schedule.onAgreementLost();
             case "records" -> grow(number, 0);
             case "bytes" -> grow(0, number);

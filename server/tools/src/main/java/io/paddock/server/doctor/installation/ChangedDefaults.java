@@ -30,7 +30,7 @@ final class ChangedDefaults {
             note(
                     report,
                     Keys.PURGE_INTERVAL,
-                    "Paddock purges old snapshots and logs every 24 hours and above 1 GiB, in a data directory that only Paddock has used. ZooKeeper never purges by default.",
+                    "Paddock purges snapshots and logs that are older than a day or exceed 1 GiB, in a data directory that only Paddock has used. ZooKeeper never purges by default.",
                     "Set autopurge.purgeInterval to a number of hours, or to 0 to keep all files.");
         }
         int threads = config.listen().ioThreads();
