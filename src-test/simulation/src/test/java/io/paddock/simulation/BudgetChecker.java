@@ -44,8 +44,11 @@ final class BudgetChecker {
         /** Requests of a client that does not read its responses leave the limits that protect the other clients. */
         private boolean wasBlocked;
 
-        /** The server has withheld responses, so the socket does not show when it answered the requests. */
-        private boolean wasMuted;
+        /** The server is withholding responses, so the socket does not show which requests it has answered. */
+        private boolean muted;
+
+        /** The unanswered requests that the server took before the last mute ended. They waited outside the shared limits. */
+        private int requestsFromMute;
 
         private boolean fullBeforeFlush;
         private long largeBytesOfFlush;
@@ -83,7 +86,7 @@ final class BudgetChecker {
 
         /** A connection is paused only after the iteration in which it exceeds the limit, and may always have one request. */
         private int requestsWithinLimit() {
-            return wasMuted ? 0 : Math.max(0, counted - framesOfIteration - 1);
+            return muted ? 0 : Math.max(0, counted - framesOfIteration - 1);
         }
 
         /** Call before the responses of a flush. */
@@ -106,7 +109,8 @@ final class BudgetChecker {
                 return null;
             }
             counted -= request.counts ? 1 : 0;
-            if (wasMuted) {
+            requestsFromMute = Math.max(0, requestsFromMute - 1);
+            if (muted) {
                 return request.op;
             }
             boolean large = bytes > ClientBudgets.LARGE_ABOVE_BYTES;
@@ -125,8 +129,18 @@ final class BudgetChecker {
         }
 
         void onMuted() {
-            wasMuted = true;
-            wasBlocked = true;
+            muted = true;
+        }
+
+        void onAllOutputSent() {
+            if (muted) {
+                muted = false;
+                requestsFromMute = unanswered.size();
+            }
+        }
+
+        private boolean sharesLimits() {
+            return !wasBlocked && !muted && requestsFromMute == 0;
         }
 
         void onWritable() {
@@ -169,7 +183,7 @@ final class BudgetChecker {
     private void checkOutstanding(Account account) {
         int limit = budgets.outstanding() + budgets.spareRequests();
         int requests = accounts.stream()
-                .filter(other -> other.loop == account.loop && !other.wasBlocked)
+                .filter(other -> other.loop == account.loop && other.sharesLimits())
                 .mapToInt(Account::requestsWithinLimit)
                 .sum();
         requests = Math.max(requests, account.requestsWithinLimit());
@@ -181,7 +195,7 @@ final class BudgetChecker {
 
     private void checkLargeRequests() {
         long sum = accounts.stream()
-                .filter(account -> !account.wasMuted)
+                .filter(account -> !account.muted)
                 .flatMap(account -> account.unanswered.stream())
                 .mapToLong(Request::bytes)
                 .filter(bytes -> bytes > ClientBudgets.LARGE_ABOVE_BYTES)
@@ -220,7 +234,7 @@ final class BudgetChecker {
     void onSubmitted(Object write, Account account) {
         writes.put(write, account);
         long admitted = writes.values().stream()
-                .filter(other -> other.loop == account.loop && !other.wasBlocked)
+                .filter(other -> other.loop == account.loop && other.sharesLimits())
                 .count();
         if (budgets.throttle() > 0 && admitted > budgets.throttle()) {
             throw new Broken(

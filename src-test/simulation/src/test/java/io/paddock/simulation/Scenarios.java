@@ -25,6 +25,7 @@ final class Scenarios {
             LeaderChangeScenarioTest.class,
             HoldDeadlineScenarioTest.class,
             SessionTrustScenarioTest.class,
+            DiskStallScenarioTest.class,
             FencingScenarioTest.class,
             WaitingScenarioTest.class,
             LongLineScenarioTest.class,

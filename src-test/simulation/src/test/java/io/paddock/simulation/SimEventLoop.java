@@ -87,6 +87,7 @@ final class SimEventLoop {
             if (shard == null) {
                 onDone.accept(0);
             } else {
+                channels.forEach(channel -> channel.socket.onOperatorCloses());
                 poll(shard.closeGradually(share, windowMs), onDone);
             }
         });
@@ -430,6 +431,9 @@ final class SimEventLoop {
                 socket.send(frame);
             }
             unflushed.clear();
+            if (!connection.isMuted()) {
+                account.onAllOutputSent();
+            }
             if (socket.outputBytes() > workload.budgets().socketBytes()) {
                 writable = false;
                 account.onBlocked();

@@ -67,6 +67,7 @@ final class SimNetwork {
                 return;
             }
             if (isCut(from, to)) {
+                link.worksSinceMs = agenda.nowMs();
                 lastArrivalMs = agenda.nowMs() + 20;
                 agenda.at(lastArrivalMs, this::arrive);
                 return;
@@ -82,6 +83,7 @@ final class SimNetwork {
         private final Pipe there;
         private final Pipe back;
         private boolean broken;
+        private long worksSinceMs = agenda.nowMs();
 
         Link(long number, long dialler, long acceptor) {
             this.number = number;
@@ -159,6 +161,12 @@ final class SimNetwork {
     Party otherEnd(long from, long number) {
         Link link = links.get(number);
         return link == null || link.broken ? null : peers.get(link.from(from).to);
+    }
+
+    /** Whether the link has been open for that long, and no partition has delayed a packet on it. */
+    boolean hasWorkedFor(long number, long ms) {
+        Link link = links.get(number);
+        return link != null && !link.broken && agenda.nowMs() - link.worksSinceMs >= ms;
     }
 
     // Partitions.

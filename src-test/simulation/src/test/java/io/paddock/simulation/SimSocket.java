@@ -37,6 +37,7 @@ final class SimSocket {
     private boolean readScheduled;
     private long readsAgainMs;
     private boolean slow;
+    private boolean operatorCloses;
 
     SimSocket(SimWorld world, Luck luck, SimPeer peer, ClientSession client) {
         this.agenda = world.agenda();
@@ -179,6 +180,15 @@ final class SimSocket {
     /** The bytes that the client has not read yet. */
     long outputBytes() {
         return outputBytes;
+    }
+
+    /** An operator has told the server to close some or all of its connections. */
+    void onOperatorCloses() {
+        operatorCloses = true;
+    }
+
+    boolean mayBeClosedByOperator() {
+        return operatorCloses;
     }
 
     /** The client still receives what was sent. */

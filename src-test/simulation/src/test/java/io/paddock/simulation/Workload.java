@@ -18,6 +18,9 @@ final class Workload {
     /** A late replica and a late event loop close a connection within this time. */
     private static final long CLOSING_MS_MAX = 150;
 
+    private static final int READERS = 2;
+
+    private final List<RoamingReader> readers = new ArrayList<>();
     private final List<ClientSession> sessions = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
     private final TreeMap<Long, SimPeer> peers;
@@ -79,6 +82,11 @@ final class Workload {
             clients.add(client);
             client.start();
         }
+        for (int i = 0; i < READERS; i++) {
+            RoamingReader reader = new RoamingReader("reader " + i, world, luck.fork());
+            readers.add(reader);
+            reader.start();
+        }
     }
 
     /** Whether event loops run late, packets are delayed and clients misbehave. */
@@ -89,6 +97,7 @@ final class Workload {
     void heal() {
         disturbed = false;
         clients.forEach(SimClient::readNormally);
+        readers.forEach(RoamingReader::stop);
     }
 
     CommittedHistory committed() {
@@ -138,6 +147,10 @@ final class Workload {
     /** A leader decides it. */
     void expires(long sessionId, long nowMs, long silentSinceMs) {
         expiries.put(sessionId, new Expiry(nowMs, silentSinceMs));
+    }
+
+    boolean wasExpiryProposed(long sessionId) {
+        return expiries.containsKey(sessionId);
     }
 
     /** A leader proposes to expire the session. If that commits, no running server may be holding the session's connection now (G4), and

@@ -10,6 +10,7 @@ import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.replica.sessions.LocalSessions;
 import io.paddock.server.zab.EnsembleRole;
 import io.paddock.server.zab.InSync;
+import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.Leadership;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class ConnectionHold {
     private long roleEndedMs;
     private int sentWritesAtStart;
     private long nextCheckMs;
-    /** The latest {@link EnsembleRole#confirmedMs} of any role. */
+    /** The time of the latest {@link EnsembleRole#confirmation} of any role. */
     private long confirmedMs = Long.MIN_VALUE;
 
     ConnectionHold(
@@ -106,12 +107,16 @@ final class ConnectionHold {
     }
 
     /**
-     * Extends the {@code ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not hold for a
-     * session whose expiry came before it.
+     * Extends the {@code ResponseLease}s by what the role has confirmed. Call only when everything committed is applied: a confirmation does not list a
+     * session whose expiry was committed before it.
      */
     void confirm(EnsembleRole role) {
-        attachments.confirmBefore(role.confirmedMs());
-        confirmedMs = Math.max(confirmedMs, role.confirmedMs());
+        ReportConfirmation confirmation = role.confirmation();
+        if (confirmation.beforeMs() > confirmedMs) {
+            confirmedMs = confirmation.beforeMs();
+            confirmation.expiring().forEach(attachments::onExpiring);
+            attachments.confirmBefore(confirmedMs);
+        }
         if (isActive()) {
             attachments.connectedUntil(Long.MIN_VALUE);
         } else if (role.serves() && canFollow(role)) {

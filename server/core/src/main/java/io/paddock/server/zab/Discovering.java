@@ -98,7 +98,8 @@ public final class Discovering implements EnsembleRole {
                 true,
                 self.capacity().get(),
                 self.history().recent().endsWithoutDigest(),
-                Math.min(LOG_PART_BYTES_MAX, self.history().lag().roomBytes() / 4));
+                Math.min(LOG_PART_BYTES_MAX, self.history().lag().roomBytes() / 4),
+                true);
         effects.send(
                 link,
                 QuorumPacket.of(

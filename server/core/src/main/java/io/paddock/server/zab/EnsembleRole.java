@@ -2,7 +2,7 @@ package io.paddock.server.zab;
 
 import io.paddock.server.space.Capacity;
 import io.paddock.server.zab.leader.Followership;
-import io.paddock.server.zab.leader.SessionReports;
+import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.Leadership;
@@ -102,9 +102,9 @@ public sealed interface EnsembleRole
         return false;
     }
 
-    /** The session activity that this role took before that time is {@linkplain SessionReports confirmed}. */
-    default long confirmedMs() {
-        return SessionReports.NEVER;
+    /** Which of the session activity that this role took is confirmed. */
+    default ReportConfirmation confirmation() {
+        return ReportConfirmation.NONE;
     }
 
     /** Whether this learner hears its leader, but has had no confirmation for the leader timeout. The link may work in one direction only. */

@@ -7,7 +7,7 @@ import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.LookingVoters;
-import io.paddock.server.zab.leader.SessionReports;
+import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.HistoryEnd;
@@ -298,7 +298,7 @@ public final class Establishing implements EnsembleRole {
         learners.dropIdle(nowMs, false, effects);
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + self.options().tickMs() / 2;
-            learners.ping(Zxid.of(epoch, 0), SessionReports.NEVER, effects);
+            learners.ping(Zxid.of(epoch, 0), ReportConfirmation.NONE, effects);
         }
         return this;
     }

@@ -5,6 +5,7 @@ import io.paddock.server.space.Capacity;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.leader.SessionReports;
 import io.paddock.server.zab.learner.EpochAhead;
 import io.paddock.server.zab.learner.HeardSessions;
@@ -39,7 +40,7 @@ final class FollowedLeader {
     private final LeaderSilence silence;
     private final HeardSessions heard = new HeardSessions();
     private final SessionReports reports = new SessionReports();
-    private long confirmedMs = SessionReports.NEVER;
+    private ReportConfirmation confirmation = ReportConfirmation.NONE;
     /** As of the last PING, so that a pause of this server does not count. */
     private boolean reportsOverdue;
 
@@ -87,8 +88,8 @@ final class FollowedLeader {
         return capacity;
     }
 
-    long confirmedMs() {
-        return confirmedMs;
+    ReportConfirmation confirmation() {
+        return confirmation;
     }
 
     long epoch() {
@@ -134,9 +135,9 @@ final class FollowedLeader {
         lastZxid = ping.zxid();
         effects.send(link, heard.answer(lastZxid));
         if (info.leadership() != null) {
-            confirmedMs = Math.max(confirmedMs, reports.onConfirmation(ping.data()));
+            confirmation = confirmation.orLater(reports.onConfirmation(ping.data()));
             reportsOverdue = reports.hasUnconfirmedBefore(nowMs - self.options().silenceMs());
-            reports.add(heard.isEmpty() ? nowMs : SessionReports.NEVER); // An incomplete report proves nothing.
+            reports.onSent(heard.isEmpty() ? nowMs : SessionReports.NEVER); // An incomplete report proves nothing.
         }
     }
 

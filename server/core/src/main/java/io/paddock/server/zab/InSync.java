@@ -1,6 +1,7 @@
 package io.paddock.server.zab;
 
 import io.paddock.server.space.Capacity;
+import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.learner.HeardSessions;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.ClientSide;
@@ -115,8 +116,8 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
     }
 
     @Override
-    default long confirmedMs() {
-        return leader().confirmedMs();
+    default ReportConfirmation confirmation() {
+        return leader().confirmation();
     }
 
     @Override

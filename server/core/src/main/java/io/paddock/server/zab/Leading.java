@@ -49,7 +49,7 @@ public final class Leading implements EnsembleRole {
     private final SyncRounds syncs;
     private final CatchUpThrottle catchUps;
     private final EnforcedCapacity capacity;
-    private final ReportConfirmation confirmation = new ReportConfirmation();
+    private ReportConfirmation confirmation = ReportConfirmation.NONE;
     private ClientSide clients = ClientSide.NOBODY;
     private long nextPingMs;
 
@@ -235,7 +235,7 @@ public final class Leading implements EnsembleRole {
             case PING -> {
                 if (learner.phase() == Learner.Phase.SERVING) {
                     learner.pings().onAnswered(nowMs);
-                    learners.onReport(learner, nowMs);
+                    learners.onReport(learner, packet, nowMs);
                     clients.onRequested(learner.link(), packet);
                     syncs.onPong(effects);
                 }
@@ -310,9 +310,10 @@ public final class Leading implements EnsembleRole {
     private void ping(long nowMs, EnsembleEffects effects) {
         nextPingMs = nowMs + self.options().pingMs();
         if (leadership() != null) {
-            confirmation.update(learners.quorumFollowedAtMs(nowMs), clients.lastExpiryZxid(), history.committed());
+            confirmation = confirmation.orLater(
+                    new ReportConfirmation(learners.quorumFollowedAtMs(nowMs), clients.expiringSessions()));
         }
-        learners.ping(broadcast.lastZxid(), confirmedMs(), effects);
+        learners.ping(broadcast.lastZxid(), confirmation, effects);
         learners.all().forEach(learner -> learner.pings().timeLast(nowMs));
         syncs.onPinged();
     }
@@ -428,8 +429,8 @@ public final class Leading implements EnsembleRole {
     }
 
     @Override
-    public long confirmedMs() {
-        return confirmation.confirmedMs();
+    public ReportConfirmation confirmation() {
+        return confirmation;
     }
 
     @Override

@@ -111,7 +111,7 @@ public final class ObserverMaster {
     private void onServing(Learner observer, QuorumPacket packet, long nowMs) {
         switch (packet.type()) {
             case PING -> {
-                observers.onReport(observer, nowMs);
+                observers.onReport(observer, packet, nowMs);
                 leader.clients().onRequested(observer.link(), packet);
             }
             case REQUEST, REVALIDATE ->
@@ -166,7 +166,7 @@ public final class ObserverMaster {
         }
         if (nowMs >= nextPingMs) {
             nextPingMs = nowMs + options.pingMs();
-            observers.ping(history.committed(), leader.confirmedMs(), effects);
+            observers.ping(history.committed(), leader.confirmation(), effects);
         }
     }
 }

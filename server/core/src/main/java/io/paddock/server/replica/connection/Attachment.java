@@ -12,6 +12,7 @@ public final class Attachment {
     private long lastMarker;
     private long confirmedMs;
     private boolean revoked;
+    private boolean expiring;
 
     /** @param nowMs when the client asked for the session; if it gets the session, that lasts for a timeout from then */
     public Attachment(
@@ -75,7 +76,7 @@ public final class Attachment {
 
     /** When a held connection must be closed. The client then has a third of its timeout to reach another server. */
     public long holdDeadlineMs() {
-        return confirmedMs + 2L * timeoutMs / 3;
+        return expiring ? Long.MIN_VALUE : confirmedMs + 2L * timeoutMs / 3;
     }
 
     /** From now on, no further write of the connection may reach a leader. */
@@ -87,6 +88,12 @@ public final class Attachment {
     /** A client that has closed its session trusts it no longer, and should get its last responses. */
     public void onClosedByClient() {
         lease.extendTo(Long.MAX_VALUE);
+    }
+
+    /** The leader has proposed the session's expiry. The connection closes with that commit, or when this server loses the leader. */
+    public void onExpiring() {
+        expiring = true;
+        lease.freeze();
     }
 
     public void onSessionEnded() {

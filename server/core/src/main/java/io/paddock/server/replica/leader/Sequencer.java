@@ -25,6 +25,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.Proposal;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -83,7 +84,8 @@ public final class Sequencer {
     /** Of all that was proposed here. */
     private long proposedBytes;
 
-    private long lastExpiryZxid;
+    /** The sessions whose expiry is proposed and not applied. */
+    private final SortedSet<Long> expiring = new TreeSet<>();
 
     private long visitsAtPause;
     private long pausedUntilZxid;
@@ -143,8 +145,8 @@ public final class Sequencer {
         return sessions;
     }
 
-    long lastExpiryZxid() {
-        return lastExpiryZxid;
+    SortedSet<Long> expiringSessions() {
+        return new TreeSet<>(expiring);
     }
 
     boolean isPaused() {
@@ -289,7 +291,7 @@ public final class Sequencer {
                 return;
             }
             long zxid = leading.nextZxid();
-            lastExpiryZxid = zxid;
+            expiring.add(id);
             listener.sessionExpired(id, sessions.timeoutMs(id));
             write(new WriteRequest(null, id, 0, OpCode.CLOSE_SESSION, null, List.of()));
             if (++ended == PORTION_SESSIONS || proposedBytes >= bytesEnd || isPaused()) {
@@ -301,6 +303,7 @@ public final class Sequencer {
 
     void onClosed(long sessionId) {
         sessions.remove(sessionId);
+        expiring.remove(sessionId);
     }
 
     void onApplied(long zxid) {

@@ -23,6 +23,7 @@ import io.paddock.server.zab.wire.Touch;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 
 /**
  * A leader serves: its own clients, and those of its learners, go through one {@link Sequencer}.
@@ -169,8 +170,8 @@ public final class ServingAsLeader implements Serving {
     }
 
     @Override
-    public long lastExpiryZxid() {
-        return sequencer.lastExpiryZxid();
+    public SortedSet<Long> expiringSessions() {
+        return sequencer.expiringSessions();
     }
 
     @Override

@@ -183,6 +183,13 @@ public final class Attachments {
         }
     }
 
+    public void onExpiring(long sessionId) {
+        Attachment attachment = of(sessionId);
+        if (attachment != null) {
+            attachment.onExpiring();
+        }
+    }
+
     public void confirmBefore(long ms) {
         while (!unconfirmed.isEmpty() && unconfirmed.peek().reportedMs < ms) {
             Activity activity = unconfirmed.remove();

@@ -36,6 +36,7 @@ public final class Learner {
 
     private boolean understandsTransfer;
     private boolean understandsCapacity;
+    private boolean understandsExpiring;
     private boolean unverifiedTree;
     /** The ensemble's capacity as it was last sent; null before the first. */
     private Capacity announced;
@@ -83,6 +84,7 @@ public final class Learner {
         applied = info.applied();
         understandsTransfer = info.understandsTransfer();
         understandsCapacity = info.capacity() != null;
+        understandsExpiring = info.understandsExpiring();
         unverifiedTree = info.unverifiedTree();
         logParts = new LogParts(info.logPartBytes());
         follower = follows;
@@ -216,6 +218,10 @@ public final class Learner {
 
     public boolean understandsTransfer() {
         return understandsTransfer;
+    }
+
+    boolean understandsExpiring() {
+        return understandsExpiring;
     }
 
     /** See {@link LearnerInfo#unverifiedTree}. */

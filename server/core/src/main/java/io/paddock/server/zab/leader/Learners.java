@@ -419,25 +419,24 @@ public final class Learners {
     }
 
     /** PINGs go out from synchronization on, so that a learner does not take a slow quorum for a dead leader. */
-    public void ping(long zxid, long confirmedMs, EnsembleEffects effects) {
-        byLink.values().forEach(learner -> ping(learner, zxid, confirmedMs, effects));
+    public void ping(long zxid, ReportConfirmation confirmation, EnsembleEffects effects) {
+        byLink.values().forEach(learner -> ping(learner, zxid, confirmation, effects));
     }
 
     /** For a quorum's word: observers have none, and there may be hundreds of them. */
     public void pingFollowers(long zxid, EnsembleEffects effects) {
         for (Learner learner : byLink.values()) {
             if (learner.follower()) {
-                ping(learner, zxid, SessionReports.NEVER, effects);
+                ping(learner, zxid, ReportConfirmation.NONE, effects);
             }
         }
     }
 
-    private static void ping(Learner learner, long zxid, long confirmedMs, EnsembleEffects effects) {
+    private static void ping(Learner learner, long zxid, ReportConfirmation confirmation, EnsembleEffects effects) {
         if (learner.phase().compareTo(Learner.Phase.SYNCHRONIZING) >= 0) {
             learner.pinged();
-            effects.send(
-                    learner.link(),
-                    QuorumPacket.of(PacketType.PING, zxid, learner.reports().confirmBefore(confirmedMs)));
+            byte[] data = learner.reports().confirm(confirmation, learner.understandsExpiring());
+            effects.send(learner.link(), QuorumPacket.of(PacketType.PING, zxid, data));
         }
     }
 
@@ -452,9 +451,9 @@ public final class Learners {
     }
 
     /** A learner that serves has answered a PING with its active sessions. */
-    public void onReport(Learner learner, long nowMs) {
+    public void onReport(Learner learner, QuorumPacket report, long nowMs) {
         if (leadership != null && learner.isOurs()) {
-            learner.reports().add(nowMs);
+            learner.reports().onReceived(nowMs, report.data());
         }
     }
 

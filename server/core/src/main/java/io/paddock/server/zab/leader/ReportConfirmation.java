@@ -1,37 +1,21 @@
 package io.paddock.server.zab.leader;
 
+import java.util.Collections;
+import java.util.SortedSet;
+
 /**
- * The time before which a leader confirms {@link SessionReports}. A report may have come after its session had expired. So it is confirmed only
- * when the expiries before it are committed, and the learner therefore knows of them. Later expiries do not matter: they could follow each other
- * for seconds.
+ * Which session activity a leader has {@linkplain SessionReports confirmed}. Immutable.
  *
- * <p>Owned by the replica thread.
+ * @param beforeMs the activity that this server took before that time is confirmed
+ * @param expiring the exceptions: sessions whose expiry was proposed and not yet applied by the leader. Their activity may have come too late
  */
-public final class ReportConfirmation {
+public record ReportConfirmation(long beforeMs, SortedSet<Long> expiring) {
 
-    private long confirmedMs = SessionReports.NEVER;
-    /** Becomes the confirmed time when {@link #awaitedZxid} is committed. */
-    private long nextMs = SessionReports.NEVER;
+    public static final ReportConfirmation NONE =
+            new ReportConfirmation(SessionReports.NEVER, Collections.emptySortedSet());
 
-    private long awaitedZxid;
-
-    public long confirmedMs() {
-        return confirmedMs;
-    }
-
-    /**
-     * Advances the confirmed time.
-     *
-     * @param quorumFollowedAtMs the latest time at which the leader is known to have had a quorum
-     */
-    public void update(long quorumFollowedAtMs, long lastExpiryZxid, long committedZxid) {
-        if (committedZxid >= awaitedZxid) {
-            confirmedMs = nextMs;
-            nextMs = Math.max(nextMs, quorumFollowedAtMs);
-            awaitedZxid = lastExpiryZxid;
-        }
-        if (committedZxid >= awaitedZxid) {
-            confirmedMs = nextMs;
-        }
+    /** Returns the confirmation that reaches further. */
+    public ReportConfirmation orLater(ReportConfirmation other) {
+        return other.beforeMs > beforeMs ? other : this;
     }
 }

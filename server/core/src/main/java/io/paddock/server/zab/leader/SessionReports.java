@@ -2,30 +2,45 @@ package io.paddock.server.zab.leader;
 
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
+import io.paddock.server.zab.wire.Touch;
 import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The unconfirmed answers to PINGs on one link. Each answer reports the active sessions. Both ends count the answers, so a leader
  * confirms them by their number, and the two clocks are never compared.
  *
  * <p>A report is <em>confirmed</em> if the leader received it and still had a quorum afterwards. No leader can then expire a reported session
- * within its timeout. Owned by the replica thread.
+ * within its timeout, unless the expiry is already proposed ({@link ReportConfirmation#expiring}). Owned by the replica thread.
  */
 public final class SessionReports {
 
     /** A time before all others. */
     public static final long NEVER = Long.MIN_VALUE;
 
-    private final ArrayDeque<Long> timesMs = new ArrayDeque<>();
+    /** Keeps a PING within 64 KB. A mass expiry has about half as many outstanding. */
+    static final int EXPIRING_MAX = 8_000;
+
+    /** @param touches the data of the response; null at its sender */
+    @SuppressWarnings("ArrayRecordComponent") // Reports are never compared.
+    private record Report(long ms, byte[] touches) {
+        boolean namesAny(Set<Long> sessions) {
+            return !sessions.isEmpty()
+                    && Touch.readAll(touches).stream().anyMatch(touch -> sessions.contains(touch.sessionId()));
+        }
+    }
+
+    private final ArrayDeque<Report> unconfirmed = new ArrayDeque<>();
     private long confirmed;
 
-    /**
-     * Adds a report.
-     *
-     * @param ms when this server sent or received the report
-     */
-    public void add(long ms) {
-        timesMs.add(ms);
+    public void onSent(long ms) {
+        unconfirmed.add(new Report(ms, null));
+    }
+
+    void onReceived(long ms, byte[] touches) {
+        unconfirmed.add(new Report(ms, touches));
     }
 
     boolean hasConfirmed() {
@@ -33,28 +48,56 @@ public final class SessionReports {
     }
 
     public boolean hasUnconfirmedBefore(long ms) {
-        return timesMs.stream().filter(time -> time != NEVER).findFirst().orElse(ms) < ms;
+        return unconfirmed.stream()
+                        .mapToLong(Report::ms)
+                        .filter(time -> time != NEVER)
+                        .findFirst()
+                        .orElse(ms)
+                < ms;
     }
 
-    /** For the receiver: confirms the reports that arrived before that time. Returns the data of a PING, or null if there are none. */
-    byte[] confirmBefore(long ms) {
+    /**
+     * For the receiver: returns the data of a PING that confirms further reports, or null if there are none. The PING lists the expiring sessions. If it
+     * cannot, a report that names one of them waits for the commit of that expiry, and so do all later reports.
+     *
+     * @param understandsExpiring whether the sender of the reports reads the list
+     */
+    byte[] confirm(ReportConfirmation confirmation, boolean understandsExpiring) {
+        Set<Long> expiring = confirmation.expiring();
+        boolean lists = understandsExpiring && expiring.size() <= EXPIRING_MAX;
         long before = confirmed;
-        while (!timesMs.isEmpty() && timesMs.peek() < ms) {
-            timesMs.remove();
+        while (!unconfirmed.isEmpty()
+                && unconfirmed.peek().ms < confirmation.beforeMs()
+                && (lists || !unconfirmed.peek().namesAny(expiring))) {
+            unconfirmed.remove();
             confirmed++;
         }
-        return confirmed == before
-                ? null
-                : new WireOutput(Long.BYTES).int64(confirmed).toByteArray();
+        if (confirmed == before) {
+            return null;
+        }
+        WireOutput out = new WireOutput(Long.BYTES).int64(confirmed);
+        if (lists && !expiring.isEmpty()) {
+            out.int32(expiring.size());
+            expiring.forEach(out::int64);
+        }
+        return out.toByteArray();
     }
 
-    /** For the sender: takes the data of a PING. Returns the time of the latest report that it confirms, or {@link #NEVER}. */
-    public long onConfirmation(byte[] data) {
-        long count = data == null ? 0 : new WireInput(data).int64();
-        long latestMs = NEVER;
-        for (; confirmed < count && !timesMs.isEmpty(); confirmed++) {
-            latestMs = Math.max(latestMs, timesMs.remove());
+    /** For the sender: takes the data of a PING, which may be null, and returns what it newly confirms. */
+    public ReportConfirmation onConfirmation(byte[] data) {
+        if (data == null) {
+            return ReportConfirmation.NONE;
         }
-        return latestMs;
+        WireInput in = new WireInput(data);
+        long count = in.int64();
+        SortedSet<Long> expiring = new TreeSet<>();
+        for (int left = in.remaining() == 0 ? 0 : in.int32(); left > 0; left--) {
+            expiring.add(in.int64());
+        }
+        long latestMs = NEVER;
+        for (; confirmed < count && !unconfirmed.isEmpty(); confirmed++) {
+            latestMs = Math.max(latestMs, unconfirmed.remove().ms);
+        }
+        return new ReportConfirmation(latestMs, expiring);
     }
 }

@@ -2,6 +2,8 @@ package io.paddock.server.zab.peer;
 
 import io.paddock.server.txn.WriteRequest;
 import io.paddock.server.zab.wire.QuorumPacket;
+import java.util.Collections;
+import java.util.SortedSet;
 
 /**
  * The clients' side of a peer that leads or follows: it is told what their requests come to. Begins with the role, and ends
@@ -23,9 +25,9 @@ public interface ClientSide {
         return Integer.MAX_VALUE;
     }
 
-    /** The latest proposal by which this leader has expired a session; 0 if there is none. */
-    default long lastExpiryZxid() {
-        return 0;
+    /** Returns a copy of the sessions whose expiry this leader has proposed and not applied. */
+    default SortedSet<Long> expiringSessions() {
+        return Collections.emptySortedSet();
     }
 
     /** The leader answers one of its own clients: everything that was proposed before its sync is committed. */

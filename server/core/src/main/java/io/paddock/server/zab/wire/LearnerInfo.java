@@ -15,6 +15,7 @@ import io.paddock.server.space.Capacity;
  * @param capacity null if the learner sends none
  * @param unverifiedTree the flag {@value #UNVERIFIED}: no digest has compared the learner's tree with the others
  * @param logPartBytes the heap that one of the {@code LogParts} may take on the learner; 0 if it takes no parts
+ * @param understandsExpiring the flag {@value #EXPIRING}: the learner reads the list of expiring sessions in a PING
  */
 public record LearnerInfo(
         long sid,
@@ -25,7 +26,8 @@ public record LearnerInfo(
         boolean understandsTransfer,
         Capacity capacity,
         boolean unverifiedTree,
-        long logPartBytes) {
+        long logPartBytes,
+        boolean understandsExpiring) {
 
     /** The only version in use since release 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
@@ -35,6 +37,7 @@ public record LearnerInfo(
     private static final int OURS = 0x5041_4431;
     private static final int TRANSFER = 1;
     private static final int UNVERIFIED = 2;
+    private static final int EXPIRING = 4;
     private static final int BYTES = 44 + Capacity.BYTES;
 
     public LearnerInfo(
@@ -45,7 +48,7 @@ public record LearnerInfo(
             long applied,
             boolean understandsTransfer,
             Capacity capacity) {
-        this(sid, protocolVersion, configVersion, ours, applied, understandsTransfer, capacity, false, 0);
+        this(sid, protocolVersion, configVersion, ours, applied, understandsTransfer, capacity, false, 0, false);
     }
 
     /** A learner of another make. */
@@ -73,7 +76,8 @@ public record LearnerInfo(
                 (flags & TRANSFER) != 0,
                 capacity,
                 (flags & UNVERIFIED) != 0,
-                logPartBytes);
+                logPartBytes,
+                (flags & EXPIRING) != 0);
     }
 
     public byte[] toBytes() {
@@ -84,7 +88,9 @@ public record LearnerInfo(
         }
         if (ours && applied != UNTOLD) {
             out.int64(applied);
-            int flags = (understandsTransfer ? TRANSFER : 0) | (unverifiedTree ? UNVERIFIED : 0);
+            int flags = (understandsTransfer ? TRANSFER : 0)
+                    | (unverifiedTree ? UNVERIFIED : 0)
+                    | (understandsExpiring ? EXPIRING : 0);
             if (flags != 0 || capacity != null) {
                 out.int32(flags);
             }
