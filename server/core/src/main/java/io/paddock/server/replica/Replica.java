@@ -25,6 +25,7 @@ import io.paddock.server.zab.Leading;
 import io.paddock.server.zab.Looking;
 import io.paddock.server.zab.Synchronizing;
 import io.paddock.server.zab.history.History;
+import io.paddock.server.zab.history.InvariantViolation;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
 import io.paddock.server.zab.peer.Configuration;
@@ -257,7 +258,7 @@ public final class Replica {
      */
     public void onTruncated(long zxid, Tree reloaded) {
         if (reloaded != null) {
-            assertNoHeldClients();
+            requireNoHeldClients();
             state.replaceTree(reloaded);
         }
         participation.onTruncated(zxid);
@@ -274,14 +275,14 @@ public final class Replica {
      * empty, read-only tree.
      */
     public void releaseTree() {
-        assert !history.atRest() && !mayBeRead() : "the tree is in use";
-        assertNoHeldClients();
+        require(!history.atRest() && !mayBeRead(), "the tree is released while it is in use");
+        requireNoHeldClients();
         world.runExclusive(state::releaseTree);
     }
 
     /** The snapshot that this server received is on disk. */
     public void onSnapshotSaved(long zxid, Tree received) {
-        assertNoHeldClients();
+        requireNoHeldClients();
         state.adoptTree(received);
         if (role().leadership() == null) {
             // A snapshot from ZooKeeper may already show later transactions.
@@ -290,8 +291,14 @@ public final class Replica {
         participation.onSnapshotSaved(zxid);
     }
 
-    private void assertNoHeldClients() {
-        assert !hold.isActive() : "held clients still read the former tree";
+    private void requireNoHeldClients() {
+        require(!hold.isActive(), "the tree is replaced while held clients read it");
+    }
+
+    private void require(boolean invariant, String violation) {
+        if (!invariant) {
+            throw new InvariantViolation(violation, role() + ", " + history);
+        }
     }
 
     // Commands.
@@ -302,7 +309,7 @@ public final class Replica {
      * server that is not behind them.
      */
     public void restore(Tree given) {
-        assert participation.isSoleLeader() : "other servers have the history that is replaced";
+        require(participation.isSoleLeader(), "a restore replaces a history that other servers have");
         applyNow();
         participation.stepDown("an operator restores a snapshot");
         hold.abandon(CloseReason.SNAPSHOT);
@@ -403,6 +410,7 @@ public final class Replica {
         @Override
         public void transition(EnsembleRole from, EnsembleRole to) {
             if (from.serves()) {
+                history.onServed();
                 endServing(from, to);
             } else if (to instanceof Synchronizing || to instanceof Leading) {
                 hold.onJoining(to.leadership());

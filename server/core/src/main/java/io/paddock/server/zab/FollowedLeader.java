@@ -158,11 +158,12 @@ final class FollowedLeader {
         if (!master.leads() && packet.type() == PacketType.NEW_LEADER && isNext) {
             epoch = said; // It has begun, with all that we were told so far: there is nothing to promise.
             history.persistEpochs(Math.max(epoch, history.acceptedEpoch()), epoch, effects);
-        } else if (ahead == null && isOurs() && packet.type() == PacketType.LEADER_INFO) {
+        } else if (ahead == null && master.leads() && isOurs() && packet.type() == PacketType.LEADER_INFO) {
             ahead = new EpochAhead(history, link, packet, effects);
         } else if (ahead == null) {
             throw ProtocolViolation.unexpected(packet, "for a server in sync");
         } else if (ahead.isSaid() && later == null) {
+            EpochAhead.checkOffer(packet, ahead.epoch());
             later = packet;
         } else {
             ahead.onPacket(packet, effects);

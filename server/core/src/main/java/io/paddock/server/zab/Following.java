@@ -109,7 +109,7 @@ public final class Following implements InSync {
         leader.silence().onHeard(nowMs);
         switch (packet.type()) {
             case PROPOSAL -> {
-                Proposal proposal = Proposal.received(packet);
+                Proposal proposal = Proposal.received(packet, leader.begunEpoch());
                 history.append(proposal, effects);
                 configuration.onAppended(proposal, effects);
                 toAck.add(packet.zxid());

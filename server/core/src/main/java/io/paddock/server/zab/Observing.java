@@ -56,7 +56,7 @@ public final class Observing implements InSync {
     }
 
     private void onInform(QuorumPacket packet, EnsembleEffects effects) {
-        Proposal proposal = Proposal.received(packet);
+        Proposal proposal = Proposal.received(packet, leader.begunEpoch());
         if (!logs) {
             history.skipLog();
         }

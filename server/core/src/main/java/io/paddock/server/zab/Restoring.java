@@ -68,18 +68,19 @@ public final class Restoring implements EnsembleRole {
             if (packet.type() != PacketType.SNAP) {
                 throw ProtocolViolation.unexpected(packet, "for a server that has no data");
             }
+            history.checkRewrite(packet, epoch);
             snapshotEnd = packet.zxid();
             return this;
         }
         switch (packet.type()) {
             case PROPOSAL, INFORM -> {
                 if (packet.zxid() > snapshotEnd) {
-                    receive(Proposal.received(packet));
+                    receive(Proposal.received(packet, epoch));
                 }
             }
             case INFORM_AND_ACTIVATE -> {
                 if (packet.zxid() > snapshotEnd) {
-                    receive(Proposal.received(ActivationPacket.inform(packet)));
+                    receive(Proposal.received(ActivationPacket.inform(packet), epoch));
                 }
             }
             case NEW_LEADER -> {

@@ -207,7 +207,7 @@ public final class Synchronizing implements EnsembleRole {
 
     private void onLogPart(QuorumPacket packet, EnsembleEffects effects) {
         if (progress == Progress.IN_PART && packet.type() == PacketType.PROPOSAL) {
-            Proposal proposal = Proposal.received(packet);
+            Proposal proposal = Proposal.received(packet, epoch);
             history.append(proposal, effects);
             self.configuration().onAppended(proposal, effects);
             committedUpTo = proposal.zxid();
@@ -241,8 +241,12 @@ public final class Synchronizing implements EnsembleRole {
                 return;
             }
             case DIFF -> committedUpTo = history.end();
-            case TRUNC -> truncate(packet.zxid(), effects);
+            case TRUNC -> {
+                history.checkRewrite(packet, epoch);
+                truncate(packet.zxid(), effects);
+            }
             case SNAP -> {
+                history.checkRewrite(packet, epoch);
                 if (leader.ours() && packet.zxid() < history.durable()) {
                     // Only after History#requestSnapshot. Clients may have seen what this server has committed early.
                     throw new ProtocolViolation(
@@ -278,7 +282,7 @@ public final class Synchronizing implements EnsembleRole {
         if (packet.zxid() <= snapshotEnd) {
             return; // The snapshot was taken later than the leader began to forward.
         }
-        Proposal proposal = Proposal.received(packet);
+        Proposal proposal = Proposal.received(packet, epoch);
         history.append(proposal, effects);
         self.configuration().onAppended(proposal, effects);
         toAck.add(packet.zxid());

@@ -335,6 +335,22 @@ class LearnerRolesTest {
         assertThat(world.take()).containsExactly("save 2.7");
     }
 
+    @ParameterizedTest
+    @CsvSource({"TRUNC", "SNAP"})
+    void aServerRefusesToGoBackBeforeWhatItServedAndRejoinsByANewerSnapshot(PacketType type) {
+        history.onServed();
+        synchronize();
+        assertThatThrownBy(() -> receive(type, "1.2"))
+                .isInstanceOf(ProtocolViolation.class)
+                .hasMessageContaining("would remove committed transactions up to 0x100000003");
+        assertThat(world.take()).isEmpty();
+
+        discover();
+        receive(PacketType.LEADER_INFO, "2.0");
+        receive(PacketType.SNAP, "2.0");
+        assertThat(world.take()).containsExactly("5 ACK_EPOCH -1", "save 2.0");
+    }
+
     @Test
     void whateverIsOutOfOrderEndsTheSynchronization() {
         synchronize();

@@ -19,7 +19,7 @@ public enum ExitCode {
     /** Clean shutdown. */
     EXECUTION_FINISHED(0),
     /**
-     * Unexpected error, such as a port in use, a corrupt file or a full disk. Also some invalid configurations, such as a {@code myid} that
+     * Unexpected error, such as a port in use, a corrupt file, a full disk or a violated invariant. Also some invalid configurations, such as a {@code myid} that
      * is not in the server list. Read the last ERROR in the log, and see
      * <a href="docs/operations/troubleshooting.md#the-server-does-not-start">troubleshooting</a>.
      */

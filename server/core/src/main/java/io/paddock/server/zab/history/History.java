@@ -6,6 +6,7 @@ import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.Proposal;
 import io.paddock.server.zab.wire.ProtocolViolation;
+import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.ArrayDeque;
 
 /**
@@ -54,6 +55,11 @@ public final class History {
     private long durable;
     /** The tree shows everything up to here when nothing is unapplied. */
     private long committed;
+    /**
+     * The newest transaction that this process has served, so a quorum has committed it; 0 without one. {@link #committed} can be ahead of
+     * every quorum: after a start, a part of the log or a failed attempt to lead.
+     */
+    private long served;
     /** What was asked of the disk besides appending, and not answered yet. */
     private int asked;
     /** The truncations and replacements among them. */
@@ -269,9 +275,42 @@ public final class History {
         return oldest;
     }
 
+    /** A serving role has ended. What it has committed must stay. The start of an epoch is no transaction, and ZooKeeper may go back before it. */
+    public void onServed() {
+        if (Zxid.counter(committed) > 0) {
+            served = committed;
+        }
+    }
+
+    /**
+     * Throws a {@link ProtocolViolation} unless this server may obey the TRUNC or SNAP of a leader in that epoch.
+     *
+     * <p>After a forced start, the leader may really lack committed transactions. So the next attempt asks for a snapshot. An established
+     * leader's snapshot has a zxid of its own, later epoch, which passes this check.
+     */
+    public void checkRewrite(QuorumPacket packet, long epoch) {
+        if (packet.zxid() < 0 || Zxid.epoch(packet.zxid()) > epoch) {
+            throw ProtocolViolation.unexpected(packet, "in epoch " + epoch);
+        }
+        if (packet.zxid() < served) {
+            requestSnapshot();
+            throw new ProtocolViolation(packet + " would remove committed transactions up to " + Zxid.toHex(served)
+                    + "; asking for a newer snapshot. If this repeats, check which server has the correct data");
+        }
+        if (hasUnapplied()) {
+            throw ProtocolViolation.unexpected(packet, "before the earlier commits are applied");
+        }
+    }
+
+    private void requireCommitsKept(long newEnd) {
+        if (newEnd < served || hasUnapplied()) {
+            throw new InvariantViolation("committed transactions are cut off at " + Zxid.toHex(newEnd), this);
+        }
+    }
+
     /** The history ends at that zxid from now on. */
     public void truncate(long zxid, EnsembleEffects effects) {
-        assert unapplied.isEmpty() : "what this step has committed is being cut off";
+        requireCommitsKept(zxid);
         skipsLog = false; // Either the log reaches that far, or the cut is refused and everything comes anew.
 
         while (!outstanding.isEmpty() && outstanding.getLast().zxid() > zxid) {
@@ -305,7 +344,7 @@ public final class History {
 
     /** The history is replaced by what was received. */
     public void replace(long link, long zxid, EnsembleEffects effects) {
-        assert unapplied.isEmpty() : "what this step has committed is being replaced";
+        requireCommitsKept(zxid);
         fresh = false;
         skipsLog = false;
         outstanding.clear();
@@ -319,7 +358,11 @@ public final class History {
     }
 
     public void persistEpochs(long accepted, long current, EnsembleEffects effects) {
-        assert accepted >= acceptedAsked && current >= currentAsked && current <= accepted : "an epoch goes back";
+        if (accepted < acceptedAsked || current < currentAsked || current > accepted) {
+            String what = current > accepted ? "an epoch was not promised" : "an epoch goes back";
+            throw new InvariantViolation(
+                    what + ": new acceptedEpoch " + accepted + ", new currentEpoch " + current, this);
+        }
         acceptedAsked = accepted;
         leadership = current > currentAsked ? null : leadership;
         if (!skipsLog) {
@@ -376,5 +419,13 @@ public final class History {
         asked--;
         acceptedEpoch = accepted;
         currentEpoch = current;
+    }
+
+    @Override
+    public String toString() {
+        return "acceptedEpoch " + acceptedAsked + ", currentEpoch " + currentAsked + ", last zxid " + Zxid.toHex(end)
+                + ", on disk " + Zxid.toHex(durable) + ", committed " + Zxid.toHex(committed) + ", served "
+                + Zxid.toHex(served)
+                + ", unapplied " + unapplied.size();
     }
 }

@@ -64,7 +64,12 @@ public final class RecentTxns {
         this.bytesMax = bytesMax;
         this.bytesMost = bytesMost;
         this.base = base;
-        newest.forEach(this::add);
+        for (Proposal logged : newest) {
+            // In ZooKeeper's logs, an error record can repeat the zxid before it.
+            if (size() == 0 || logged.zxid() != end()) {
+                add(logged);
+            }
+        }
     }
 
     /** That many and no more, however long they are. */
@@ -91,7 +96,11 @@ public final class RecentTxns {
             reset(proposal.zxid()); // Only a standalone server of Apache's makes such a one, and no learner takes it.
             return;
         }
-        assert size() == 0 || History.follows(end(), proposal.zxid()) : "a hole in the newest transactions";
+        if (size() > 0 && !History.follows(end(), proposal.zxid())) {
+            throw new InvariantViolation(
+                    "the committed transactions have a gap",
+                    Zxid.toHex(proposal.zxid()) + " after " + Zxid.toHex(end()));
+        }
         epochEnds.onNext(end(), proposal.zxid());
         payloads.add(proposal.payload());
         count(proposal.payload(), 1);

@@ -32,10 +32,16 @@ public final class EpochAhead {
         this.history = history;
         this.link = link;
         this.epoch = Zxid.epoch(ask.zxid());
-        if (epoch <= history.acceptedEpoch() || epoch - history.acceptedEpoch() > Learners.EPOCH_LEAP_MAX) {
-            throw ProtocolViolation.unexpected(ask, "for a server that has promised epoch " + history.acceptedEpoch());
-        }
+        checkOffer(ask, history.acceptedEpoch());
         history.persistEpochs(epoch, history.currentEpoch(), effects);
+    }
+
+    /** Throws a {@link ProtocolViolation} unless the packet offers an epoch that can follow the promised one. */
+    public static void checkOffer(QuorumPacket ask, long promised) {
+        long leap = Zxid.epoch(ask.zxid()) - promised;
+        if (ask.type() != PacketType.LEADER_INFO || leap <= 0 || leap > Learners.EPOCH_LEAP_MAX) {
+            throw ProtocolViolation.unexpected(ask, "for a server that has promised epoch " + promised);
+        }
     }
 
     public long epoch() {

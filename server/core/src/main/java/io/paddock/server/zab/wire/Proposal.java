@@ -45,6 +45,14 @@ public record Proposal(LoggedTxn txn, byte[] encoded) {
         return new Proposal(txn, packet.data());
     }
 
+    /** The same from the leader of that epoch. With a later transaction in its log, this server could not append to it as the next leader. */
+    public static Proposal received(QuorumPacket packet, long epoch) {
+        if (Zxid.epoch(packet.zxid()) > epoch) {
+            throw ProtocolViolation.unexpected(packet, "in epoch " + epoch);
+        }
+        return received(packet);
+    }
+
     /** Without what only they need who carry it out: its header and what is sent of it. */
     public Proposal toBeSent() {
         return new Proposal(new LoggedTxn(txn.header(), null, null), payload());

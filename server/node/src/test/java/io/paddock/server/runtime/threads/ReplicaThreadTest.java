@@ -15,6 +15,7 @@ import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.storage.io.StorageFailure;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteRequest;
+import io.paddock.server.zab.history.InvariantViolation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -124,6 +125,19 @@ class ReplicaThreadTest {
         assertThat(rig.replicaThread.ask(unused -> rig.replicaThread.replica()).get())
                 .isSameAs(rig.replica);
         rig.stop();
+    }
+
+    @Test
+    void aViolatedInvariantStopsTheServerEvenInsideAQuery() throws Exception {
+        start();
+        var answer = rig.replicaThread.ask(replica -> {
+            replica.releaseTree();
+            return true;
+        });
+        rig.stop();
+        assertThat(rig.fatal.get()).isInstanceOf(InvariantViolation.class).hasMessageContaining("LEADING epoch 0");
+        assertThat(answer).isNotDone();
+        assertThat(rig.replica.tree()).isSameAs(rig.tree);
     }
 
     @Test
