@@ -268,14 +268,12 @@ final class SimPeer implements Party {
             start();
         } catch (SimDisk.PowerLoss e) {
             trace(() -> "loses its power while it starts");
-            storage.crash(world.survivesWithout(this) && luck.chance(0.3));
+            storage.crash();
             rebootLater();
         } catch (IOException | StorageFailure e) {
-            if (!storage.hadFailure()) {
-                throw new Broken("L5", this + " does not start: " + e.getMessage());
-            }
+            storage.requireInjectedCause(e);
             trace(() -> "does not start: " + e.getMessage());
-            storage.crash(world.survivesWithout(this) && luck.chance(0.3));
+            storage.crash();
             rebootLater();
         }
     }
@@ -295,7 +293,7 @@ final class SimPeer implements Party {
                 WriteResults.DEFAULT_BYTES);
         RecoveredState state = storage.recover(options);
         if (state.lastZxid() == -1 && !wiped) {
-            // Perhaps only what nobody acknowledged is missing, but who can tell (hazard H42).
+            storage.requireCauseOfQuarantine();
             trace(() -> "does not trust its disk");
             ghosts.releaseAcked();
             storage.movedAside();
@@ -312,6 +310,7 @@ final class SimPeer implements Party {
         EpochFiles.Epochs epochs = storage.loadEpochs(state.lastZxid());
         // A voter that every quorum needs starts with an empty tree, but has its data again only in its first epoch.
         wiped = state.lastZxid() == -1 || (wiped && epochs.current() == 0);
+        storage.started();
         up = true;
         world.network().begun(sid);
         trace(() -> "starts with " + Zxid.toHex(state.lastZxid()) + ", epochs " + epochs.accepted() + ", "
@@ -330,7 +329,7 @@ final class SimPeer implements Party {
         if (up) {
             trace(() -> "loses its power");
             end(luck.chance(0.6));
-            storage.crash(world.survivesWithout(this) && luck.chance(0.3));
+            storage.crash();
         }
     }
 

@@ -14,6 +14,7 @@ import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.EpochFiles;
 import io.paddock.server.storage.recovery.HistoryChanges;
 import io.paddock.server.storage.recovery.MemberRecovery;
+import io.paddock.server.storage.recovery.Quarantine;
 import io.paddock.server.storage.recovery.RecoveredState;
 import io.paddock.server.storage.recovery.RecoveryOptions;
 import io.paddock.server.storage.recovery.Retention;
@@ -44,10 +45,6 @@ final class SimStorage {
     static final DataDirs DIRECTORIES = new DataDirs(DIRECTORY, DIRECTORY);
 
     private static final TxnLogOptions LOG_OPTIONS = new TxnLogOptions(4096, true, Long.MAX_VALUE / 2_000_000, -1);
-
-    private static final SimDisk.Loss[] MILD = {
-        SimDisk.Loss.NOTHING_SURVIVES, SimDisk.Loss.ALL_SURVIVES, SimDisk.Loss.A_PREFIX_SURVIVES
-    };
 
     private static final long HANG_STEP_MS = 20;
 
@@ -89,8 +86,10 @@ final class SimStorage {
     private int cutsAhead;
 
     private boolean cutting;
-    private boolean failureAhead;
-    private boolean full;
+    /** Whether injected corruption of a file or of the tree explains a quarantine. Reset by the next complete start. */
+    private boolean mayQuarantine;
+
+    private boolean markTimerSet;
     private boolean purges = true;
 
     /** What would be there after a crash now, at least. */
@@ -132,7 +131,6 @@ final class SimStorage {
     }
 
     private void replaceDisk() {
-        full = false;
         disk = new SimDisk(luck.next());
         disk.createDirectories(DIRECTORY);
         disk.fileSystem(small == null ? 0 : small.totalBytes());
@@ -192,7 +190,13 @@ final class SimStorage {
         policy = small == null
                 ? null
                 : new SimDiskPolicy(peer, small, changes, world.zabOptions().tickMs(), luck.fork());
-        RecoveredState state = new MemberRecovery(disk, DIRECTORY, DIRECTORY, options, othersRestore, votes).run();
+        mayQuarantine |= disk.hasCorruptFile(DIRECTORY);
+        boolean wasQuarantined = new Quarantine(disk, DIRECTORY, DIRECTORY).reason() != null;
+        MemberRecovery recovery = new MemberRecovery(disk, DIRECTORY, DIRECTORY, options, othersRestore, votes);
+        RecoveredState state = recovery.run();
+        if (!wasQuarantined && recovery.foundCorruptData()) {
+            requireCauseOfQuarantine();
+        }
         if (policy != null) {
             policy.onRecovered(state);
         }
@@ -207,6 +211,17 @@ final class SimStorage {
                 new Object(),
                 policy == null ? () -> {} : policy.space()::releaseForSmallFiles);
         return state;
+    }
+
+    void requireCauseOfQuarantine() throws IOException {
+        if (!mayQuarantine) {
+            String reason = new Quarantine(disk, DIRECTORY, DIRECTORY).reason();
+            throw new Broken("L5", peer + " gives up its data, although no corruption was injected: " + reason);
+        }
+    }
+
+    void started() {
+        mayQuarantine = false;
     }
 
     void recovered(GhostNode found) {
@@ -227,14 +242,10 @@ final class SimStorage {
         return epochs;
     }
 
-    /** The power fails. At worst any unsynced sectors survive, and the log then looks corrupt; see {@link SimPeer#boot}. */
-    void crash(boolean worst) {
-        stop();
-        if (worst) {
-            disk.crash(SimDisk.Loss.ANY_SECTORS_SURVIVE);
-        } else {
-            disk.crash(MILD[luck.below(MILD.length)]);
-        }
+    /** The power fails. */
+    void crash() {
+        SimDisk.Loss[] losses = SimDisk.Loss.values();
+        crash(luck.chance(0.3) ? SimDisk.Loss.ANY_SECTORS_SURVIVE : losses[luck.below(losses.length)]);
     }
 
     void crash(SimDisk.Loss loss) {
@@ -245,13 +256,10 @@ final class SimStorage {
     /** There is room for so many bytes, and no more. */
     void fill(int room) {
         disk.capacity(disk.usedBytes() + room);
-        full = true;
-        failureAhead = true;
     }
 
     void makeRoom() {
         disk.capacity(Long.MAX_VALUE);
-        full = false;
     }
 
     /** Corrupts a byte of the oldest log file, if another follows. Corruption at the very end looks like a torn write. */
@@ -284,6 +292,7 @@ final class SimStorage {
 
     /** The process finds that its data is not that of the others. */
     void distrust(long zxid, String reason) {
+        mayQuarantine = true;
         keeper.distrust(zxid, reason);
     }
 
@@ -345,6 +354,7 @@ final class SimStorage {
         restored = false;
         tasks.clear();
         busy = false;
+        markTimerSet = false;
         unforced = null;
         log = null;
         hangsUntilMs = 0;
@@ -360,14 +370,21 @@ final class SimStorage {
 
     void failNextForce() {
         disk.failForceAfter(0);
-        failureAhead = true;
     }
 
-    /** Whether a write was to fail since this was asked last. */
-    boolean hadFailure() {
-        boolean had = failureAhead || (small != null && small.mayOverflow());
-        failureAhead = full;
-        return had;
+    /** Fails the run unless an injected fault has caused this very error. */
+    void requireInjectedCause(Exception error) {
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SimDisk.InjectedError) {
+                return;
+            }
+        }
+        String reason = error.getMessage().lines().findFirst().orElse("");
+        if (small == null || !(reason.contains("No space left") || reason.contains(" is full: "))) {
+            throw new Broken("L5", peer + " has a storage error without an injected cause: " + error);
+        } else if (!savesOwnTree && !small.mayOverflow()) {
+            throw new Broken("Q11", peer + " has filled its own disk, and exits: " + reason);
+        }
     }
 
     void purges(boolean whether) {
@@ -535,6 +552,19 @@ final class SimStorage {
         }
     }
 
+    private void updateMark() {
+        long dueMs = log.updateMark(peer.localMs());
+        if (dueMs != Long.MAX_VALUE && !markTimerSet) {
+            markTimerSet = true;
+            peer.afterwards(dueMs, () -> {
+                markTimerSet = false;
+                if (!busy) {
+                    survives(this::updateMark);
+                }
+            });
+        }
+    }
+
     private void tell(Runnable event) {
         peer.afterwards(0, () -> peer.deliver(event));
     }
@@ -596,6 +626,7 @@ final class SimStorage {
                 throw new StorageFailure(e.getMessage(), e);
             }
             force();
+            updateMark();
         }
         if (policy != null) {
             policy.step(appendedBytes, measure || filesChanged);
@@ -615,9 +646,7 @@ final class SimStorage {
             peer.crash();
         } catch (StorageFailure | IOException e) {
             String reason = e.getMessage().lines().findFirst().orElse("");
-            if (small != null && !full && !savesOwnTree && !small.mayOverflow() && reason.contains("No space left")) {
-                throw new Broken("Q11", peer + " has filled its own disk, and exits: " + reason);
-            }
+            requireInjectedCause(e);
             peer.kill(reason); // The machine goes on: hazard H41.
         }
         peer.rebootLater();

@@ -21,9 +21,9 @@ import java.util.TreeSet;
  * the other; {@link #crash} throws the first away, except for what happened to be written back in time:
  *
  * <ol>
- *   <li>of the names of a directory, the first few changes since it was forced;
+ *   <li>of the names of a directory, the first few changes since it was forced, or any of them;
  *   <li>of the bytes of a file, by luck: nothing, all, a prefix that may end in the middle of a sector, or any subset of
- *       the sectors.
+ *       the sectors, with any length between the old and the new one. A lost sector past the old length may hold garbage.
  * </ol>
  *
  * <p>Used by one thread.
@@ -143,6 +143,23 @@ public final class SimDisk implements Disk {
         }
     }
 
+    /** An error that a test has asked for, with {@link #failForceAfter} or {@link #capacity}. */
+    public static final class InjectedError extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        private InjectedError(String message) {
+            super(message);
+        }
+    }
+
+    /** Whether the directory itself holds a file that {@link #flip} has changed. */
+    public boolean hasCorruptFile(Path directory) {
+        return seen.entrySet().stream()
+                .anyMatch(file -> file.getValue().corrupt
+                        && directory.equals(file.getKey().getParent()));
+    }
+
     /** How often a file was forced. */
     public long forces() {
         return forces;
@@ -151,6 +168,7 @@ public final class SimDisk implements Disk {
     /** Inverts bits of one byte, on the platter as well: rot, not a crash. */
     public void flip(Path file, long position, int bits) throws IOException {
         Inode inode = inode(file);
+        inode.corrupt = true;
         inode.bytes[(int) position] ^= (byte) bits;
         if (position < inode.platterBytes.length) {
             inode.platterBytes[(int) position] ^= (byte) bits;
@@ -169,10 +187,18 @@ public final class SimDisk implements Disk {
         era++;
         int survivingNames = switch (loss) {
             case NOTHING_SURVIVES -> 0;
-            case ALL_SURVIVES -> unforcedNames.size();
-            case A_PREFIX_SURVIVES, ANY_SECTORS_SURVIVE -> random.nextInt(unforcedNames.size() + 1);
+            case ALL_SURVIVES, ANY_SECTORS_SURVIVE -> unforcedNames.size();
+            case A_PREFIX_SURVIVES -> random.nextInt(unforcedNames.size() + 1);
         };
-        unforcedNames.subList(0, survivingNames).forEach(change -> change.applyTo(platter));
+        List<NameChange> lost = new ArrayList<>();
+        for (NameChange change : unforcedNames.subList(0, survivingNames)) {
+            if (loss == Loss.ANY_SECTORS_SURVIVE
+                    && (random.nextBoolean() || lost.stream().anyMatch(change::sharesName))) {
+                lost.add(change);
+            } else {
+                change.applyTo(platter);
+            }
+        }
         unforcedNames.clear();
         IdentityHashMap<Inode, Boolean> done = new IdentityHashMap<>();
         for (Inode inode : platter.values()) {
@@ -297,6 +323,14 @@ public final class SimDisk implements Disk {
             return (to != null ? to : from).getParent();
         }
 
+        boolean sharesName(NameChange other) {
+            return other.involves(to) || other.involves(from);
+        }
+
+        private boolean involves(Path name) {
+            return name != null && (name.equals(to) || name.equals(from));
+        }
+
         void applyTo(Map<Path, Inode> names) {
             if (from != null) {
                 names.remove(from);
@@ -311,6 +345,7 @@ public final class SimDisk implements Disk {
     private static final class Inode {
         private byte[] bytes = new byte[0];
         private int size;
+        private boolean corrupt;
         private byte[] platterBytes = new byte[0];
         private final BitSet dirtySectors = new BitSet();
 
@@ -384,10 +419,22 @@ public final class SimDisk implements Disk {
         }
 
         private void keepSectors(Random random) {
-            platterBytes = Arrays.copyOf(platterBytes, random.nextBoolean() ? size : platterBytes.length);
+            int oldSize = platterBytes.length;
+            int between = size > oldSize ? oldSize + random.nextInt(size - oldSize) : oldSize;
+            platterBytes =
+                    Arrays.copyOf(platterBytes, random.nextBoolean() ? size : random.nextBoolean() ? oldSize : between);
+            if (size < platterBytes.length && random.nextBoolean()) {
+                // A truncation has cleared the rest of its sector, but the length is still the old one.
+                Arrays.fill(platterBytes, size, Math.min(oldSize, (size / SECTOR + 1) * SECTOR), (byte) 0);
+            }
+            boolean garbage = random.nextInt(4) == 0;
             for (int sector = dirtySectors.nextSetBit(0); sector >= 0; sector = dirtySectors.nextSetBit(sector + 1)) {
                 if (random.nextBoolean()) {
                     copySector(sector, SECTOR);
+                } else if (garbage && sector * SECTOR >= oldSize) {
+                    for (int at = sector * SECTOR; at < Math.min(platterBytes.length, (sector + 1) * SECTOR); at++) {
+                        platterBytes[at] = (byte) random.nextInt();
+                    }
                 }
             }
         }
@@ -435,11 +482,13 @@ public final class SimDisk implements Disk {
             needOpen();
             long growth = Math.max(0, position + from.remaining() - inode.size);
             long room = capacityBytes == Long.MAX_VALUE ? growth : capacityBytes - usedBytes();
+            boolean overQuota = growth > room;
             room = growth == 0 ? room : Math.min(room, freeBytes(null));
             if (growth > room) {
                 int fits = (int) Math.max(0, from.remaining() - (growth - Math.max(0, room)));
                 inode.write((int) position, from, fits);
-                throw new IOException("No space left on device");
+                String message = "No space left on device";
+                throw overQuota ? new InjectedError(message) : new IOException(message);
             }
             inode.write((int) position, from, from.remaining());
         }
@@ -458,7 +507,7 @@ public final class SimDisk implements Disk {
             if (forcesUntilFailure == 0) {
                 forcesUntilFailure = -1;
                 inode.forceFails(random);
-                throw new IOException("Input/output error");
+                throw new InjectedError("Input/output error");
             }
             if (forcesUntilFailure > 0) {
                 forcesUntilFailure--;

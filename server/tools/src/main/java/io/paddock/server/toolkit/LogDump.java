@@ -182,7 +182,7 @@ final class LogDump {
             out.flush();
             console.err().println(LogFindings.torn(file, finding));
         }
-        if (wrongChecksums > 0 && !recover) {
+        if (wrongChecksums > 0 && !recover && log.isCorrupt()) {
             out.flush();
             console.err().println(LogFindings.wrongChecksums(file, wrongChecksums));
         }

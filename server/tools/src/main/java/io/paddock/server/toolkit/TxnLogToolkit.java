@@ -1,6 +1,8 @@
 package io.paddock.server.toolkit;
 
+import io.paddock.server.storage.FileDisk;
 import io.paddock.server.storage.log.InspectedLog;
+import io.paddock.server.storage.log.TailCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,8 @@ public final class TxnLogToolkit {
         }
         long zxid = call.hasOption('c') && call.hasOption('z') ? zxid(call.getOptionValue('z')) : -1;
         console.progress().begin("Reading " + file.getFileName(), Files.size(file));
-        try (InspectedLog log = new InspectedLog(file, new WatchedFile(file, console.progress()))) {
+        TailCheck tailCheck = TailCheck.of(new FileDisk(), file);
+        try (InspectedLog log = new InspectedLog(file, new WatchedFile(file, console.progress()), tailCheck)) {
             if (zxid >= 0) {
                 return new LogChop(console, file, log).run(zxid);
             }

@@ -139,6 +139,7 @@ public final class LogThread implements Runnable {
             force(oldestNanos, startNanos);
             onSynced.accept(log.forcedZxid());
         }
+        long markDueMs = log.updateMark(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         snapshots.step(TimeUnit.NANOSECONDS.toMillis(startNanos), appendedBytes);
         if (logged) {
             rollIfDue();
@@ -148,7 +149,7 @@ public final class LogThread implements Runnable {
         }
         long idleNanos = stopping ? 0 : watcher.betweenBatches(log, appendedBytes, entry instanceof LogTask);
         if (!stopping && mailbox.isEmpty()) {
-            mailbox.await(idleNanos);
+            mailbox.await(Math.min(idleNanos, TimeUnit.MILLISECONDS.toNanos(markDueMs)));
         }
     }
 

@@ -8,6 +8,7 @@ import io.paddock.server.storage.history.HistoryPage.Gap;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.log.TailCheck;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnHeader;
@@ -268,6 +269,8 @@ final class RetainedLogs implements Closeable {
         void readRecords() throws IOException {
             long lastOwn = nextLog == null ? Long.MAX_VALUE : nextLog.file.zxid() - (nextLog.startsWithError ? 0 : 1);
             TxnSplitter splitter = new TxnSplitter(log, visitor);
+            TailCheck tailCheck = new TailCheck(
+                    source.disk(), logs.get(log).file.path(), nextLog == null ? TailCheck.NEWEST : nextLog.file.zxid());
             LogFileReader reader = newReader();
             long reported = 0;
             while (!stopped && last < lastOwn && reader.next()) {
@@ -283,7 +286,7 @@ final class RetainedLogs implements Closeable {
             }
             source.onRead().accept(reader.offset() - reported);
             if (!stopped && last < lastOwn) {
-                corruptOffset = findCorruption(reader);
+                corruptOffset = tailCheck.corruptOffset(reader, last);
             }
         }
 
@@ -312,17 +315,6 @@ final class RetainedLogs implements Closeable {
             } catch (MalformedRecord e) {
                 addMalformed(log, zxid, e);
             }
-        }
-
-        /** A record that the server was just writing looks corrupt, but only once. */
-        private long findCorruption(LogFileReader reader) throws IOException {
-            long offset = reader.corruptOffset(last);
-            if (offset <= 0) {
-                return offset;
-            }
-            LogFileReader again = newReader();
-            again.skipTo(offset);
-            return again.next() ? -1 : offset;
         }
 
         void finish() {

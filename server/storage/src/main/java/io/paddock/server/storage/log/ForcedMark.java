@@ -1,79 +1,96 @@
 package io.paddock.server.storage.log;
 
 import io.paddock.server.storage.Disk;
-import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code paddock.forced} beside the logs: how far a long log is known to be on disk, so that a start need not write all of it again ({@link
- * LogRepair}). The zxid of the log's name int64, its bytes int64, and int64 the CRC-32 of both and of the log's first records: another server may have made a log of that name.
+ * What the file {@code paddock.forced} says about a log: how much of it is known to be durable.
  *
- * <p>It is written behind a force and is never forced itself: one that is old, torn or gone costs nothing but time. It goes before another log is made, which
- * might have the same name.
+ * <p>The file has five int64: the zxid in the log's name, the durable bytes, the checksum and the time of the log's first record, and the CRC-32 of
+ * these four. The first record identifies the log, because ZooKeeper may have created another log of that name.
+ *
+ * @param bytes how much of the log has been fsynced, at least
+ * @param perBatch whether the mark was written after each batch, so that any later bytes were recent when the server stopped
  */
-final class ForcedMark {
+public record ForcedMark(long bytes, boolean perBatch) {
 
-    static final String NAME = "paddock.forced";
+    public static final String NAME = "paddock.forced";
 
-    /** It is written each time that a log has grown by so much. */
-    static final long STRIDE_BYTES = 32 << 20;
+    static final ForcedMark NONE = new ForcedMark(0, false);
+    static final int BYTES = 5 * Long.BYTES;
 
-    /** Enough for the time and the checksum of a transaction. */
-    private static final int BEGINNING_BYTES = 512;
+    /** Release 1.0.0 wrote the zxid, the bytes, and a CRC-32 of both and of the start of the log, every 32 MB. */
+    private static final int OLD_BYTES = 3 * Long.BYTES;
 
-    private static final int SAID_BYTES = 2 * Long.BYTES;
-    private static final int BYTES = SAID_BYTES + Long.BYTES;
-    private static final Logger LOG = LoggerFactory.getLogger(ForcedMark.class);
+    private static final int OLD_START_BYTES = 512;
 
-    private ForcedMark() {}
+    /** Identifies a log. One matching field is enough, so that corruption of the other is still detected. */
+    record FirstRecord(long checksum, long timeMs) {
 
-    static void write(Disk disk, Path log, long forcedBytes) {
-        Path path = log.resolveSibling(NAME);
-        try (DiskFile file = disk.exists(path) ? disk.edit(path) : disk.create(path)) {
-            file.write(0, encode(disk, log, forcedBytes));
-        } catch (IOException e) {
-            LOG.debug("{} cannot be written: {}", path, e.toString());
+        static final FirstRecord ABSENT = new FirstRecord(0, 0);
+
+        static FirstRecord of(Disk disk, Path log) throws IOException {
+            int timeAt = LogFormat.PREFIX_BYTES + LogFormat.ZXID_OFFSET + Long.BYTES;
+            ByteBuffer start = disk.tryRead(log, LogFormat.HEADER_BYTES, timeAt + Long.BYTES);
+            return start == null ? ABSENT : new FirstRecord(start.getLong(0), start.getLong(timeAt));
+        }
+
+        boolean matches(FirstRecord other) {
+            return checksum == other.checksum || timeMs == other.timeMs || equals(ABSENT) || other.equals(ABSENT);
         }
     }
 
-    /** 0 if nothing is known of that log. */
-    static long forcedBytes(Disk disk, Path log) {
-        Path path = log.resolveSibling(NAME);
-        ByteBuffer found = ByteBuffer.allocate(BYTES);
-        try (DiskFile file = disk.read(path)) {
-            fill(found, file);
-            long forcedBytes = found.getLong(Long.BYTES);
-            return found.flip().equals(encode(disk, log, forcedBytes)) ? forcedBytes : 0;
-        } catch (IOException none) {
-            return 0;
+    /** Returns {@link #NONE} if the file is missing, torn, or describes another log. */
+    static ForcedMark read(Disk disk, Path log) {
+        long zxid = zxidOf(log);
+        try {
+            ByteBuffer found = disk.tryRead(log.resolveSibling(NAME), 0, BYTES);
+            if (found == null) {
+                return readOld(disk, log, zxid);
+            }
+            long bytes = found.getLong(8);
+            FirstRecord first = new FirstRecord(found.getLong(16), found.getLong(24));
+            boolean applies =
+                    found.flip().equals(encode(zxid, bytes, first)) && first.matches(FirstRecord.of(disk, log));
+            return applies ? new ForcedMark(bytes, true) : NONE;
+        } catch (IOException unreadable) {
+            return NONE;
         }
     }
 
-    /** For good when the directory has been forced. */
-    static void remove(Disk disk, Path directory) throws IOException {
-        disk.deleteIfExists(directory.resolve(NAME));
-    }
-
-    private static ByteBuffer encode(Disk disk, Path log, long forcedBytes) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        bytes.putLong(FileName.of(log.getFileName().toString()).zxid()).putLong(forcedBytes);
+    private static ForcedMark readOld(Disk disk, Path log, long zxid) throws IOException {
+        ByteBuffer found = disk.tryRead(log.resolveSibling(NAME), 0, OLD_BYTES);
+        ByteBuffer start = found == null || found.getLong(0) != zxid ? null : disk.tryRead(log, 0, OLD_START_BYTES);
+        if (start == null) {
+            return NONE;
+        }
         CRC32 crc = new CRC32();
-        crc.update(bytes.array(), 0, SAID_BYTES);
-        ByteBuffer beginning = ByteBuffer.allocate(BEGINNING_BYTES);
-        try (DiskFile file = disk.read(log)) {
-            fill(beginning, file);
-        }
-        crc.update(beginning.array());
-        return bytes.putLong(crc.getValue()).flip();
+        crc.update(found.slice(0, 16));
+        crc.update(start.flip());
+        return crc.getValue() == found.getLong(16) ? new ForcedMark(found.getLong(8), false) : NONE;
     }
 
-    private static void fill(ByteBuffer bytes, DiskFile file) throws IOException {
-        while (bytes.hasRemaining() && file.read(bytes.position(), bytes) > 0) {}
+    /** Durably removes the mark of a log directory. */
+    public static void remove(Disk disk, Path directory) throws IOException {
+        if (disk.exists(directory.resolve(NAME))) {
+            disk.delete(directory.resolve(NAME));
+            disk.forceDirectory(directory);
+        }
+    }
+
+    static ByteBuffer encode(long zxid, long bytes, FirstRecord first) {
+        ByteBuffer encoded = ByteBuffer.allocate(BYTES);
+        encoded.putLong(zxid).putLong(bytes).putLong(first.checksum).putLong(first.timeMs);
+        CRC32 crc = new CRC32();
+        crc.update(encoded.array(), 0, encoded.position());
+        return encoded.putLong(crc.getValue()).flip();
+    }
+
+    static long zxidOf(Path log) {
+        return FileName.of(log.getFileName().toString()).zxid();
     }
 }

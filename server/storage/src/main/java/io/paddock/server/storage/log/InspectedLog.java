@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * One log file for people who look at it: under any name, with the records that a server would refuse. It knows nothing of
- * the other files, so it says what is wrong and not what that means for a history, which is {@link TxnLogReader}'s.
+ * One log file for people who look at it: under any name, with the records that a server would refuse. It reads no
+ * other log, so it says what is wrong and not what that means for a history, which is {@link TxnLogReader}'s.
  *
  * <p>Used by one thread.
  */
@@ -34,7 +34,7 @@ public final class InspectedLog implements Closeable {
      * @param detail what was found there
      * @param lastGoodZxid of the record before it, -1 if there is none
      * @param behind the first sound record behind it, or null
-     * @param torn as a crash leaves the end of a log: nothing follows, and a server cuts it off
+     * @param torn as a crash leaves the end of a log: a server cuts it off
      */
     public record Finding(long offset, String detail, long lastGoodZxid, Behind behind, boolean torn) {}
 
@@ -42,6 +42,7 @@ public final class InspectedLog implements Closeable {
 
     private final DiskFile file;
     private final LogFileReader reader;
+    private final TailCheck tailCheck;
     private Flaw flaw = Flaw.NONE;
 
     /** Where the newest flaw is. */
@@ -49,8 +50,14 @@ public final class InspectedLog implements Closeable {
 
     private long lastGoodZxid = -1;
 
+    /** Where a server stops reading, and the zxid before that. */
+    private LogFileEnd firstEnd;
+
+    private long zxidBeforeFirstEnd;
+
     /** Takes ownership of the file. */
-    public InspectedLog(Path path, DiskFile file) throws IOException {
+    public InspectedLog(Path path, DiskFile file, TailCheck tailCheck) throws IOException {
+        this.tailCheck = tailCheck;
         this.file = file;
         reader = new LogFileReader(file, new LogFile(path, 0), RECORD_BYTES_MAX);
     }
@@ -76,6 +83,10 @@ public final class InspectedLog implements Closeable {
             return true;
         }
         flawed = reader.end();
+        if (firstEnd == null) {
+            firstEnd = flawed;
+            zxidBeforeFirstEnd = lastGoodZxid;
+        }
         if (!reader.passUnsound()) {
             return false;
         }
@@ -118,21 +129,29 @@ public final class InspectedLog implements Closeable {
         return frame;
     }
 
-    /** What is wrong where the newest flaw is or reading ended, null if nothing is. To be asked when no more is read. */
+    /** After reading: returns the torn tail that a server would cut off, or else what is wrong where reading ended, or null. */
     public Finding finding() throws IOException {
-        if (flawed == null || flawed.complete()) {
+        Finding first = findingAt(firstEnd, zxidBeforeFirstEnd);
+        return first == null || first.torn() || firstEnd.equals(flawed) ? first : findingAt(flawed, lastGoodZxid);
+    }
+
+    /** After reading: whether a server would reject the file. */
+    public boolean isCorrupt() throws IOException {
+        Finding first = findingAt(firstEnd, zxidBeforeFirstEnd);
+        return first != null && !first.torn();
+    }
+
+    private Finding findingAt(LogFileEnd end, long zxidBefore) throws IOException {
+        if (end == null || end.complete()) {
             return null;
         }
-        LogFileReader.Found found = reader.findRecordBehind(flawed, lastGoodZxid);
-        boolean unfinished = flawed.kind() == LogFileEnd.Kind.TORN || flawed.hollow();
-        boolean unwritten = flawed.kind() == LogFileEnd.Kind.CHECKSUM && flawed.zerosBehind();
-        boolean torn = found == null && (unfinished || unwritten);
+        LogFileReader.Found found = reader.findRecordBehind(end, zxidBefore);
         return new Finding(
-                flawed.offset(),
-                flawed.detail(),
-                lastGoodZxid,
+                end.offset(),
+                end.detail(),
+                zxidBefore,
                 found == null ? null : new Behind(found.offset(), found.zxid()),
-                torn);
+                tailCheck.judge(reader, end, zxidBefore) != TailCheck.Verdict.CORRUPT);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.paddock.server.storage.log;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** Finds where the records of a log file end. Nobody may be writing the file. */
 public final class LogExtent {
@@ -22,6 +23,17 @@ public final class LogExtent {
                 file.truncate(end);
                 file.force();
             }
+        }
+    }
+
+    /** Removes the records from that offset on. The mark goes back first, because an interrupted truncation can leave a hole there. */
+    public static void truncate(Disk disk, Path log, long offset) throws IOException {
+        if (ForcedMark.read(disk, log).bytes() > offset) {
+            ForcedMarkWriter.set(disk, log, offset);
+        }
+        try (DiskFile file = disk.edit(log)) {
+            file.truncate(offset);
+            file.force();
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.zip.Adler32;
 
 /**
- * Reads the records of one log file, and tells how the file ends. Judges nothing: what an end means depends on the other
- * files, which {@link TxnLogReader} knows. Used by one thread.
+ * Reads the records of one log file, and tells how the file ends. Judges nothing: {@link TailCheck} decides
+ * what an end means. Used by one thread.
  */
 public final class LogFileReader implements Closeable {
 
@@ -166,9 +166,17 @@ public final class LogFileReader implements Closeable {
         return findRecordBehind(end, lastZxid);
     }
 
-    /** After the last record: returns the offset of unreadable bytes that a valid later record follows, or -1. */
-    public long corruptOffset(long lastZxid) throws IOException {
-        return findRecordBehindEnd(lastZxid) == null ? -1 : end.offset();
+    /** Returns a reader that starts at the {@link #end}. It shares the file, so do not close it. */
+    LogFileReader rereadEnd() throws IOException {
+        LogFileReader again = new LogFileReader(file, log, recordBytesMax);
+        again.skipTo(nextOffset);
+        return again;
+    }
+
+    /** Returns where the record at that offset ends according to its length field, at most the size of the file. */
+    long claimedEnd(long at) throws IOException {
+        need(at, LogFormat.PREFIX_BYTES);
+        return Math.min(size, at + LogFormat.FRAME_BYTES + BigEndian.int32(buffer, (int) (at - bufferStart) + 8));
     }
 
     /** As {@link #findRecordBehindEnd}, also for an end that was {@linkplain #passUnsound passed}. */
@@ -325,12 +333,16 @@ public final class LogFileReader implements Closeable {
         summedMark = buffer[(int) (end - bufferStart)];
     }
 
-    private boolean zerosFrom(long position) throws IOException {
+    boolean zerosFrom(long position) throws IOException {
+        return zerosBetween(position, size);
+    }
+
+    boolean zerosBetween(long from, long to) throws IOException {
         byte[] zeros = new byte[8 << 10];
-        for (long at = position; at < size; ) {
+        for (long at = from; at < Math.min(to, size); ) {
             need(at, 1);
             int index = (int) (at - bufferStart);
-            int count = Math.min(filled - index, zeros.length);
+            int count = (int) Math.min(Math.min(filled - index, zeros.length), to - at);
             if (!Arrays.equals(buffer, index, index + count, zeros, 0, count)) {
                 return false;
             }

@@ -36,14 +36,11 @@ public final class LogRepair {
     public static List<String> apply(Disk disk, Path directory, TxnLogReader reader, long rewritten)
             throws IOException {
         List<String> done = new ArrayList<>();
+        if (reader.shortfall() != null) {
+            done.add(reader.shortfall());
+        }
         for (TxnLogReader.Tear tear : reader.tears()) {
-            Path path = tear.log().path();
-            long size = Math.max(LogFormat.HEADER_BYTES, tear.end().offset());
-            done.add(path + " ended in an incomplete record (" + tear.end().detail() + "): truncated at byte " + size);
-            try (DiskFile file = disk.edit(path)) {
-                file.truncate(size);
-                file.force();
-            }
+            done.add(cut(disk, tear.log().path(), tear.end()));
         }
         for (Path unused : reader.unused()) {
             done.add(unused + " was created and never written: removed");
@@ -53,14 +50,31 @@ public final class LogRepair {
             writeAgain(disk, reader.newestWithRecords(), rewritten, Long.MAX_VALUE, newChunk());
         }
         Path newest = reader.newestFile();
-        if (newest != null
-                && !newest.equals(reader.newestWithRecords())
-                && !reader.unused().contains(newest)) {
+        if (newest != null && !newest.equals(reader.newestWithRecords()) && disk.exists(newest)) {
             // Its header may not be durable. Once a newer log exists, a file of zeros counts as corruption.
             writeAgain(disk, newest, 0, Long.MAX_VALUE, newChunk());
         }
         disk.forceDirectory(directory);
+        if (reader.newestWithRecords() == null) {
+            ForcedMark.remove(disk, directory);
+        } else {
+            ForcedMarkWriter.set(disk, reader.newestWithRecords(), reader.recordsEnd());
+        }
         return done;
+    }
+
+    private static String cut(Disk disk, Path log, LogFileEnd end) throws IOException {
+        String saved = CutBytes.save(disk, log, end.offset());
+        if (end.offset() == 0) {
+            disk.delete(log);
+            return log + " had an incomplete header (" + end.detail() + "): removed. " + saved;
+        }
+        try (DiskFile file = disk.edit(log)) {
+            file.truncate(end.offset());
+            file.force();
+        }
+        return log + " ended in an incomplete record (" + end.detail() + "): truncated at byte " + end.offset() + ". "
+                + saved;
     }
 
     /** Outside the heap, or Java would copy each byte on its way in and on its way out. */
@@ -71,7 +85,7 @@ public final class LogRepair {
     /** The same bytes at the same place, which changes nothing and makes the system write them. */
     private static void writeAgain(Disk disk, Path path, long from, long to, ByteBuffer chunk) throws IOException {
         // A failed write of a later batch may have taken the rest of its first block with it.
-        long forced = ForcedMark.forcedBytes(disk, path) - CHUNK_BYTES;
+        long forced = ForcedMark.read(disk, path).bytes() - CHUNK_BYTES;
         try (DiskFile file = disk.edit(path)) {
             long end = Math.min(to, file.size());
             for (long at = Math.max(from, forced); at < end; at += CHUNK_BYTES) {

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A file is fsynced before the next one is created. A file with records is never appended to after that, or after
  *       a restart.
  *   <li>After a failed write or fsync, every further append or fsync fails. A second fsync could report success for lost data.
+ *   <li>The {@link ForcedMark} names a file before the file is created, and never covers bytes that are not fsynced.
  * </ol>
  *
  * <p>Owned by the log thread.
@@ -38,8 +39,11 @@ public final class TxnLog implements Closeable {
 
     private Path path;
 
-    /** The position in the current file that the {@link ForcedMark} records. */
-    private long markedBytes;
+    /** Null without an open file, and without {@code forceSync}. */
+    private ForcedMarkWriter mark;
+
+    /** How much of the current file is durable; 0 before its first batch. */
+    private long forcedBytes;
 
     /** The next record with a higher zxid starts a new file. */
     private boolean rollPending;
@@ -114,18 +118,37 @@ public final class TxnLog implements Closeable {
             throw fail("fsync", e);
         }
         forcedZxid = lastZxid;
+        forcedBytes = writer.writtenBytes();
         listener.forced(unforcedRecords, tookNanos);
         unforcedRecords = 0;
         long tookMs = tookNanos / 1_000_000;
         if (tookMs > options.slowForceMs()) {
             listener.slowForce(tookMs, writer.fileBytes());
         }
-        if (options.forceSync() && writer.writtenBytes() - markedBytes >= ForcedMark.STRIDE_BYTES) {
-            markedBytes = writer.writtenBytes();
-            ForcedMark.write(disk, path, markedBytes);
-        }
         if (options.sizeLimitBytes() > 0 && writer.fileBytes() > options.sizeLimitBytes()) {
             rollPending = true;
+        }
+    }
+
+    /**
+     * Records how much of the log is durable. Call it after each batch, once the batch is reported, so that no response waits for it.
+     * Returns the milliseconds until an idle log needs another call, or {@link Long#MAX_VALUE}.
+     */
+    public long updateMark(long nowMs) {
+        try {
+            return mark == null ? Long.MAX_VALUE : mark.update(forcedBytes, nowMs);
+        } catch (IOException e) {
+            throw fail("writing " + ForcedMark.NAME, e);
+        }
+    }
+
+    private void syncMark() {
+        try {
+            if (mark != null) {
+                mark.sync(forcedBytes);
+            }
+        } catch (IOException e) {
+            throw fail("writing " + ForcedMark.NAME, e);
         }
     }
 
@@ -140,6 +163,7 @@ public final class TxnLog implements Closeable {
     /** As {@link #roll}, but also closes the file now, so that a purge can remove it. */
     public void endFile() {
         roll();
+        syncMark();
         closeFile();
         listener.ended();
     }
@@ -169,6 +193,7 @@ public final class TxnLog implements Closeable {
         try {
             if (failure == null) {
                 force();
+                syncMark();
             }
         } finally {
             closeFile();
@@ -181,8 +206,13 @@ public final class TxnLog implements Closeable {
         closeFile();
         path = log.path();
         deleteIfEmpty(log);
-        ForcedMark.remove(disk, directory);
-        markedBytes = 0;
+        forcedBytes = 0;
+        if (options.forceSync()) {
+            listener.extending(ForcedMark.BYTES);
+            mark = new ForcedMarkWriter(disk, path, 0);
+        } else {
+            ForcedMark.remove(disk, directory);
+        }
         listener.creating(zxid);
         LOG.info("Creating new log file: {}", path.getFileName());
         writer.create(path);
@@ -213,7 +243,9 @@ public final class TxnLog implements Closeable {
     }
 
     private void closeFile() {
-        try {
+        ForcedMarkWriter open = mark;
+        mark = null;
+        try (open) {
             writer.closeFile();
         } catch (IOException e) {
             LOG.warn("Closing {} failed: {}. All acknowledged transactions were already fsynced.", path, e.toString());

@@ -2,11 +2,14 @@ package io.paddock.server.storage.log;
 
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.log.TailCheck.Verdict;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads the history in a directory of transaction logs from a position on, across its files, and accepts no hole.
@@ -14,11 +17,9 @@ import java.util.List;
  * <p>What counts as a hole (storage, section 4.6; the writer's half is in {@link TxnLog}):
  *
  * <ol>
- *   <li>A record that is damaged or cut off is the <em>torn tail</em> of a crash only if nothing was written after it:
- *       no valid record behind it in its file, and the next file continues right where it stands. Otherwise it was
- *       acknowledged, perhaps, and its loss is damage.
- *   <li>A wrong checksum is a torn tail only at the very end of the newest file with zeros behind it. A length or a
- *       header that was never written by anyone is always damage.
+ *   <li>Unreadable bytes are the <em>torn tail</em> of a crash only if {@link TailCheck} says so, and the next file
+ *       continues right where they start.
+ *   <li>A last record with a wrong checksum is a torn tail only in the newest file.
  *   <li>Within one epoch each zxid follows its predecessor; an epoch starts with counter 1, or with 0 where a standalone server of Apache's has counted on. An error may repeat the
  *       zxid before it (storage, hazard H5). A lower zxid must repeat, byte for byte, what an earlier file holds, and is skipped.
  *   <li>An unused file (no header) is passed over: if records are missing because of it, rule 3 finds out.
@@ -26,14 +27,14 @@ import java.util.List;
  *
  * <p>There are two readers. {@link #recovering} reads a log that nobody writes, follows all rules, and afterwards knows
  * what must be {@linkplain LogRepair repaired} so that a crash can be told from damage the next time, too. {@link
- * #following} may run while the newest file is written: there, any end is just the end.
+ * #following} may run while the newest file is written: it stops at a record that is being written.
  *
  * <p>Used by one thread.
  */
 public final class TxnLogReader implements Closeable {
 
     /** A file that ended in a torn record, with no record seen behind it so far. */
-    record Tear(LogFile log, LogFileEnd end) {}
+    record Tear(LogFile log, LogFileEnd end, Verdict verdict) {}
 
     private final Disk disk;
     private final List<LogFile> logs;
@@ -44,7 +45,11 @@ public final class TxnLogReader implements Closeable {
     private final List<Tear> tears = new ArrayList<>();
     private final List<Path> unused = new ArrayList<>();
 
+    /** Torn batches in older files, after which ZooKeeper has continued. They are cut while the mark still explains them. */
+    private final List<Tear> passedTears = new ArrayList<>();
+
     private int nextLog;
+    private TailCheck tailCheck;
     private LogFileReader current;
 
     /** The end of the history so far: covered by the snapshot, or read. Never goes back. */
@@ -54,6 +59,8 @@ public final class TxnLogReader implements Closeable {
     private EarlierRecords earlier;
 
     private Path newestWithRecords;
+    private long recordsEnd;
+    private String shortfall;
 
     private TxnLogReader(Disk disk, Path directory, long afterZxid, long recordBytesMax, boolean recovering)
             throws IOException {
@@ -138,9 +145,19 @@ public final class TxnLogReader implements Closeable {
         return newestWithRecords;
     }
 
+    /** Where the records of {@link #newestWithRecords} end. */
+    long recordsEnd() {
+        return recordsEnd;
+    }
+
+    /** After the last record: a warning if a log stops before its mark without having been truncated; otherwise null. */
+    public String shortfall() {
+        return shortfall;
+    }
+
     /** After the last record: the files that end in an incomplete record, which was never acknowledged. */
     List<Tear> tears() {
-        return tears;
+        return Stream.concat(passedTears.stream(), tears.stream()).toList();
     }
 
     /** After the last record: the files that were created and never written. */
@@ -175,6 +192,10 @@ public final class TxnLogReader implements Closeable {
         if (recovering) {
             refuseIfNotNext(log.zxid(), log, 0);
         }
+        tailCheck = new TailCheck(
+                disk,
+                log.path(),
+                nextLog == logs.size() ? TailCheck.NEWEST : logs.get(nextLog).zxid());
         current = new LogFileReader(disk, log, recordBytesMax);
         return true;
     }
@@ -182,6 +203,7 @@ public final class TxnLogReader implements Closeable {
     /** True if the record continues the history; false if it is to be skipped. */
     private boolean accept() throws IOException {
         newestWithRecords = current.log().path();
+        recordsEnd = current.offset() + LogFormat.FRAME_BYTES + current.payloadBytes();
         unused.clear();
         long zxid = current.zxid();
         if (recovering && !tears.isEmpty()) {
@@ -218,13 +240,8 @@ public final class TxnLogReader implements Closeable {
     private void settleTears(long zxid) {
         refuseIfNotNext(zxid, current.log(), current.offset());
         for (Tear tear : tears) {
-            if (tear.end.kind() == LogFileEnd.Kind.CHECKSUM) {
-                throw LogDamage.inLog(
-                        tear.log,
-                        tear.end,
-                        lastZxid,
-                        "the newer log " + current.log().path().getFileName() + " holds transactions from "
-                                + Zxid.toHex(zxid) + " on");
+            if (tear.verdict == Verdict.UNSYNCED) {
+                passedTears.add(tear);
             }
         }
         tears.clear();
@@ -244,35 +261,48 @@ public final class TxnLogReader implements Closeable {
 
     private void onEnd(LogFileReader reader) throws IOException {
         LogFileEnd end = reader.end();
+        if (end.offset() < tailCheck.forcedBytes() && end.kind() != LogFileEnd.Kind.CLEAN) {
+            shortfall = reader.log().path() + " ends at byte " + end.offset() + ", but " + markText()
+                    + ". This is normal for a copy from a running server. Otherwise the disk has lost"
+                    + " acknowledged writes: check that it honours fsync";
+        }
         if (end.complete()) {
             return;
         }
-        boolean newest = nextLog == logs.size();
-        if (end.hollow() && (newest || end.kind() == LogFileEnd.Kind.NO_HEADER)) {
-            unused.add(reader.log().path());
+        long lastGood = Math.max(lastZxid, reader.zxid());
+        if (!recovering) {
+            if (tailCheck.corruptOffset(reader, lastGood) >= 0) {
+                throw corruption(reader, lastGood);
+            }
             return;
         }
-        if (!recovering) {
-            if (newest || end.kind() == LogFileEnd.Kind.TORN) {
-                return;
-            }
-            throw LogDamage.inLog(reader.log(), end, lastZxid, null);
+        Verdict verdict = tailCheck.judge(reader, end, lastGood);
+        if (verdict == Verdict.CORRUPT) {
+            throw corruption(reader, lastGood);
+        } else if (end.hollow()) {
+            unused.add(reader.log().path());
+        } else {
+            tears.add(new Tear(reader.log(), end, verdict));
         }
-        long lastGood = Math.max(lastZxid, reader.zxid());
+    }
+
+    private DamagedData corruption(LogFileReader reader, long lastGood) throws IOException {
         LogFileReader.Found found = reader.findRecordBehindEnd(lastGood);
+        String evidence = null;
         if (found != null) {
-            throw LogDamage.inLog(
-                    reader.log(),
-                    end,
-                    lastGood,
-                    "the valid transaction " + Zxid.toHex(found.zxid()) + " follows at byte " + found.offset());
+            evidence = "the valid transaction " + Zxid.toHex(found.zxid()) + " follows at byte " + found.offset();
+        } else if (reader.end().offset() < tailCheck.forcedBytes()) {
+            evidence = markText();
+        } else if (nextLog < logs.size()) {
+            LogFile next = logs.get(nextLog);
+            evidence = "the newer log " + next.path().getFileName() + " holds transactions from "
+                    + Zxid.toHex(next.zxid()) + " on";
         }
-        boolean torn =
-                end.kind() == LogFileEnd.Kind.TORN || end.kind() == LogFileEnd.Kind.CHECKSUM && end.zerosBehind();
-        if (!torn) {
-            throw LogDamage.inLog(reader.log(), end, lastGood, null);
-        }
-        tears.add(new Tear(reader.log(), end));
+        return LogDamage.inLog(reader.log(), reader.end(), lastGood, evidence);
+    }
+
+    private String markText() {
+        return ForcedMark.NAME + " records that " + tailCheck.forcedBytes() + " bytes were fsynced";
     }
 
     private static EarlierRecords closed(EarlierRecords records) throws IOException {

@@ -83,9 +83,12 @@ public record DataDirs(Path snapshots, Path logs) {
             return;
         }
         try {
+            Path existing = nearestExisting(directory);
             Files.createDirectories(directory);
-            if (directory.getParent() != null) {
-                new FileDisk().forceDirectory(directory.getParent());
+            for (Path created = directory.toAbsolutePath(); !created.equals(existing); created = created.getParent()) {
+                if (Files.isReadable(created.getParent())) {
+                    new FileDisk().forceDirectory(created.getParent());
+                }
             }
         } catch (IOException e) {
             throw new UnusableDirectory("Unable to create " + what + " " + directory);

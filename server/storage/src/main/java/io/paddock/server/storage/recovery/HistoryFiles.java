@@ -1,8 +1,9 @@
 package io.paddock.server.storage.recovery;
 
 import io.paddock.server.storage.Disk;
-import io.paddock.server.storage.DiskFile;
 import io.paddock.server.storage.io.DamagedData;
+import io.paddock.server.storage.log.ForcedMark;
+import io.paddock.server.storage.log.LogExtent;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.LogFileReader;
 import io.paddock.server.storage.log.LogFormat;
@@ -117,6 +118,7 @@ public final class HistoryFiles {
             logs.add(0, log.path());
         }
         clear(logDirectory, logs);
+        ForcedMark.remove(disk, logDirectory);
     }
 
     /** Recovery passes over them, so they bring nothing back. */
@@ -145,10 +147,9 @@ public final class HistoryFiles {
                 disk.delete(file);
             } else {
                 disk.rename(file, folder.resolve(file.getFileName()));
+                disk.forceDirectory(folder);
             }
-        }
-        if (folder != null) {
-            disk.forceDirectory(folder);
+            disk.forceDirectory(directory); // A power failure could otherwise keep only a later removal.
         }
         disk.forceDirectory(directory);
     }
@@ -177,10 +178,7 @@ public final class HistoryFiles {
             }
         }
         if (place != null && disk.exists(place.file)) {
-            try (DiskFile file = disk.edit(place.file)) {
-                file.truncate(place.end);
-                file.force();
-            }
+            LogExtent.truncate(disk, place.file, place.end);
         } else if (place == null) {
             cutBehindSnapshot(zxid);
         }
@@ -195,11 +193,8 @@ public final class HistoryFiles {
                     end = reader.offset() + LogFormat.FRAME_BYTES + reader.payload().length;
                 }
             }
-            try (DiskFile file = disk.edit(log.path())) {
-                if (file.size() > end) {
-                    file.truncate(end);
-                    file.force();
-                }
+            if (disk.size(log.path()) > end) {
+                LogExtent.truncate(disk, log.path(), end);
             }
         }
     }

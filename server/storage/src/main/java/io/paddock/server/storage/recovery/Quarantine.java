@@ -3,6 +3,7 @@ package io.paddock.server.storage.recovery;
 import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.DiskFile;
+import io.paddock.server.storage.log.ForcedMark;
 import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.FileNotFoundException;
@@ -140,6 +141,11 @@ public final class Quarantine {
         Path folder = newFolder(disk, directory, prefix);
         for (String name : names) {
             disk.rename(directory.resolve(name), folder.resolve(name));
+        }
+        Path mark = directory.resolve(ForcedMark.NAME);
+        if (disk.exists(mark)) {
+            disk.rename(
+                    mark, folder.resolve(ForcedMark.NAME)); // The tools need it to judge the logs as the server did.
         }
         disk.forceDirectory(folder);
         disk.forceDirectory(directory);

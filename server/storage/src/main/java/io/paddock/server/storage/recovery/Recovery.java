@@ -85,6 +85,7 @@ public final class Recovery {
         }
         long loadedNanos = System.nanoTime();
         replayLog();
+        disk.forceDirectory(snapDirectory); // The last process may have been killed just after it renamed the snapshot.
         tree.restored();
         tree.mixedUpToZxid(digestCheck.mixedUpToZxid());
         if (newerNodes > 0 || replay.foundDone() > 0) {

@@ -293,6 +293,9 @@ public final class Retention {
         for (Path file : removable) {
             LOG.info("Removing file: {}", file);
             disk.delete(file);
+            if (LogFile.isNamed(file.getFileName().toString())) {
+                disk.forceDirectory(logDirectory); // A power failure must not leave a gap between old logs.
+            }
         }
         if (!removable.isEmpty()) {
             disk.forceDirectory(snapDirectory);

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.storage.SimDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 class ForcedMarkTest {
     private static final int RECORD_BYTES = 1 << 20;
-    private static final int RECORDS = (int) (ForcedMark.STRIDE_BYTES / RECORD_BYTES) + 3;
+    private static final int RECORDS = 3;
+    private static final long END = LogFormat.HEADER_BYTES
+            + (long) RECORDS * (LogFormat.FRAME_BYTES + LogFormat.TXN_HEADER_BYTES + RECORD_BYTES);
     private static final Path FIRST = LogFile.in(LOGS, 1).path();
 
     private final SimDisk disk = Records.disk();
@@ -26,7 +30,7 @@ class ForcedMarkTest {
     @Test
     void aStartWritesOnlyTheEndOfALongLogAgain() throws IOException {
         log.close();
-        assertThat(bytesOfRepair()).isBetween(3L * RECORD_BYTES, 4L * RECORD_BYTES);
+        assertThat(bytesOfRepair()).isLessThan(RECORD_BYTES / 2);
     }
 
     @Test
@@ -40,19 +44,71 @@ class ForcedMarkTest {
     void itDoesNotVouchForAnotherLogOfThatName() throws IOException {
         log.close();
         disk.flip(FIRST, LogFormat.HEADER_BYTES + Long.BYTES - 1, 1);
-        assertThat(ForcedMark.forcedBytes(disk, FIRST)).isZero();
+        assertThat(ForcedMark.read(disk, FIRST).bytes())
+                .as("the time still matches")
+                .isEqualTo(END);
+        disk.flip(FIRST, LogFormat.HEADER_BYTES + LogFormat.PREFIX_BYTES + LogFormat.TYPE_OFFSET - 1, 1);
+        assertThat(ForcedMark.read(disk, FIRST)).isEqualTo(ForcedMark.NONE);
     }
 
     @Test
-    void itIsOfOneLogAndGoesWithTheNext() throws IOException {
-        assertThat(ForcedMark.forcedBytes(disk, FIRST)).isGreaterThan(ForcedMark.STRIDE_BYTES);
-        assertThat(ForcedMark.forcedBytes(disk, LogFile.in(LOGS, 2).path())).isZero();
-
+    void theMarkNamesANewLogBeforeItsFirstRecord() {
         log.roll();
         log.append(RECORDS + 1, Records.of(RECORDS + 1, 1));
         disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
 
-        assertThat(disk.list(LOGS)).doesNotContain(ForcedMark.NAME);
+        assertThat(ForcedMark.read(disk, FIRST)).isEqualTo(ForcedMark.NONE);
+        assertThat(ForcedMark.read(disk, LogFile.in(LOGS, RECORDS + 1).path())).isEqualTo(new ForcedMark(0, true));
+    }
+
+    @Test
+    void theMarkIsWrittenAtOnceAndSyncedWhenTheLogIsIdle() {
+        assertThat(log.updateMark(0)).isEqualTo(ForcedMarkWriter.IDLE_MS);
+        assertThat(ForcedMark.read(disk, FIRST).bytes()).isEqualTo(END);
+        assertThat(durableMark()).isZero();
+        assertThat(log.updateMark(ForcedMarkWriter.IDLE_MS)).isEqualTo(Long.MAX_VALUE);
+        assertThat(durableMark()).isEqualTo(END);
+    }
+
+    @Test
+    void aBusyLogSyncsItsMarkOnceInFiveSeconds() {
+        long before = disk.forces();
+        for (int batch = 1; batch <= 60; batch++) {
+            log.append(RECORDS + batch, Records.of(RECORDS + batch, 1));
+            log.force();
+            log.updateMark(batch * 100L);
+        }
+        assertThat(disk.forces() - before).isEqualTo(61);
+        assertThat(durableMark()).isGreaterThan(END);
+    }
+
+    @Test
+    void aCleanStopMarksTheWholeLog() {
+        log.close();
+        assertThat(durableMark()).isEqualTo(END);
+    }
+
+    @Test
+    void aStartMarksTheWholeLog() throws IOException {
+        disk.kill();
+        assertThat(bytesOfRepair()).isGreaterThan(END);
+        assertThat(durableMark()).isEqualTo(END);
+    }
+
+    @Test
+    void theMarkOfAnEarlierReleaseIsALowerBound() throws IOException {
+        ByteBuffer old = ByteBuffer.allocate(24).putLong(1).putLong(END);
+        CRC32 crc = new CRC32();
+        crc.update(old.array(), 0, 16);
+        crc.update(disk.tryRead(FIRST, 0, 512).flip());
+        disk.delete(LOGS.resolve(ForcedMark.NAME));
+        disk.create(LOGS.resolve(ForcedMark.NAME))
+                .write(0, old.putLong(crc.getValue()).flip());
+        assertThat(ForcedMark.read(disk, FIRST)).isEqualTo(new ForcedMark(END, false));
+    }
+
+    private long durableMark() {
+        return ForcedMark.read(disk.durableCopy(), FIRST).bytes();
     }
 
     private long bytesOfRepair() throws IOException {

@@ -18,17 +18,13 @@ class TxnLogCrashTest {
 
     @Test
     void everyForcedRecordSurvivesEveryCrash() throws Exception {
-        int refusals = 0;
         for (long seed = 1; seed <= 500; seed++) {
-            refusals += crashAndRecover(seed);
+            crashAndRecover(seed);
         }
-        assertThat(refusals)
-                .as("refusals because sectors of one batch were lost in the middle")
-                .isBetween(1, 100);
     }
 
-    /** Several lives of one log. Returns 1 if the last crash left a hole in what was never forced. */
-    private static int crashAndRecover(long seed) throws Exception {
+    /** Several lives of one log. */
+    private static void crashAndRecover(long seed) throws Exception {
         Random random = new Random(seed * 7919);
         SimDisk disk = new SimDisk(seed);
         disk.createDirectories(LOGS);
@@ -51,14 +47,12 @@ class TxnLogCrashTest {
                     next++;
                 }
             }
-            boolean forceFailed = false;
             if (random.nextInt(3) == 0) {
                 disk.failForceAfter(random.nextInt(2));
                 try {
                     log.force();
                     acknowledged = log.forcedZxid();
                 } catch (StorageFailure failure) {
-                    forceFailed = true;
                     acknowledged = log.forcedZxid();
                 }
                 disk.failForceAfter(-1);
@@ -71,15 +65,9 @@ class TxnLogCrashTest {
                 }
                 last = reader.lastZxid();
                 LogRepair.apply(disk, LOGS, reader, 0);
-            } catch (DamagedData damage) {
-                assertThat(loss == SimDisk.Loss.ANY_SECTORS_SURVIVE || forceFailed)
-                        .as("seed %d: %s", seed, damage.getMessage())
-                        .isTrue();
-                return 1;
             }
             assertThat(last).as("seed %d, life %d, %s", seed, life, loss).isBetween(acknowledged, next - 1);
         }
-        return 0;
     }
 
     /** Found by simulation: the header looked written at the restart, and was gone after a later power failure. */
@@ -90,7 +78,7 @@ class TxnLogCrashTest {
             SimDisk disk = new SimDisk(seed);
             disk.createDirectories(LOGS);
             Records.write(disk, Records.small(), 1);
-            disk.failForceAfter(0);
+            disk.failForceAfter(1); // The mark is fsynced first.
             assertThatThrownBy(() -> Records.write(disk, Records.small(), 2)).isInstanceOf(StorageFailure.class);
             disk.kill();
             try (TxnLogReader reader = TxnLogReader.recovering(disk, LOGS, 0, Records.ANY_LENGTH)) {
@@ -121,10 +109,7 @@ class TxnLogCrashTest {
                 assertThat(refused.getMessage()).contains("log.1");
                 continue;
             }
-            int lastRecord = LogFormat.HEADER_BYTES + 19 * (LogFormat.FRAME_BYTES + 72);
-            assertThat(found)
-                    .as("a bit of byte %d is flipped", position)
-                    .isEqualTo(position >= lastRecord && position < lastRecord + 85 ? all.subList(0, 19) : all);
+            assertThat(found).as("a bit of byte %d is flipped", position).isEqualTo(all);
         }
     }
 }

@@ -151,7 +151,7 @@ class TxnLogReaderTest {
         cut(LOGS.resolve("log.1"), LogFormat.HEADER_BYTES + RECORD + 5);
         disk.create(LOGS.resolve("log.2")).close();
         assertThat(recoverAndRepair(0)).containsExactly(1L);
-        assertThat(disk.list(LOGS)).containsExactly("log.1");
+        assertThat(disk.list(LOGS)).filteredOn(LogFile::isNamed).containsExactly("log.1");
         assertThat(disk.size(LOGS.resolve("log.1"))).isEqualTo(LogFormat.HEADER_BYTES + RECORD);
     }
 
@@ -162,7 +162,7 @@ class TxnLogReaderTest {
             blank.write(0, ByteBuffer.allocate(5000));
         }
         assertThat(recoverAndRepair(0)).containsExactly(1L, 2L);
-        assertThat(disk.list(LOGS)).containsExactly("log.1");
+        assertThat(disk.list(LOGS)).filteredOn(LogFile::isNamed).containsExactly("log.1");
     }
 
     @Test

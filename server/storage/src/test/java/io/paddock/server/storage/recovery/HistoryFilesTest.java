@@ -34,7 +34,7 @@ class HistoryFilesTest {
         snapshot(5);
         assertThat(files.truncate(2)).isTrue();
         disk.crash(Loss.NOTHING_SURVIVES);
-        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "snapshot.0");
+        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "paddock.forced", "snapshot.0");
         assertThat(Records.recover(disk, 0)).containsExactly(1L, 2L);
     }
 
@@ -73,7 +73,7 @@ class HistoryFilesTest {
         Records.write(disk, Records.small(), 4, 5);
         disk.flip(Records.LOGS.resolve("log.1"), 40, 1);
         assertThat(files.truncate(4)).isFalse();
-        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "log.4", "snapshot.0");
+        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "log.4", "paddock.forced", "snapshot.0");
     }
 
     @Test

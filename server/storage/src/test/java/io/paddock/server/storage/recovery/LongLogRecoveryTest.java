@@ -71,6 +71,7 @@ class LongLogRecoveryTest {
 
     @Test
     void damageNearTheEndEndsTheStartAndCutsNothing() throws IOException {
+        recover(); // Now the log is durable.
         long size = disk.size(LOG);
         try (DiskFile file = disk.edit(LOG)) {
             file.write(size - 250_000, ByteBuffer.allocate(64));

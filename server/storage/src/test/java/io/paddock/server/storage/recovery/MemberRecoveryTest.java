@@ -37,7 +37,7 @@ class MemberRecoveryTest {
         disk.crash(Loss.NOTHING_SURVIVES);
         assertThat(disk.list(Records.LOGS)).containsExactly("acceptedEpoch", "paddock.quarantine", "quarantine-1");
         assertThat(disk.list(Records.LOGS.resolve("quarantine-1")))
-                .containsExactly("currentEpoch", "log.1", "snapshot.0");
+                .containsExactly("currentEpoch", "log.1", "paddock.forced", "snapshot.0");
         assertThat(quarantine.reason())
                 .contains("log.1 is corrupt at byte", "first lost transaction is 0x2")
                 .doesNotContain("This server stopped");
@@ -49,7 +49,8 @@ class MemberRecoveryTest {
         log(1, 2, 3);
         quarantine.declareDisputed("the leader has other data");
         assertThatThrownBy(() -> run(true)).hasMessageContaining("An operator must decide");
-        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "paddock.quarantine", "snapshot.0");
+        assertThat(disk.list(Records.LOGS))
+                .containsExactly("log.1", "paddock.forced", "paddock.quarantine", "snapshot.0");
     }
 
     @Test
@@ -93,7 +94,7 @@ class MemberRecoveryTest {
     void logsWithoutASnapshotAreForTheOperatorToJudge() throws Exception {
         log(1, 2, 3);
         assertThatThrownBy(() -> run(true)).hasMessageContaining("snapshot.trust.empty");
-        assertThat(disk.list(Records.LOGS)).containsExactly("log.1");
+        assertThat(disk.list(Records.LOGS)).containsExactly("log.1", "paddock.forced");
     }
 
     @Test

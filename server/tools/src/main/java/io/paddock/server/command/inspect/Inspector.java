@@ -12,6 +12,7 @@ import io.paddock.server.storage.io.UnusableDirectory;
 import io.paddock.server.storage.log.InspectedLog;
 import io.paddock.server.storage.log.LogDamage;
 import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.TailCheck;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.recovery.DataDirs;
 import io.paddock.server.storage.recovery.DirectoryLock;
@@ -152,6 +153,9 @@ final class Inspector {
                 lastTimeMs = timeOf(reader);
                 lastZxid = reader.zxid();
             }
+            if (reader.shortfall() != null) {
+                add(Exit.WARNING, reader.shortfall());
+            }
         } catch (DamagedData e) {
             add(Exit.CRITICAL, e.finding());
             return;
@@ -191,7 +195,7 @@ final class Inspector {
                     base != null && i + 1 < logs.size() && logs.get(i + 1).zxid() <= base.zxid();
             DataFile file = quick && isOld
                     ? new DataFile(name(log), disk.size(log.path()), log.zxid(), -1, -1, NOT_CHECKED)
-                    : readLog(log, isOld);
+                    : readLog(log, i + 1 < logs.size() ? logs.get(i + 1).zxid() : TailCheck.NEWEST, isOld);
             files.add(file);
             // A gap after the snapshot has been reported as critical.
             if (previousZxid >= 0
@@ -210,11 +214,12 @@ final class Inspector {
         return next > previous + 1 && (Zxid.epoch(next) == Zxid.epoch(previous) || Zxid.counter(next) > 1);
     }
 
-    private DataFile readLog(LogFile log, boolean isOld) throws IOException {
+    private DataFile readLog(LogFile log, long nextLogZxid, boolean isOld) throws IOException {
         long last = -1;
         long count = 0;
         InspectedLog.Finding finding;
-        try (InspectedLog reader = new InspectedLog(log.path(), disk.read(log.path()))) {
+        TailCheck tailCheck = new TailCheck(disk, log.path(), nextLogZxid);
+        try (InspectedLog reader = new InspectedLog(log.path(), disk.read(log.path()), tailCheck)) {
             while (reader.next() && reader.flaw() == InspectedLog.Flaw.NONE) {
                 last = reader.zxid();
                 count++;
