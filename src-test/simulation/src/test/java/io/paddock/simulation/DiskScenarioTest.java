@@ -82,7 +82,7 @@ class DiskScenarioTest {
     /** H19: a disk is replaced by an empty one. With its vote, a server that missed everything could be elected. */
     @Test
     void aServerThatLostItsDiskDoesNotHelpAServerThatIsBehind() {
-        Stage stage = new Stage(3);
+        Stage stage = Stage.of(Members.majority(3, 0), 0, Variant.WAITS_FOR_ALL_VOTERS);
         stage.boot(1, 2);
         SimPeer leader = stage.leaderOf(1, 2);
         stage.done(stage.session(leader).create("/precious"));
@@ -126,7 +126,7 @@ class DiskScenarioTest {
     /** H19: two have new disks, the third knows what was acknowledged. That is for an operator to decide. */
     @Test
     void aMajorityThatLostItsDisksDoesNotBeginAnew() {
-        Stage stage = new Stage(3);
+        Stage stage = Stage.of(Members.majority(3, 0), 0, Variant.WAITS_FOR_ALL_VOTERS);
         stage.boot(1, 2, 3);
         stage.done(stage.session(stage.leaderOf(1, 2, 3)).create("/precious"));
         stage.pass(1_000);

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
 import io.paddock.server.election.Vote;
+import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.Discovering;
+import io.paddock.server.zab.Establishing;
+import io.paddock.server.zab.peer.ZabOptions;
+import io.paddock.server.zab.wire.PacketType;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -149,9 +153,110 @@ class HeavyVoterScenarioTest {
         assertThat(stage.peer(1).serves()).isFalse();
     }
 
+    /** Server 2 shows that this is no first installation, so neither time nor a restart ends the wait. */
+    @Test
+    void noTimeoutGivesUpTheNewestData() {
+        Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);
+        stage.peer(3).kill("test");
+        stage.pass(30_000);
+        stage.peer(1).kill("test");
+        stage.boot(1);
+        stage.pass(30_000);
+        assertThat(stage.peer(2).serves()).isFalse();
+
+        stage.boot(3);
+        requireDataEverywhere(stage);
+    }
+
+    /** Server 3 reports that it follows server 2, which is behind it. Its ACKEPOCH does not arrive. */
+    @Test
+    void discoveryWaitsForAVoterThatOnlyReportsItsLeader() {
+        Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);
+        stage.peer(3).kill("test");
+        reportThatServer3FollowsServer2(stage);
+        stage.pass(10_000);
+        assertThat(stage.peer(2).serves()).isFalse();
+
+        stage.boot(3);
+        requireDataEverywhere(stage);
+    }
+
+    private static void reportThatServer3FollowsServer2(Stage stage) {
+        stage.await("server 2 is elected", () -> stage.peer(2).replicaRole() instanceof Establishing);
+        Vote older = new Vote(2, stage.peer(2).durable().zxid, stage.peer(2).currentEpochOnDisk());
+        stage.simulation().world().network().notify(3, 1, Notification.of(PeerState.FOLLOWING, older, 1, ""));
+        stage.await("server 1 has promised", () -> stage.peer(1).acceptedEpochOnDisk() > 0);
+    }
+
+    /** A new election connection can begin with a vote from the ensemble's first election. */
+    @Test
+    void oldVotesDoNotLetAnEmptyVoterLead() {
+        Stage stage = afterDiskLoss(10);
+        stage.peer(2).pause(3_000);
+        stage.peer(3).pause(3_000);
+        stage.boot(1);
+        for (long sid = 2; sid <= 3; sid++) {
+            Notification old = Notification.of(PeerState.LOOKING, new Vote(sid, -1, -1), 1, "");
+            stage.simulation().world().network().notify(sid, 1, old);
+        }
+        requireDataEverywhere(stage);
+    }
+
+    /** The leader may have been replaced during a pause, and only the lost disk knew that. */
+    @Test
+    void anEstablishedLeaderDoesNotRestoreAnEmptyVoter() {
+        for (long currentEpoch : new long[] {0, -1}) {
+            Stage stage = Stage.of(members(2), 0, Variant.USUAL, ZabOptions.of(2_000, 10, 5));
+            stage.boot(1, 2, 3);
+            SimPeer leader = stage.leaderOf(1, 2, 3);
+            stage.peer(1).vanish();
+            Stranger empty = stage.stranger(1);
+            empty.dial(leader.sid());
+            stage.await("a link", empty::isLinked);
+            empty.introduces(0);
+            stage.await("LEADERINFO", () -> empty.last(PacketType.LEADER_INFO) != null);
+            empty.promises(0, currentEpoch);
+            stage.pass(100);
+            assertThat(empty.last(PacketType.NEW_LEADER)).isNull();
+            assertThat(leader.leads()).isFalse();
+        }
+    }
+
+    /** A leader of ZooKeeper or of an earlier release would end its discovery without server 3. */
+    @Test
+    void anEmptyVoterFollowsNoLeaderBeforeAllVotersHaveVoted() {
+        Stage stage = afterDiskLossWithAWriteOnlyOnServer3(2);
+        stage.peer(3).kill("test");
+        stage.pass(10_000);
+        assertThat(stage.peer(1).acceptedEpochOnDisk()).isZero();
+    }
+
+    /** An operator starts a voter that is lost for good with an empty directory. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 10})
+    void aVoterWithoutDataEndsTheWait(long weight) {
+        Stage stage = afterDiskLoss(weight);
+        stage.peer(3).wipe();
+        stage.boot(1, 3);
+        requireDataEverywhere(stage);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 10})
+    void aFirstInstallationStartsWithoutAnUnreachableVoter(long weight) {
+        Stage stage = Stage.of(members(weight), 0, Variant.USUAL);
+        stage.boot(1, 2);
+        stage.pass(4_000);
+        assertThat(stage.peer(1).serves()).isFalse();
+        stage.leaderOf(1, 2);
+    }
+
+    private static Ensemble members(long weight) {
+        return Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, weight)));
+    }
+
     private static Stage ensemble(long weight) {
-        Stage stage =
-                Stage.of(Members.weighted(Members.majority(3, 0), new TreeMap<>(Map.of(1L, weight))), 0, Variant.USUAL);
+        Stage stage = Stage.of(members(weight), 0, Variant.USUAL);
         stage.boot(1, 2, 3);
         stage.leaderOf(1, 2, 3);
         return stage;

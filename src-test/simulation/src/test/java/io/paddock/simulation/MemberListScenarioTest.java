@@ -95,6 +95,25 @@ class MemberListScenarioTest {
         assertThat(stage.peer(2).serves() || stage.peer(3).serves()).isFalse();
     }
 
+    /** Server 3 votes for server 4, which the short list does not name. The vote shows a write that servers 1 and 2 lack. */
+    @Test
+    void aShorterListDoesNotIgnoreAVoteWithNewerData() {
+        Stage stage = withData(5);
+        stage.boot(3, 4, 5);
+        stage.done(stage.session(stage.leaderOf(3, 4, 5)).create("/b"));
+        stage.configure(List.of(1L, 2L), THREE);
+        stage.boot(1, 2);
+        stage.pass(2_000);
+        stage.peer(5).kill("test");
+        stage.pass(20_000);
+
+        stage.peer(3).kill("test");
+        stage.peer(4).kill("test");
+        stage.configure(List.of(3L, 4L, 5L), THREE);
+        stage.boot(3);
+        assertThat(stage.has(stage.leaderOf(1, 2, 3), "/b")).isTrue();
+    }
+
     /** Each side has a quorum, and a best candidate that the other list does not name. */
     @Test
     void twoListsThatReplaceAServerDoNotBothDecide() {

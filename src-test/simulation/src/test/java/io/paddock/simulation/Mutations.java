@@ -5,7 +5,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Tries mutations. As a program without arguments, it tries each with its own scenario. With the start of a name and a number, it tries the matching
+ * Tries mutations. As a program without arguments, it tries each with its own scenario; one argument selects them by the start of their names.
+ * With the start of a name and a number, it tries the matching
  * mutations with every scenario, and with the seeds from 1 to that number.
  */
 final class Mutations {
@@ -19,11 +20,11 @@ final class Mutations {
         Path root = Path.of(System.getProperty("paddock.root", "."));
         for (Mutation mutation : Mutation.all(root)) {
             try {
-                if (args.length == 0) {
+                if (args.length == 0 || (args.length == 1 && mutation.name().matches("(" + args[0] + ").*"))) {
                     long start = System.nanoTime();
                     String found = find(mutation, root);
                     System.out.printf("%-40s %5d ms  %s%n", mutation, (System.nanoTime() - start) / 1_000_000, found);
-                } else if (mutation.name().startsWith(args[0])) {
+                } else if (args.length == 2 && mutation.name().startsWith(args[0])) {
                     search(mutation, root, Long.parseLong(args[1]));
                 }
             } catch (IllegalStateException e) {

@@ -21,9 +21,10 @@ record SimWorld(
         long recentBytesMax,
         long recentBytesMost) {
 
-    /** Servers without data begin nothing together while one that might have data is not heard. */
     ElectionOptions electionOptions() {
-        return ElectionOptions.DEFAULTS.withNewcomersMs(ElectionOptions.FOR_EVER);
+        return variant.waitsForAllVoters()
+                ? ElectionOptions.DEFAULTS.withNewcomersMs(ElectionOptions.FOR_EVER)
+                : ElectionOptions.DEFAULTS;
     }
 
     /** Whether the others have all that is committed, and their data, so that this one may lose its own. */

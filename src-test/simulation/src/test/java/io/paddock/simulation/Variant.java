@@ -9,14 +9,21 @@ import java.util.List;
  * What an ensemble is configured with beyond the usual.
  *
  * @param favourite the one of two voters to whom the oracle says yes, always: then nothing may be lost; 0 without an oracle
+ * @param waitsForAllVoters {@code paddock.newEnsembleWaitMs=-1}
  */
-record Variant(ObserverOptions observers, long favourite) {
+record Variant(ObserverOptions observers, long favourite, boolean waitsForAllVoters) {
 
     static final Variant USUAL = new Variant(ObserverOptions.DEFAULTS, 0);
+    static final Variant WAITS_FOR_ALL_VOTERS = new Variant(ObserverOptions.DEFAULTS, 0, true);
     static final Variant OBSERVER_MASTERS = new Variant(observerOptions(true, true), 0);
 
+    Variant(ObserverOptions observers, long favourite) {
+        this(observers, favourite, false);
+    }
+
     static Variant of(Luck luck, boolean pair) {
-        return new Variant(observerOptions(luck.chance(0.5), luck.chance(0.7)), pair ? luck.below(3) : 0);
+        return new Variant(
+                observerOptions(luck.chance(0.5), luck.chance(0.7)), pair ? luck.below(3) : 0, luck.chance(0.3));
     }
 
     /** The simulated network has no ports, so any number turns observer masters on. */

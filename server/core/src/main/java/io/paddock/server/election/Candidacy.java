@@ -1,7 +1,5 @@
 package io.paddock.server.election;
 
-import io.paddock.common.Zxid;
-
 /**
  * What a peer stands for when it begins to look.
  *
@@ -32,14 +30,6 @@ public record Candidacy(Kind kind, long zxid, long currentEpoch) {
     /** Without data, as far as anybody can tell: acknowledgements may have been forgotten (hazard H19). */
     public boolean blank() {
         return zxid == -1;
-    }
-
-    /**
-     * Whether this voter has never completed a synchronization. It is empty, or it failed after writing a leader's data and before writing
-     * the epoch. The data of a standalone server has the epoch 0 and is complete.
-     */
-    boolean isBeforeFirstEpoch() {
-        return kind == Kind.VOTER && currentEpoch == 0 && (zxid == 0 || (zxid > 0 && Zxid.epoch(zxid) > 0));
     }
 
     /** Whether what it says is counted. */

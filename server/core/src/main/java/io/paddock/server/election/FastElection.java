@@ -1,5 +1,6 @@
 package io.paddock.server.election;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Oracle;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
 /**
@@ -38,6 +40,12 @@ import java.util.function.LongPredicate;
  */
 public final class FastElection {
 
+    /**
+     * At a first installation, a voter that accepts connections gets this many times the usual wait to respond. It may be unable to resolve this
+     * server's new address until a DNS cache expires.
+     */
+    private static final int REACHABLE_WAIT_FACTOR = 24;
+
     private final long sid;
     private final ElectionOptions options;
     private final Oracle oracle;
@@ -62,8 +70,6 @@ public final class FastElection {
     private Candidacy candidacy;
     /** Null unless this server has no data and may be new. */
     private NewEnsemble newEnsemble;
-    /** Null unless this server has never completed a synchronization although every quorum needs it. */
-    private EmptyVoterGuard emptyVoter;
 
     private final CandidateRotation rotation;
     /** The only candidate for which this server gives up its own vote in this round; empty if the best vote wins. */
@@ -71,27 +77,13 @@ public final class FastElection {
     /** Whether this server was elected and got no quorum of followers, since it last served. */
     private boolean electedInVain;
 
-    /** What peers said in this round. */
-    private final TreeMap<Long, Heard> heard = new TreeMap<>();
-    /** What peers that already have a leader said, in whatever round. */
-    private final TreeMap<Long, Heard> settled = new TreeMap<>();
+    private final TreeMap<Long, PeerRecord> peers = new TreeMap<>();
 
-    /** The last message of each server that got a response, since this server last sent its vote to all voters. */
-    private final TreeMap<Long, Heard> responded = new TreeMap<>();
+    /** The vote with the newest history that any voter has sent to this process. */
+    private Vote newestSeen = Vote.NONE;
 
-    /** The round of a voter that was last heard looking while we could not take its vote. */
-    private final TreeMap<Long, Long> missed = new TreeMap<>();
-
-    /** Voters that look and have no data to vote with. */
-    private final TreeSet<Long> voteless = new TreeSet<>();
-
-    /** See {@link #abstains}. */
-    private final TreeSet<Long> abstaining = new TreeSet<>();
-
-    private final TreeSet<Long> unreachable = new TreeSet<>();
-
-    /** When each voter last said anything, or when this peer began to look if that is later. */
-    private final TreeMap<Long, Long> quietSinceMs = new TreeMap<>();
+    private long firstStartMs = Long.MAX_VALUE;
+    private long startMs;
 
     /** Null while there is none, or when it was taken. */
     private ElectionOutcome outcome;
@@ -137,7 +129,16 @@ public final class FastElection {
         current = ensemble;
         ensembleText = EnsembleText.write(ensemble, proposed);
         configurations = new ConfigurationCheck(ensemble, ensembleText, true);
-        unreachable.removeIf(peer -> !newQuorums.isVoter(peer));
+    }
+
+    private PeerRecord peer(long peerSid) {
+        return peers.computeIfAbsent(peerSid, unknown -> new PeerRecord());
+    }
+
+    private List<Long> otherVoters(LongPredicate condition) {
+        return deciders.voters().stream()
+                .filter(voter -> voter != sid && condition.test(voter))
+                .toList();
     }
 
     public PeerState state() {
@@ -170,26 +171,24 @@ public final class FastElection {
         List<String> obstacles = new ArrayList<>(configurations.complaints());
         if (newEnsemble != null) {
             obstacles.add(newEnsemble.obstacle());
-        } else if (emptyVoter != null) {
-            List<Long> ahead = proposal == null ? List.of() : emptyVoter.candidatesAheadOf(proposal, deciders);
-            obstacles.add(emptyVoter.obstacle(ahead, candidacy.zxid() > 0));
+        } else if (isEmptyAndNeeded()) {
+            obstacles.add("this server has " + (candidacy.zxid() == 0 ? "no data" : "never completed a synchronization")
+                    + " and every quorum needs it, so it waits for the votes of all voters and follows the one with the newest data"
+                    + " (if that voter is lost for good or has no weight, see docs/operations/membership.md)");
         } else if (candidacy != null && candidacy.blank()) {
             obstacles.add("this server has no data, so it cannot vote and waits for the others to elect a leader"
                     + " (zkServer-initialize.sh --force --myid=" + sid
                     + " would let it vote, if there is nothing to lose)");
         }
-        List<Long> silent = new ArrayList<>();
-        for (long voter : deciders.voters()) {
-            if (voter != sid && !wasHeard(voter)) {
-                silent.add(voter);
-            }
-        }
+        List<Long> silent = silentVoters();
+        List<Long> voteless = otherVoters(voter -> peer(voter).cannotVote());
         if (!voteless.isEmpty()) {
             obstacles.add("the voters " + voteless + " have no data, so they cannot vote");
         }
         if (!silent.isEmpty()) {
-            String which =
-                    unreachable.containsAll(silent) ? " cannot be reached" : " do not respond or cannot be reached";
+            String which = silent.stream().allMatch(voter -> peer(voter).unreachable)
+                    ? " cannot be reached"
+                    : " do not respond or cannot be reached";
             obstacles.add("the voters " + silent + which);
             if (oracle.decidesAmong(current) && current.isVoter(sid)) {
                 obstacles.add("the oracle does not allow this server to continue without the other");
@@ -200,15 +199,20 @@ public final class FastElection {
 
     /** Returns how the last election may have lost acknowledged writes, or an empty string. */
     public String dataLossWarning() {
-        boolean isEmpty = emptyVoter != null && candidacy.zxid() == 0;
-        return isEmpty && current.isQuorum(voter -> voter == sid) ? emptyVoter.warning() : "";
+        if (!isEmptyAndNeeded() || candidacy.zxid() != 0 || !current.isQuorum(voter -> voter == sid)) {
+            return "";
+        } else if (decided.leader() != sid && newestSeen.zxid() > 0) {
+            return "This server is a quorum by itself and has no data. It takes the newest data, that of server "
+                    + decided.leader() + ". Writes that only this server had acknowledged are lost";
+        }
+        return silentVoters().isEmpty()
+                ? ""
+                : "This server has no data and starts a new ensemble by itself, because the voters " + silentVoters()
+                        + " do not respond. If they have data, stop this server, empty its data directory and start them first";
     }
 
-    private boolean wasHeard(long voter) {
-        return heard.containsKey(voter)
-                || settled.containsKey(voter)
-                || voteless.contains(voter)
-                || newEnsemble != null && !newEnsemble.unheard().contains(voter);
+    private List<Long> silentVoters() {
+        return otherVoters(voter -> peer(voter).inElection == null);
     }
 
     /** Stops answering as somebody who follows or leads, and does not look yet: the log has to come to rest first. */
@@ -222,18 +226,13 @@ public final class FastElection {
     public void start(Candidacy newCandidacy, long nowMs, ElectionEffects effects) {
         candidacy = newCandidacy;
         state = PeerState.LOOKING;
-        settled.clear();
-        voteless.clear();
-        quietSinceMs.clear();
-        deciders.voters().forEach(voter -> quietSinceMs.put(voter, nowMs));
+        peers.values().forEach(peer -> peer.inElection = null);
+        startMs = nowMs;
+        firstStartMs = Math.min(firstStartMs, nowMs);
         newEnsemble = candidacy.equals(Candidacy.FRESH)
-                ? new NewEnsemble(sid, deciders, options.newcomersMs(), options.finalizeWaitMs())
+                ? new NewEnsemble(
+                        sid, deciders, options.newcomersMs(), options.finalizeWaitMs(), voter -> peer(voter).inElection)
                 : null;
-        if (!candidacy.isBeforeFirstEpoch() || current.voters().size() == 1 || current.decidesWithout(sid)) {
-            emptyVoter = null;
-        } else if (emptyVoter == null) {
-            emptyVoter = new EmptyVoterGuard(sid, current.voters(), options, nowMs);
-        }
         if (candidacy.kind() != Candidacy.Kind.VOTER) {
             round = -1; // It has none of its own: it says what it hears, for somebody may know already that it is to
             // vote.
@@ -244,10 +243,11 @@ public final class FastElection {
     /** A change of the members has said who leads: nobody is asked. */
     public void appoint(long leader, Candidacy newCandidacy) {
         candidacy = newCandidacy;
-        settled.clear();
-        heard.clear();
+        for (PeerRecord peer : peers.values()) {
+            peer.inElection = null;
+            peer.inRound = null;
+        }
         newEnsemble = null;
-        emptyVoter = null;
         decide(new Vote(leader, candidacy.zxid(), candidacy.currentEpoch()), round);
     }
 
@@ -259,7 +259,7 @@ public final class FastElection {
 
     private void enterRound(long newRound, long nowMs) {
         round = newRound;
-        heard.clear();
+        peers.values().forEach(peer -> peer.inRound = null);
         turn = rotates(nowMs) ? rotation.candidateOf(round, deciders, nowMs) : OptionalLong.empty();
     }
 
@@ -282,7 +282,8 @@ public final class FastElection {
 
     /** Whether a connection to that peer is possible, as far as is known. */
     public void onReachable(long peer, boolean reachable, long nowMs, ElectionEffects effects) {
-        boolean news = reachable ? unreachable.remove(peer) : unreachable.add(peer);
+        boolean news = peer(peer).unreachable == reachable;
+        peer(peer).unreachable = !reachable;
         if (!news || !looks()) {
             return;
         }
@@ -296,14 +297,17 @@ public final class FastElection {
 
     /** The voters that had no part in the last election, or cannot be connected to now, as far as is known. */
     public Set<Long> absent() {
-        Set<Long> absent = new TreeSet<>();
-        for (long voter : deciders.voters()) {
-            boolean tookPart = voter == sid || heard.containsKey(voter) || settled.containsKey(voter);
-            if (!tookPart || unreachable.contains(voter)) {
-                absent.add(voter);
-            }
-        }
-        return absent;
+        return new TreeSet<>(otherVoters(voter -> !tookPart(voter) || peer(voter).unreachable));
+    }
+
+    private boolean tookPart(long voter) {
+        return peer(voter).inRound != null || peer(voter).report() != null;
+    }
+
+    /** The round in which the leader was elected, by its own report if there is one. */
+    public long leadersRound() {
+        Heard own = peer(decided.leader()).report();
+        return own == null ? decidedRound : own.round();
     }
 
     /** The last version under which the members that this peer knows are in force anywhere, as far as is known. */
@@ -320,8 +324,7 @@ public final class FastElection {
         } else {
             configurations.onVersionHeard(from, n.configuration());
         }
-        unreachable.remove(from);
-        quietSinceMs.replace(from, nowMs);
+
         boolean theyLook = n.state() == PeerState.LOOKING;
         if (!deciders.isVoter(from)) {
             // Answers are not answered, or two peers that know each other for strangers would never stop (H23).
@@ -332,16 +335,13 @@ public final class FastElection {
             }
             return;
         }
-        if (abstains(from, n)) {
-            abstaining.add(from);
-        } else {
-            abstaining.remove(from);
-        }
-        if (emptyVoter != null) {
-            emptyVoter.onHeard(from, n, nowMs);
-        }
+        PeerRecord peer = peer(from);
+        peer.last = Heard.of(n);
+        peer.lastHeardMs = nowMs;
+        peer.unreachable = false;
+        newestSeen = n.vote().isAheadOf(newestSeen) ? n.vote() : newestSeen;
         if (theyLook && (!looks() || candidacy.blank())) {
-            missed.put(from, n.round());
+            peer.missed = peer.last;
         }
         if (state != PeerState.LOOKING) {
             if (theyLook) {
@@ -352,9 +352,10 @@ public final class FastElection {
         if (!looks()) {
             return;
         }
-        noteVoteless(from, theyLook && n.vote().zxid() == -1);
+        boolean isFirstMessage = peer.inElection == null;
+        peer.inElection = peer.last;
         if (newEnsemble != null) {
-            newEnsemble.onHeard(from, n, nowMs);
+            newEnsemble.onHeard(isFirstMessage, nowMs);
             if (beginsAnew(nowMs)) {
                 return;
             }
@@ -364,12 +365,7 @@ public final class FastElection {
             respond(from, n, effects);
         }
         if (!theyLook && n.round() != round) {
-            heard.remove(from); // It has gone on: what it said in this round holds no longer.
-        }
-        if (n.state() == PeerState.FOLLOWING || n.state() == PeerState.LEADING) {
-            settled.put(from, Heard.of(n));
-        } else {
-            settled.remove(from);
+            peer.inRound = null; // It has gone on: what it said in this round holds no longer.
         }
         if (!deciders.isVoter(n.vote().leader()) || hopesInVain(n)) {
             return;
@@ -382,14 +378,17 @@ public final class FastElection {
     }
 
     /**
-     * Whether this message is no sign of a rival quorum (hazard H36). That includes a vote for a server outside our list, if the voter's list
-     * names all our voters. That side then hears our votes and gives way, so one of the two sides can proceed.
+     * Whether the voter's last message is no sign of a rival quorum (hazard H36). That includes a vote for a server outside our list, if the voter's list
+     * names all our voters and the vote shows no newer data. That side then hears our votes and gives way, so one of the two sides can proceed.
      */
-    private boolean abstains(long voter, Notification n) {
-        if (n.state() != PeerState.LOOKING) {
-            return n.state() == PeerState.OBSERVING;
+    private boolean abstains(long voter) {
+        Heard last = peer(voter).last;
+        if (last == null || last.state() != PeerState.LOOKING) {
+            return last != null && last.state() == PeerState.OBSERVING;
         }
-        return n.vote().zxid() < 0 || (!deciders.isVoter(n.vote().leader()) && configurations.hasAllOurVoters(voter));
+        Vote vote = last.vote();
+        boolean givesWay = !deciders.isVoter(vote.leader()) && configurations.hasAllOurVoters(voter);
+        return vote.zxid() < 0 || (givesWay && !vote.isAheadOf(candidacy.vote(sid)));
     }
 
     /** It votes for this peer, which does not stand now: to repeat what was true of it once would be a claim of its own. */
@@ -433,16 +432,8 @@ public final class FastElection {
     }
 
     private boolean mayAnswer(long voter, long nowMs) {
-        long limitMs = unreachable.contains(voter) ? options.finalizeWaitMs() : options.unheardMsMax();
-        return nowMs - quietSinceMs.getOrDefault(voter, nowMs) < limitMs;
-    }
-
-    private void noteVoteless(long voter, boolean isSo) {
-        if (isSo) {
-            voteless.add(voter);
-        } else {
-            voteless.remove(voter);
-        }
+        long limitMs = peer(voter).unreachable ? options.finalizeWaitMs() : options.unheardMsMax();
+        return nowMs - Math.max(startMs, peer(voter).lastHeardMs) < limitMs;
     }
 
     private boolean beginsAnew(long nowMs) {
@@ -458,7 +449,7 @@ public final class FastElection {
 
     private boolean votesForUnheard() {
         long leader = proposal.leader();
-        return candidacy.kind() == Candidacy.Kind.VOTER && leader != sid && !heard.containsKey(leader);
+        return candidacy.kind() == Candidacy.Kind.VOTER && leader != sid && peer(leader).inRound == null;
     }
 
     /**
@@ -468,8 +459,8 @@ public final class FastElection {
     private boolean hasMissed() {
         boolean votes = candidacy.kind() == Candidacy.Kind.VOTER && !candidacy.blank();
         return votes
-                && missed.entrySet().stream()
-                        .anyMatch(voter -> voter.getValue() == round && !heard.containsKey(voter.getKey()));
+                && peers.values().stream()
+                        .anyMatch(peer -> peer.missed != null && peer.missed.round() == round && peer.inRound == null);
     }
 
     private boolean looks() {
@@ -497,7 +488,7 @@ public final class FastElection {
             // It does not know our vote: ours was lost on the way. The next time to tell all is far.
             respond(from, n, effects);
         }
-        heard.put(from, Heard.of(n));
+        peer(from).inRound = Heard.of(n);
         judge(nowMs);
     }
 
@@ -505,11 +496,13 @@ public final class FastElection {
         Heard news = Heard.of(n);
         long leader = n.vote().leader();
         if (n.round() == round) {
-            heard.put(from, news);
+            peer(from).inRound = news;
         }
         if (!mayDecide(n.vote(), nowMs)) {
             return;
         }
+        LongFunction<Heard> heard = voter -> peer(voter).inRound;
+        LongFunction<Heard> settled = voter -> peer(voter).report();
         if (n.round() == round && isQuorumOf(heard, news, Heard::sameLeader) && leadsItself(heard, leader, round)) {
             decide(n.vote(), round);
             return;
@@ -522,21 +515,21 @@ public final class FastElection {
         }
     }
 
-    private boolean isQuorumOf(TreeMap<Long, Heard> votes, Heard wanted, BiPredicate<Heard, Heard> same) {
+    private boolean isQuorumOf(LongFunction<Heard> votes, Heard wanted, BiPredicate<Heard, Heard> same) {
         // Whom others follow already need not please those who are only proposed: the proposal may be long dead, and a
         // leader knows.
         Quorums asked = wanted.vote().leader() == sid ? deciders : current;
-        LongPredicate agrees = voter -> votes.containsKey(voter) && same.test(votes.get(voter), wanted);
+        LongPredicate agrees = voter -> votes.apply(voter) != null && same.test(votes.apply(voter), wanted);
         return asked.isQuorum(agrees)
                 || configurations.isQuorumInCompatibleListOf(wanted.vote().leader(), agrees);
     }
 
     /** A leader must say itself that it leads: otherwise peers would elect a dead one from each other's reports. */
-    private boolean leadsItself(TreeMap<Long, Heard> votes, long leader, long theirRound) {
+    private boolean leadsItself(LongFunction<Heard> votes, long leader, long theirRound) {
         if (leader == sid) {
             return round == theirRound && candidacy.kind() == Candidacy.Kind.VOTER && !candidacy.blank() && mayLead();
         }
-        Heard own = votes.get(leader);
+        Heard own = votes.apply(leader);
         return own != null && own.state() == PeerState.LEADING;
     }
 
@@ -559,7 +552,7 @@ public final class FastElection {
         proposedAtMs = nowMs;
         decideAtMs = -1;
         if (candidacy.votes()) {
-            heard.put(sid, new Heard(PeerState.LOOKING, vote, round, Notification.VERSION));
+            peer(sid).inRound = new Heard(PeerState.LOOKING, vote, round, Notification.VERSION);
         }
         resendMs = options.resendMsMin();
         resendAtMs = nowMs + resendMs;
@@ -572,8 +565,7 @@ public final class FastElection {
             decideAtMs = -1;
             return;
         }
-        boolean complete =
-                deciders.voters().stream().allMatch(voter -> votesAsWe(voter) || unreachable.contains(voter));
+        boolean complete = deciders.voters().stream().allMatch(voter -> votesAsWe(voter) || peer(voter).unreachable);
         if (complete) {
             decide(proposal, round);
         } else if (decideAtMs < 0) {
@@ -589,21 +581,45 @@ public final class FastElection {
 
     /** It was heard in this round, and not as somebody who has found another leader (hazard H18). */
     private boolean mayBecomeLeader(long candidate) {
-        Heard own = heard.get(candidate);
+        Heard own = peer(candidate).inRound;
         return own != null && own.state() != PeerState.FOLLOWING;
     }
 
+    /** Whether this server may have lost its disk, and must vote because the others have no quorum without it (hazard H19). */
+    private boolean isEmptyAndNeeded() {
+        return candidacy != null && candidacy.currentEpoch() == 0 && !candidacy.blank() && !current.decidesWithout(sid);
+    }
+
+    /** Avoids a discovery that would fail for want of a promise. Under a leader that lacks that rule, this hint is the only protection. */
     private boolean mayDecide(Vote vote, long nowMs) {
-        if (emptyVoter == null) {
-            return true;
+        return !isEmptyAndNeeded()
+                || current.voters().stream()
+                        .filter(voter -> current.mayHaveLastCopy(voter, lost -> lost == sid))
+                        .allMatch(voter -> showsNoNewerData(voter, vote) || mayStartWithout(voter, vote, nowMs));
+    }
+
+    private boolean showsNoNewerData(long voter, Vote vote) {
+        Heard message = peer(voter).inElection;
+        if (message == null) {
+            return false;
+        } else if (vote.leader() == sid) {
+            return !message.vote().isAheadOf(candidacy.vote(sid));
         }
-        boolean hasNewestData = emptyVoter.candidatesAheadOf(vote, deciders).isEmpty();
-        return hasNewestData && emptyVoter.mayDecide(unreachable::contains, nowMs);
+        // A report has the zxid of its leader's election, and the voter may have logged more since.
+        return message.vote().leader() == vote.leader()
+                || (peer(voter).report() == null && !message.vote().isAheadOf(vote));
+    }
+
+    /** Whether this looks like a first installation under that leader, and has waited long enough for that voter. */
+    public boolean mayStartWithout(long voter, Vote leader, long nowMs) {
+        boolean isFirst = leader.peerEpoch() == 0 && Zxid.epoch(leader.zxid()) == 0 && !newestSeen.isAheadOf(leader);
+        int factor = peer(voter).unreachable ? 1 : REACHABLE_WAIT_FACTOR;
+        return isFirst && (nowMs - firstStartMs) / factor >= options.newcomersMs();
     }
 
     /** An empty voter always votes for the best history, which may be the only one with the acknowledged writes. */
     private boolean rotates(long nowMs) {
-        return emptyVoter == null && candidacy.votes() && rotation.isActive(deciders, nowMs);
+        return !isEmptyAndNeeded() && candidacy.votes() && rotation.isActive(deciders, nowMs);
     }
 
     /** A supporter would begin the new round without a vote, so nobody would join it there. */
@@ -618,27 +634,24 @@ public final class FastElection {
     }
 
     private boolean maySafelyLead() {
-        // An operator may have copied data beside a currentEpoch of 0 on every server, so such data may lead.
-        return (emptyVoter == null || emptyVoter.mayLead() || candidacy.zxid() > 0)
-                && configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
+        return configurations.mayLeadBeside(deciders, this::isPresent, this::backsUs);
     }
 
     private boolean willBeFollowed() {
         return deciders.isQuorum(this::followsUs)
-                || deciders.voters().stream().allMatch(voter -> backsUs(voter) || unreachable.contains(voter));
+                || deciders.voters().stream().allMatch(voter -> backsUs(voter) || peer(voter).unreachable);
     }
 
-    /** What a voter reported counts beyond the round and the election, because its next message may be late. */
     private boolean isPresent(long voter) {
-        return !abstaining.contains(voter) && !unreachable.contains(voter);
+        return !abstains(voter) && !peer(voter).unreachable;
     }
 
     private boolean followsUs(long voter) {
-        return voter == sid || namesUs(settled.get(voter));
+        return voter == sid || namesUs(peer(voter).report());
     }
 
     private boolean backsUs(long voter) {
-        return followsUs(voter) || namesUs(heard.get(voter));
+        return followsUs(voter) || namesUs(peer(voter).inRound);
     }
 
     private boolean namesUs(Heard report) {
@@ -654,7 +667,7 @@ public final class FastElection {
     }
 
     private boolean votesAsWe(long voter) {
-        Heard vote = heard.get(voter);
+        Heard vote = peer(voter).inRound;
         return vote != null && vote.isVote(proposal, round);
     }
 
@@ -677,13 +690,15 @@ public final class FastElection {
      */
     private void respond(long to, Notification n, ElectionEffects effects) {
         Heard message = Heard.of(n);
-        if (!message.equals(responded.put(to, message))) {
+        if (!message.equals(peer(to).responded)) {
+            peer(to).responded = message;
             effects.notify(to, lookingNotification());
         }
     }
 
     private void tellAll(ElectionEffects effects) {
-        responded.clear();
+        peers.keySet().removeIf(other -> !deciders.isVoter(other));
+        peers.values().forEach(peer -> peer.responded = null);
         Notification notification = lookingNotification();
         for (long voter : deciders.voters()) {
             if (voter != sid) {

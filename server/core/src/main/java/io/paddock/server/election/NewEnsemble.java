@@ -3,7 +3,7 @@ package io.paddock.server.election;
 import io.paddock.server.ensemble.Quorums;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Whether the voters begin a new ensemble. A voter whose directory is empty cannot tell whether it is new, or was given an empty
@@ -20,20 +20,14 @@ import java.util.TreeMap;
  */
 final class NewEnsemble {
 
-    private enum Sign {
-        NOTHING,
-        DATA,
-        LEADER
-    }
-
     private static final long NEVER = -1;
 
     private final long sid;
     private final Quorums inForce;
     private final long waitMs;
     private final long answerMs;
-    /** What each other voter showed last. */
-    private final TreeMap<Long, Sign> signs = new TreeMap<>();
+    /** Each other voter's last message in this election, or null. */
+    private final LongFunction<Heard> messages;
     /** Since when those that have nothing are a quorum, and nobody has anything. */
     private long quorumSinceMs = NEVER;
     /** When the last of those that are heard was first heard. Its first word may be what it said long ago. */
@@ -43,36 +37,37 @@ final class NewEnsemble {
      * @param waitMs for those that are not heard
      * @param answerMs what those that are heard may take to answer
      */
-    NewEnsemble(long sid, Quorums inForce, long waitMs, long answerMs) {
+    NewEnsemble(long sid, Quorums inForce, long waitMs, long answerMs, LongFunction<Heard> messages) {
+        this.messages = messages;
         this.sid = sid;
         this.inForce = inForce;
         this.waitMs = waitMs;
         this.answerMs = answerMs;
     }
 
-    void onHeard(long voter, Notification n, long nowMs) {
-        if (signs.put(voter, sign(n)) == null) {
+    void onHeard(boolean isFirstMessage, long nowMs) {
+        if (isFirstMessage) {
             newsSinceMs = nowMs;
         }
-        if (!signs.values().stream().allMatch(sign -> sign == Sign.NOTHING) || !inForce.isQuorum(this::hasNothing)) {
+        if (!allHeardHaveNothing() || !inForce.isQuorum(this::hasNothing)) {
             quorumSinceMs = NEVER;
         } else if (quorumSinceMs == NEVER) {
             quorumSinceMs = nowMs;
         }
     }
 
-    private static Sign sign(Notification n) {
-        if (n.state() != PeerState.LOOKING) {
-            return Sign.LEADER;
-        }
-        // Nobody votes for one who has less than itself.
-        boolean nothing =
-                n.vote().isOfFresh() || n.vote().zxid() == 0 && n.vote().peerEpoch() == 0;
-        return nothing ? Sign.NOTHING : Sign.DATA;
+    private boolean allHeardHaveNothing() {
+        return inForce.voters().stream().allMatch(voter -> messages.apply(voter) == null || hasNothing(voter));
     }
 
     private boolean hasNothing(long voter) {
-        return voter == sid || signs.get(voter) == Sign.NOTHING;
+        Heard message = messages.apply(voter);
+        if (message == null || message.state() != PeerState.LOOKING) {
+            return voter == sid;
+        }
+        // No server votes for a candidate that has less than itself.
+        Vote vote = message.vote();
+        return vote.isOfFresh() || (vote.zxid() == 0 && vote.peerEpoch() == 0);
     }
 
     boolean begins(long nowMs) {
@@ -83,12 +78,12 @@ final class NewEnsemble {
 
     List<Long> unheard() {
         List<Long> unheard = new ArrayList<>(inForce.voters());
-        unheard.removeIf(voter -> voter == sid || signs.containsKey(voter));
+        unheard.removeIf(voter -> voter == sid || messages.apply(voter) != null);
         return unheard;
     }
 
     String obstacle() {
-        return signs.values().stream().allMatch(sign -> sign == Sign.NOTHING)
+        return allHeardHaveNothing()
                 ? "this server has no data, and votes only after the others report that they have none either"
                 : "this server has no data but others do, so it waits for them to elect a leader"
                         + " (zkServer-initialize.sh --force --myid=" + sid

@@ -235,6 +235,14 @@ public final class Ensemble implements Quorums {
         return isQuorum(other -> other != sid);
     }
 
+    /**
+     * Whether that voter may have the last copy of a committed transaction after these servers have lost their data. A voter without weight
+     * is in no minimal quorum, so it matters only if a whole quorum has lost its data.
+     */
+    public boolean mayHaveLastCopy(long voter, LongPredicate lost) {
+        return !lost.test(voter) && (weight(voter) > 0 || isQuorum(lost));
+    }
+
     /** Whether the two describe the same peers and the same rule, whatever their versions. */
     public boolean sameMembers(Ensemble other) {
         return peers.equals(other.peers) && groups.equals(other.groups) && weights.equals(other.weights);

@@ -17,20 +17,26 @@ final class ForeignHistory {
     private final long limitMs;
     private long sinceMs = NEVER;
     private long lastMs;
+    private long lastRound;
 
     /** @param limitMs more than a leader without a quorum stays, and an election with all that follows takes */
     ForeignHistory(long limitMs) {
         this.limitMs = limitMs;
     }
 
-    /** The election has found that others have a leader in that epoch, or that there is a new one. */
-    void onFound(long leadersEpoch, long ownEpoch, long nowMs) {
+    /**
+     * The election has found that others have a leader in that epoch, or that there is a new one.
+     *
+     * @param round of the leader's election. A server that is elected again and again may never have had a quorum
+     */
+    void onFound(long round, long leadersEpoch, long ownEpoch, long nowMs) {
         if (leadersEpoch >= ownEpoch) {
             sinceMs = NEVER;
-        } else if (sinceMs == NEVER || nowMs - lastMs > limitMs / 2) {
+        } else if (sinceMs == NEVER || round != lastRound || nowMs - lastMs > limitMs / 2) {
             sinceMs = nowMs; // The first time, or nothing is known of what was between.
         }
         lastMs = nowMs;
+        lastRound = round;
     }
 
     boolean isCertain(long nowMs) {

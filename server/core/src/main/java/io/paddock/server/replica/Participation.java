@@ -6,6 +6,7 @@ import io.paddock.server.election.ElectionOutcome;
 import io.paddock.server.election.FastElection;
 import io.paddock.server.election.Notification;
 import io.paddock.server.election.PeerState;
+import io.paddock.server.election.Vote;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.zab.Discovering;
@@ -355,7 +356,9 @@ public final class Participation {
     private void onElected(long leader, boolean byOracle) {
         judgeWhoseDataTheseAre(leader);
         if (leader == self.sid()) {
-            Establishing establishing = new Establishing(self, byOracle, nowMs);
+            Vote own = new Vote(leader, history.end(), history.currentEpoch());
+            Establishing establishing = new Establishing(
+                    self, byOracle, (voter, atMs) -> election.mayStartWithout(voter, own, atMs), nowMs);
             become(establishing);
             become(establishing.begin(nowMs, world));
         } else {
@@ -366,7 +369,7 @@ public final class Participation {
     private void judgeWhoseDataTheseAre(long leader) {
         long epoch = election.vote().peerEpoch();
         if (kind() == Candidacy.Kind.VOTER) {
-            foreignHistory.onFound(epoch, history.currentEpoch(), nowMs);
+            foreignHistory.onFound(election.leadersRound(), epoch, history.currentEpoch(), nowMs);
             if (foreignHistory.isCertain(nowMs)) {
                 world.foreignHistory(leader, epoch, history.currentEpoch());
             }

@@ -215,7 +215,10 @@ public final class Discovering implements EnsembleRole {
         long current = promiseCounts ? self.history().currentEpoch() : -1;
         byte[] data = new WireOutput(4).int32((int) current).toByteArray();
         // A promise that counts must state the true history, because the leader checks that nobody is ahead of it.
-        long claim = !promiseCounts && self.history().takeSnapshotRequest()
+        // The leader must also see that a voter is empty.
+        long claim = !promiseCounts
+                        && self.history().takeSnapshotRequest()
+                        && self.history().claim() != 0
                 ? -1
                 : self.history().claim();
         effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, claim, data));

@@ -8,6 +8,7 @@ import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
 import io.paddock.server.zab.leader.LookingVoters;
 import io.paddock.server.zab.leader.ReportConfirmation;
+import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.HistoryEnd;
@@ -34,6 +35,8 @@ import java.util.TreeSet;
  *   <li>Our own promise is on disk before others are asked for theirs, our epoch before we count ourselves.
  * </ol>
  *
+ * <p>{@link Promises} keeps the first two steps true when the shared peer has lost its disk.
+ *
  * <p>With an oracle the quorum may be this peer alone, and the second step holds only as far as the oracle is right.
  */
 public final class Establishing implements EnsembleRole {
@@ -55,6 +58,7 @@ public final class Establishing implements EnsembleRole {
     private final History history;
     private final Learners learners;
     private final LookingVoters lookingVoters;
+    private final Promises promises;
 
     /** Whether it was elected for want of the other voter. If not, that one is waited for: it may have more. */
     private final boolean byOracle;
@@ -62,8 +66,8 @@ public final class Establishing implements EnsembleRole {
     private Step step = Step.GATHERING;
     private long stepStartMs;
     private long epoch = -1;
-    /** Who has promised this epoch to this leader. Who comes back by another link says that it cannot promise it again. */
-    private final TreeSet<Long> promised = new TreeSet<>();
+    /** The highest epoch that a learner has accepted. */
+    private long highestAccepted;
     /** When a voter that is being synchronized last showed that it gets on. */
     private long movedMs;
     /** Voters that have left in synchronization: that others wait for them has to end some time. */
@@ -71,7 +75,8 @@ public final class Establishing implements EnsembleRole {
 
     private long nextPingMs;
 
-    public Establishing(Self self, boolean byOracle, long nowMs) {
+    public Establishing(Self self, boolean byOracle, Promises.FirstInstallation firstInstallation, long nowMs) {
+        this.promises = new Promises(self, firstInstallation);
         this.byOracle = byOracle;
         this.self = self;
         this.history = self.history();
@@ -119,13 +124,19 @@ public final class Establishing implements EnsembleRole {
             case UNIDENTIFIED -> {
                 learners.identify(learner, packet, effects);
                 lookingVoters.onCame(learner.sid());
+                highestAccepted = Math.max(highestAccepted, learner.acceptedEpoch());
+                if (epoch != -1 && learner.acceptedEpoch() >= epoch) {
+                    promises.onRefused(learner.sid());
+                }
                 if (step.compareTo(Step.ASKING) >= 0) {
                     learners.ask(learner, epoch, effects);
                 } else {
                     tryChooseEpoch(nowMs, effects);
                 }
             }
-            case ASKED -> onPromise(learner, packet, nowMs, effects);
+            case ASKED -> {
+                return onPromise(learner, packet, nowMs, effects);
+            }
             case SYNCHRONIZING -> {
                 moved(learner, nowMs);
                 Learners.acknowledged(learner, packet, epoch, nowMs);
@@ -161,10 +172,7 @@ public final class Establishing implements EnsembleRole {
         if (step != Step.GATHERING || !deciders().isQuorum(sid -> has(sid, Learner.Phase.WAITING))) {
             return;
         }
-        long highest = history.acceptedEpoch();
-        for (Learner learner : learners.all()) {
-            highest = Math.max(highest, learner.acceptedEpoch());
-        }
+        long highest = Math.max(history.acceptedEpoch(), highestAccepted);
         epoch = self.oracle().epochAfter(highest, self.configuration().current());
         learners.announce(self.options().keepConnections() ? history.leadershipIn(epoch) : null);
         next(Step.PROMISING, nowMs);
@@ -208,25 +216,28 @@ public final class Establishing implements EnsembleRole {
         }
     }
 
-    private void onPromise(Learner learner, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
+    private EnsembleRole onPromise(Learner learner, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         boolean tookLogPart = learner.claim() > 0 && packet.zxid() > learner.claim();
         long theirs = learners.promised(learner, packet, epoch);
         if (step == Step.ASKING) {
             if (theirs != -1 && decides(learner) && isAhead(new HistoryEnd(theirs, packet.zxid()))) {
                 learners.drop(
                         learner, learner + " has a later zxid than this server: " + Zxid.toHex(packet.zxid()), effects);
-                return;
+                promises.onRefused(learner.sid());
+                return this;
             }
-            if (learner.follower() && learner.counts()) {
-                promised.add(learner.sid());
-            }
+            promises.onResponse(learner, theirs);
             tryEndDiscovery(nowMs, effects);
+        } else if (Promises.needsNewDiscovery(
+                learner, theirs, learners.deciders(self.configuration().current()))) {
+            return resign(Promises.newDiscoveryReason(learner), effects);
         } else {
             if (tookLogPart) {
                 moved(learner, nowMs);
             }
             learners.synchronize(learner, epoch, false, nowMs, effects);
         }
+        return this;
     }
 
     /**
@@ -246,8 +257,9 @@ public final class Establishing implements EnsembleRole {
         boolean quorum = deciders()
                 .isQuorum(sid -> sid == self.sid()
                         || learners.follows(
-                                sid, learner -> learner.phase() == Learner.Phase.PROMISED && promised.contains(sid)));
-        if (step != Step.ASKING || !quorum) {
+                                sid,
+                                learner -> learner.phase() == Learner.Phase.PROMISED && promises.hasPromised(sid)));
+        if (step != Step.ASKING || !quorum || !promises.missing(nowMs).isEmpty()) {
             return;
         }
         next(Step.WRITING, nowMs);
@@ -288,8 +300,19 @@ public final class Establishing implements EnsembleRole {
 
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
+        tryEndDiscovery(nowMs, effects);
         if (nowMs - Math.max(stepStartMs, movedMs) > self.options().initLimitMs()) {
-            return resign("no quorum connected within " + self.options().initLimitMs() + " ms", effects);
+            List<Long> missing = step == Step.ASKING ? promises.missing(nowMs) : List.of();
+            String what = missing.isEmpty()
+                    ? "no quorum connected"
+                    : "a voter that every quorum needs has no data, and the voters " + missing + " did not connect";
+            return resign(what + " within " + self.options().initLimitMs() + " ms", effects);
+        }
+        if (step == Step.ASKING && LookingVoters.isLate(stepStartMs, nowMs) && needsRefusedPromise(nowMs)) {
+            if (highestAccepted > epoch) {
+                history.persistEpochs(highestAccepted, history.currentEpoch(), effects);
+            }
+            return resign("the voters " + promises.refused() + " have newer data or a later epoch", effects);
         }
         lookingVoters.onTick(nowMs);
         if (lookingVoters.leaveNoQuorum(this::isHere)) {
@@ -301,6 +324,14 @@ public final class Establishing implements EnsembleRole {
             learners.ping(Zxid.of(epoch, 0), ReportConfirmation.NONE, effects);
         }
         return this;
+    }
+
+    /** Only another epoch or another leader can help then. */
+    private boolean needsRefusedPromise(long nowMs) {
+        List<Long> refused = promises.refused();
+        return !refused.isEmpty()
+                && (!deciders().isQuorum(sid -> isHere(sid) && !refused.contains(sid))
+                        || promises.missing(nowMs).stream().anyMatch(refused::contains));
     }
 
     private EnsembleRole resign(String why, EnsembleEffects effects) {

@@ -14,6 +14,7 @@ import io.paddock.server.zab.leader.EpochRollover;
 import io.paddock.server.zab.leader.Followership;
 import io.paddock.server.zab.leader.Learner;
 import io.paddock.server.zab.leader.Learners;
+import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.leader.ReportConfirmation;
 import io.paddock.server.zab.leader.Resignation;
 import io.paddock.server.zab.leader.StepDownChecks;
@@ -208,7 +209,13 @@ public final class Leading implements EnsembleRole {
                 learners.ask(learner, epoch(), effects);
             }
             case ASKED -> {
-                learners.promised(learner, packet, epoch());
+                long currentEpoch = learners.promised(learner, packet, epoch());
+                if (Promises.needsNewDiscovery(
+                        learner,
+                        currentEpoch,
+                        learners.deciders(self.configuration().current()))) {
+                    return resign(Resignation.planned(Promises.newDiscoveryReason(learner)), effects);
+                }
                 learners.synchronize(learner, epoch(), true, nowMs, effects);
             }
             case SYNCHRONIZING -> {

@@ -89,7 +89,7 @@ class LeaderRolesTest {
 
     @Test
     void aPromiseOutlivesTheLinkThatItCameBy() {
-        role = new Establishing(Zab.self(1, 5, history), false, nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, (voter, atMs) -> false, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -473,7 +473,7 @@ class LeaderRolesTest {
     @Test
     void whoHasALaterConfigurationStaysOutUnlessItIsOurs() {
         Self self = Zab.self(1, 5, history);
-        role = new Establishing(self, false, nowMs);
+        role = new Establishing(self, false, (voter, atMs) -> false, nowMs);
         byte[] info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 1L << 32).toBytes();
         QuorumPacket follower = QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(1, 0), info);
         role = role.onLinked(21, EnsembleRole.INBOUND, nowMs, world);
@@ -503,7 +503,7 @@ class LeaderRolesTest {
 
     @Test
     void aForeignerThatComesWhileALeaderIsOnItsWayCostsNobodyElse() {
-        role = new Establishing(Zab.self(1, 5, history), false, nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, (voter, atMs) -> false, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -591,7 +591,7 @@ class LeaderRolesTest {
     @Test
     void aLeaderThatResignsBecauseOfItsDiskGivesThatReason() {
         Self self = Zab.self(1, 3, history);
-        role = new Establishing(self, false, nowMs).begin(nowMs, world);
+        role = new Establishing(self, false, (voter, atMs) -> false, nowMs).begin(nowMs, world);
         long[] followers = {2, 3};
         for (long sid : followers) {
             LearnerInfo info =
@@ -618,7 +618,7 @@ class LeaderRolesTest {
     }
 
     private void establish() {
-        role = new Establishing(Zab.self(1, 3, history), false, nowMs);
+        role = new Establishing(Zab.self(1, 3, history), false, (voter, atMs) -> false, nowMs);
         role = ((Establishing) role).begin(nowMs, world);
         assertThat(world.take()).isEmpty();
     }

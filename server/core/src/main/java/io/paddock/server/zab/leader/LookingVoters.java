@@ -46,7 +46,7 @@ public final class LookingVoters {
      * @param nowAbsent voters that had no part in the election of this peer, or cannot be reached now
      */
     public void onLookingHeard(long sid, Set<Long> nowAbsent, long nowMs) {
-        if (!quorums.isVoter(sid) || nowMs - electedMs <= LATE_MS) {
+        if (!quorums.isVoter(sid) || !isLate(electedMs, nowMs)) {
             return;
         }
         heardMs.putIfAbsent(sid, nowMs);
@@ -70,10 +70,15 @@ public final class LookingVoters {
 
     public void onTick(long nowMs) {
         turnedAwayMs.forEach((sid, sinceMs) -> {
-            if (nowMs - sinceMs > LATE_MS) {
+            if (isLate(sinceMs, nowMs)) {
                 looking.add(sid);
             }
         });
+    }
+
+    /** Whether a voter that has been expected since that time should have connected by now. */
+    public static boolean isLate(long sinceMs, long nowMs) {
+        return nowMs - sinceMs > LATE_MS;
     }
 
     public void onCame(long sid) {
