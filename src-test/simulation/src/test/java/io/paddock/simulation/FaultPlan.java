@@ -5,6 +5,7 @@ package io.paddock.simulation;
  * 0 turns it off.
  *
  * @param crashMs a machine loses its power, with luck of all kinds for what was not forced
+ * @param blackoutMs all machines lose their power at once
  * @param killMs a process is killed, its disk is as it was
  * @param crashInWrite share of the power losses that come in the middle of what the disk does
  * @param breakMs a link between two peers breaks
@@ -13,6 +14,8 @@ package io.paddock.simulation;
  * @param pauseMs a process stands still
  * @param slowDiskMs a disk takes up to seconds for each operation, for a while
  * @param hungDiskMs a disk does nothing at all, for up to 15 s
+ * @param stallMs all disks do nothing, for up to 12 s
+ * @param blockMs one server cannot reach the quorum port of another, while it reaches the election port
  * @param failedForceMs a force fails, and the process ends
  * @param fullDiskMs a disk has no room for more, for a while
  * @param rotMs a byte of an old log file changes on the disk of a process that is down
@@ -26,6 +29,7 @@ package io.paddock.simulation;
  */
 record FaultPlan(
         long crashMs,
+        long blackoutMs,
         long killMs,
         double crashInWrite,
         long breakMs,
@@ -34,6 +38,8 @@ record FaultPlan(
         long pauseMs,
         long slowDiskMs,
         long hungDiskMs,
+        long stallMs,
+        long blockMs,
         long failedForceMs,
         long fullDiskMs,
         long rotMs,
@@ -43,23 +49,24 @@ record FaultPlan(
         double eagerSnapshot,
         double stale) {
 
-    static final FaultPlan NONE = new FaultPlan(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-
-    static FaultPlan of(Luck luck) {
+    static FaultPlan of(Luck luck, Profile profile) {
         return new FaultPlan(
-                some(luck, 0.8, 2_000, 20_000),
+                profile == Profile.POWER ? luck.between(1_000, 6_000) : some(luck, 0.8, 2_000, 20_000),
+                profile == Profile.POWER ? luck.between(2_000, 6_000) : some(luck, 0.2, 10_000, 40_000),
                 some(luck, 0.5, 2_000, 20_000),
                 luck.chance(0.5) ? 0.7 : 0.1,
                 some(luck, 0.6, 500, 20_000),
                 luck.chance(0.5) ? 0.5 : 0,
                 some(luck, 0.5, 2_000, 30_000),
-                some(luck, 0.4, 1_000, 20_000),
+                profile == Profile.STALLS ? some(luck, 0.5, 1_000, 5_000) : some(luck, 0.4, 1_000, 20_000),
                 some(luck, 0.3, 5_000, 30_000),
                 some(luck, 0.3, 5_000, 30_000),
+                profile == Profile.STALLS ? luck.between(3_000, 8_000) : some(luck, 0.1, 20_000, 60_000),
+                some(luck, 0.2, 2_000, 20_000),
                 some(luck, 0.2, 5_000, 40_000),
                 some(luck, 0.2, 5_000, 40_000),
                 some(luck, 0.2, 5_000, 40_000),
-                some(luck, 0.2, 20_000, 60_000),
+                profile == Profile.LOST_DISKS ? luck.between(1_500, 4_000) : some(luck, 0.2, 20_000, 60_000),
                 some(luck, 0.3, 2_000, 30_000),
                 some(luck, 0.7, 500, 10_000),
                 luck.chance(0.5) ? 0.7 : 0,

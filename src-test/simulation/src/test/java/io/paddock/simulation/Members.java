@@ -38,6 +38,17 @@ final class Members {
         return Ensemble.grouped(0, peers, list, weights);
     }
 
+    /** Every quorum needs one of these voters. Sometimes that voter is a quorum alone, and sometimes another has no weight. */
+    static Ensemble withHeavyVoter(int voters, int observers, Luck luck) {
+        TreeMap<Long, Long> weights = new TreeMap<>();
+        long heavy = luck.between(1, voters);
+        if (luck.chance(0.2)) {
+            weights.put(heavy % voters + 1, 0L);
+        }
+        weights.put(heavy, luck.chance(0.7) ? voters - 1L - weights.size() : 5);
+        return weighted(majority(voters, observers), weights);
+    }
+
     /** The same members in one group. */
     static Ensemble weighted(Ensemble ensemble, TreeMap<Long, Long> weights) {
         TreeMap<Long, List<Long>> one = new TreeMap<>();

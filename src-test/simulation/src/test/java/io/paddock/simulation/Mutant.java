@@ -98,7 +98,7 @@ final class Mutant {
 
     /** Runs a seed. Returns what went wrong, in one line, or null. */
     String live(long seed) throws ReflectiveOperationException {
-        Method method = loader.loadClass(Simulation.class.getName()).getDeclaredMethod("live", long.class);
+        Method method = loader.loadClass(RandomRun.class.getName()).getDeclaredMethod("runFull", long.class);
         method.setAccessible(true);
         return outcome(() -> method.invoke(null, seed));
     }

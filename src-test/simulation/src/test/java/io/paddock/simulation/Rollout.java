@@ -16,11 +16,8 @@ import java.util.TreeMap;
  */
 final class Rollout {
 
-    /** Later than the end of the faults, so that most runs end them with a mix of both lists. */
-    private static final long LAST_EDIT_MS = 100_000;
-
     private static final long STALE_NAME_MS_MAX = 20_000;
-    private static final long LEADER_WITHIN_MS = 60_000;
+    private static final long LEADER_WITHIN_MS = 30_000;
     private static final long STABLE_MS = 3_000;
 
     private final Simulation simulation;
@@ -47,12 +44,12 @@ final class Rollout {
         this.after = changed;
     }
 
-    /** Call before the servers start. */
-    void start() {
+    /** Call before the servers start. Some edits come after the faults, so that most runs end them with a mix of both lists. */
+    void start(long faultsMs) {
         for (SimPeer server : servers) {
             server.edit(fileOf(server, before));
             server.planEdit(after);
-            simulation.agenda().after(luck.between(3_000, LAST_EDIT_MS), () -> {
+            simulation.agenda().after(luck.between(3_000, faultsMs * 5 / 3), () -> {
                 if (!stalled) {
                     replace(server);
                     server.rebootLater();

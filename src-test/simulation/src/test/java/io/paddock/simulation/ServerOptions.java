@@ -5,7 +5,11 @@ import io.paddock.server.zab.peer.ZabOptions;
 /** The options that all servers of a run share: timeouts, and how many recent transactions they keep in memory. */
 record ServerOptions(ZabOptions zab, int recentMax, long recentBytesMax, long recentBytesMost) {
 
-    static final long TICK_MS = 200;
+    /** The limits of {@code zoo_sample.cfg}, and the defaults of all other options. */
+    static final ServerOptions SHIPPED = new ServerOptions(ZabOptions.of(2_000, 10, 5), 500, 4 << 20, Long.MAX_VALUE);
+
+    /** A tenth of the shipped tick, so that a short run sees many timeouts. */
+    private static final long TICK_MS = 200;
 
     private static final int INIT_LIMIT = 10;
     private static final int SYNC_LIMIT = 5;

@@ -74,6 +74,7 @@ final class SimClient {
     private boolean closingSession;
     private boolean stopped;
     private boolean fillsTree;
+    private double sendChance = 1;
     /** When the session sent the newest write that has a transaction and a response. */
     private long loggedWriteMs;
 
@@ -89,7 +90,7 @@ final class SimClient {
         this.history = world.workload().history();
         this.luck = luck;
         this.largeValueChance = largeValueChance;
-        this.timeoutMs = (int) luck.between(800, 8_000);
+        this.timeoutMs = (int) luck.between(Math.max(800, 2 * world.zabOptions().tickMs()), 8_000);
         this.readsBadly = luck.chance(0.4);
         this.restartsXids = luck.chance(0.5);
         this.tracksWrites = luck.chance(0.4);
@@ -140,6 +141,11 @@ final class SimClient {
         fillsTree = true;
     }
 
+    /** Sends only this share of its usual pipelines. */
+    void sendWithChance(double chance) {
+        sendChance = chance;
+    }
+
     /** Sends nothing more, but keeps its connection. */
     void stop() {
         stopped = true;
@@ -175,7 +181,10 @@ final class SimClient {
             connect();
         } else if (luck.chance(0.02)) {
             misbehave();
-        } else if (session.maySend() && !closingSession && session.unanswered() < 3) {
+        } else if (session.maySend()
+                && !closingSession
+                && session.unanswered() < 3
+                && (sendChance == 1 || luck.chance(sendChance))) {
             sendPipeline();
         }
         world.agenda().after(luck.between(5, 200), this::next);

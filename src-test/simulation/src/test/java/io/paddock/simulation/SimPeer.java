@@ -57,6 +57,7 @@ final class SimPeer implements Party {
 
     private boolean countedOnLostDisk;
     private boolean standalone;
+    private boolean keptDown;
     private ServingOptions servingOptions;
     private double closesConnectionsChance;
     private boolean wiped;
@@ -258,8 +259,13 @@ final class SimPeer implements Party {
 
     // Life and death.
 
+    /** While this is set, the server does not start, also if its restart is already scheduled. */
+    void keepDown(boolean whether) {
+        keptDown = whether;
+    }
+
     void boot() {
-        if (up) {
+        if (up || keptDown) {
             return;
         }
         life++;

@@ -4,6 +4,7 @@ import io.paddock.server.election.ElectionOptions;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** What the parts of a simulation share. */
@@ -38,23 +39,36 @@ record SimWorld(
     }
 
     /**
-     * Whether a voter that every quorum needs may lose its disk. A voter that can be elected must have all that is committed, and all
-     * voters must know its epochs.
+     * Whether a voter that every quorum needs may lose its disk. If it is a quorum alone, a voter with weight must have its
+     * epoch and its log. By default, a quorum without data takes itself for a first installation, so none may arise.
      */
     boolean othersRestoreIndispensable(SimPeer victim) {
-        List<SimPeer> others = ensemble.voters().stream()
-                .map(workload.peers()::get)
-                .filter(peer -> peer != victim)
+        Ensemble members = victim.ensemble();
+        Collection<SimPeer> all = workload.peers().values();
+        List<SimPeer> others = all.stream()
+                .filter(peer -> peer != victim && members.isVoter(peer.sid()))
                 .toList();
-        return !membersChange
-                && victim.planned() == null
-                && variant.favourite() == 0
-                && !ensemble.decidesWithout(victim.sid())
-                && victim.owesNothing()
-                && workload.peers().values().stream()
-                        .allMatch(peer -> !peer.isBlank() && peer.currentEpochOnDisk() == victim.acceptedEpochOnDisk())
-                && others.stream().allMatch(peer -> ensemble.weight(peer.sid()) > 0)
-                && others.stream().anyMatch(peer -> witness.committed().isPrefixOf(peer.durable()));
+        boolean oneList = victim.planned() == null
+                && all.stream()
+                        .allMatch(
+                                peer -> !peer.knowsOfChange() && peer.ensemble().sameMembers(members));
+        boolean looksNew = !variant.waitsForAllVoters()
+                && victim.deciders()
+                        .isQuorum(sid ->
+                                sid == victim.sid() || workload.peers().get(sid).currentEpochOnDisk() == 0);
+        if (!oneList
+                || looksNew
+                || members.decidesWithout(victim.sid())
+                || !victim.owesNothing()
+                || others.stream().anyMatch(SimPeer::isBlank)) {
+            return false;
+        }
+        return !victim.deciders().isQuorum(sid -> sid == victim.sid())
+                || others.stream()
+                        .anyMatch(peer -> members.weight(peer.sid()) > 0
+                                && peer.currentEpochOnDisk() >= victim.acceptedEpochOnDisk()
+                                && witness.committed().isPrefixOf(peer.durable())
+                                && victim.logged().isPrefixOf(peer.durable()));
     }
 
     /** Those that decide, and those that somebody knows to be proposed. */

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.testsupport.Seeds;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SimulationTest {
 
-    /** How long seeds are run on each thread, in s. {@code -Dseconds=...} for longer runs. */
-    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 60 : 15);
+    /** How long each profile runs on each thread, in s. {@code -Dseconds=...} for longer runs. */
+    private static final long SECONDS = Long.getLong("seconds", Boolean.getBoolean("long") ? 30 : 8);
 
     private static final int THREADS = 2;
 
@@ -27,26 +31,31 @@ class SimulationTest {
             RarePath.READ_ONLY_UNCOMMITTED,
             RarePath.READ_ONLY_CONNECTION_CLOSED);
 
-    @Test
-    void whatWasAcknowledgedSurvivesAndEverybodyServesAgainWhenFaultsEnd() throws InterruptedException {
-        boolean given = System.getProperty("seed") != null;
-        Lives lives = new Lives(Seeds.fresh(), given ? Trace.Told.EVERYTHING : Trace.Told.NOTHING);
-        if (given) {
-            lives.liveOne();
-        } else {
-            lives.live(THREADS, Duration.ofSeconds(SECONDS));
-        }
-        System.out.println(lives);
-        assertThat(lives.failures()).isEmpty();
-        assertThat(lives.established()).isGreaterThanOrEqualTo(lives.ensembleRuns());
-        assertThat(lives.answers()).isPositive();
+    static List<String> profiles() {
+        String given = System.getProperty("profile", System.getProperty("seed") == null ? null : "full");
+        return given == null ? List.of("full", "directed") : List.of(given);
     }
 
-    @Test
-    void aSeedRepeatsARunExactly() {
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void whatWasAcknowledgedSurvivesAndEverybodyServesAgainWhenFaultsEnd(String profile) throws InterruptedException {
+        SeedRunner runner = new SeedRunner(Seeds.fresh(), profile);
+        if (System.getProperty("seed") != null) {
+            runner.replay();
+        } else {
+            runner.run(THREADS, Duration.ofSeconds(SECONDS), Long.getLong("seeds", Long.MAX_VALUE));
+        }
+        System.out.println(runner);
+        assertThat(runner.failures()).isEmpty();
+        assertThat(runner.established()).isGreaterThanOrEqualTo(runner.ensembleRuns());
+        assertThat(runner.answers()).isPositive();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aSeedRepeatsARunExactly(Profile profile) {
         for (long seed = 1; seed <= 3; seed++) {
-            assertThat(run(seed, Trace.Told.NOTHING).trace().fingerprint())
-                    .isEqualTo(run(seed, Trace.Told.NOTHING).trace().fingerprint());
+            assertThat(fingerprint(seed, profile)).isEqualTo(fingerprint(seed, profile));
         }
     }
 
@@ -73,7 +82,7 @@ class SimulationTest {
 
     private static void requireReached(Set<RarePath> missing, long runMs) {
         for (long seed = 1; seed <= 300 && !missing.isEmpty(); seed++) {
-            Simulation simulation = Simulation.of(seed, Trace.Told.NOTHING);
+            Simulation simulation = new RandomRun(seed, Profile.FULL, Trace.Told.NOTHING).simulation();
             simulation.bootAll();
             simulation.run(runMs);
             simulation.world().workload().committed().catchUp();
@@ -82,22 +91,9 @@ class SimulationTest {
         assertThat(missing).isEmpty();
     }
 
-    /** A failure is lived once more, with its story. */
-    static Simulation run(long seed, Trace.Told told) {
-        Simulation simulation = Simulation.of(seed, told);
-        try {
-            Simulation.live(simulation);
-        } catch (RuntimeException | Error e) {
-            if (told == Trace.Told.NOTHING) {
-                run(seed, Trace.Told.THE_END);
-            }
-            throw new AssertionError(
-                    "seed " + seed + ": " + e.getMessage()
-                            + "\nrepeat with: ./mvnw -pl src-test/simulation -am test -Dseed=" + seed
-                            + " -Dtest=SimulationTest -Dsurefire.failIfNoSpecifiedTests=false\n"
-                            + simulation.trace().tail(),
-                    e);
-        }
-        return simulation;
+    private static long fingerprint(long seed, Profile profile) {
+        RandomRun run = new RandomRun(seed, profile, Trace.Told.NOTHING);
+        run.run();
+        return run.simulation().trace().fingerprint();
     }
 }

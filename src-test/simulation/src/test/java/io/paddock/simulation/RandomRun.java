@@ -1,0 +1,194 @@
+package io.paddock.simulation;
+
+import io.paddock.server.ensemble.Ensemble;
+import io.paddock.server.ensemble.Oracle;
+import io.paddock.server.replica.context.SessionScope;
+import io.paddock.server.zab.peer.ZabOptions;
+import java.util.Collection;
+import java.util.OptionalLong;
+
+/** A run in which the seed and a {@link Profile} choose the ensemble, the clients and the faults. */
+final class RandomRun {
+
+    private static final int[] VOTERS = {3, 3, 3, 5, 5, 4, 1, 2, 7};
+    private static final int[] DIRECTED_VOTERS = {3, 3, 3, 3, 3, 5, 4, 2, 1};
+
+    private final Profile profile;
+    private final Luck luck;
+    private final Simulation simulation;
+    private final SimWorld world;
+    private final Collection<SimPeer> peers;
+    private final RandomFaults faults;
+    private final FinalChecks checks;
+
+    // Each is null in a run without such faults.
+    private MemberShuffle shuffle;
+    private Rollout rollout;
+    private SpaceFaults space;
+    private MaintenanceFaults maintenance;
+
+    private OptionalLong bareQuorumElectionMs = OptionalLong.empty();
+
+    RandomRun(long seed, Profile profile, Trace.Told told) {
+        this.profile = profile;
+        this.luck = new Luck(seed ^ 0x5eed).fork();
+        boolean reconfigures = luck.chance(profile == Profile.MEMBERS ? 0.7 : profile == Profile.FULL ? 0.2 : 0.05);
+        Ensemble ensemble = reconfigures ? Members.majority(drawVoters(), 0) : drawEnsemble();
+        boolean editsFiles = !reconfigures
+                && ensemble.voters().size() > 1
+                && (profile == Profile.MEMBERS || (profile == Profile.FULL && luck.chance(0.2)));
+        Variant variant = editsFiles ? Variant.USUAL : Variant.of(luck, !reconfigures && Oracle.suits(ensemble));
+        ServerOptions options = luck.chance(0.5) ? ServerOptions.SHIPPED : ServerOptions.draw(luck);
+        this.simulation = new Simulation(seed, ensemble, reconfigures ? 1 + luck.below(3) : 0, variant, options, told);
+        this.world = simulation.world();
+        this.peers = simulation.peers().values();
+        this.checks = new FinalChecks(simulation, luck.fork());
+        this.faults = new RandomFaults(world, FaultPlan.of(luck, profile), luck.fork());
+        world.trace().line(0, () -> ensemble + ", weights " + ensemble.weights() + ", " + variant + ", " + options);
+        if (peers.size() == 1 && luck.chance(0.8)) {
+            simulation.peer(1).runStandalone();
+        }
+        faults.start();
+        startClients();
+        if (reconfigures) {
+            shuffle = new MemberShuffle(world, luck.fork(), luck.between(300, profile.faultsMs() / 10));
+            shuffle.start();
+        } else if (editsFiles) {
+            rollout = new Rollout(simulation, luck.fork());
+            rollout.start(profile.faultsMs());
+        }
+        drawServerConditions();
+        drawFeatures();
+    }
+
+    private int drawVoters() {
+        int[] sizes = profile == Profile.FULL ? VOTERS : DIRECTED_VOTERS;
+        return sizes[luck.below(sizes.length)];
+    }
+
+    private Ensemble drawEnsemble() {
+        int voters = drawVoters();
+        int observers = luck.chance(0.3) ? 1 + luck.below(profile == Profile.FULL ? 3 : 1) : 0;
+        if (profile == Profile.LOST_DISKS && (voters == 1 || luck.chance(0.5))) {
+            return Members.withHeavyVoter(Math.max(3, voters), observers, luck);
+        }
+        return luck.chance(0.2) ? Members.grouped(voters, observers, luck) : Members.majority(voters, observers);
+    }
+
+    private void startClients() {
+        int count = profile == Profile.FULL ? (int) luck.between(1, 5) : profile == Profile.STALLS ? 3 : 1;
+        boolean largeValues = (profile == Profile.FULL || profile == Profile.POWER) && luck.chance(0.3);
+        simulation.clients(count, ClientBudgets.of(luck), largeValues ? 0.1 : 0);
+        if (profile != Profile.FULL) {
+            world.workload()
+                    .clients()
+                    .forEach(client -> client.sendWithChance(profile == Profile.POWER ? 0.5 : 0.2 / count));
+        }
+    }
+
+    private void drawServerConditions() {
+        world.network().lengthen(luck.chance(0.5) ? luck.between(1, 10) : 0);
+        if (luck.chance(0.3)) {
+            peers.forEach(peer -> peer.longReaders().comeBy(luck.fork()));
+        }
+        if (luck.chance(0.25)) {
+            peers.forEach(peer -> peer.closesConnections(0.3));
+        }
+        if (luck.chance(0.3)) {
+            peers.forEach(peer -> peer.allowWaiting(luck.between(4_000, 20_000)));
+        }
+        if (luck.chance(0.7)) {
+            peers.forEach(peer -> peer.storage().limitLogParts(luck.between(1, 8_000)));
+        }
+    }
+
+    private void drawFeatures() {
+        if (luck.chance(profile == Profile.FULL ? 0.4 : 0.1)) {
+            maintenance = new MaintenanceFaults(world, luck.fork());
+            maintenance.start();
+        }
+        if (profile == Profile.FULL_DISKS) {
+            space = SpaceFaults.withFillingDisks(simulation, luck.fork());
+        } else if (profile == Profile.FULL && luck.chance(0.3)) {
+            space = new SpaceFaults(simulation, luck.fork());
+        }
+        boolean standalone = simulation.peer(1).isStandalone();
+        if (space != null) {
+            space.start();
+        } else if (!standalone && luck.chance(0.35)) {
+            world.workload()
+                    .useSessionScope(luck.chance(0.7) ? SessionScope.LOCAL_UNTIL_EPHEMERAL : SessionScope.LOCAL);
+        }
+        if (!standalone && luck.chance(0.3)) {
+            simulation.allowReadOnlyMode();
+        }
+    }
+
+    /** For {@link Mutant}, which calls it in another class loader. */
+    static void runFull(long seed) {
+        new RandomRun(seed, Profile.FULL, Trace.Told.NOTHING).run();
+    }
+
+    /** Runs the faults, ends them, and checks that the ensemble recovers. */
+    void run() {
+        simulation.bootAll();
+        simulation.run(profile.faultsMs());
+        heal();
+        if (peers.stream().anyMatch(SimPeer::countedOnLostDisk)) {
+            checks.requireOnlySafety();
+            return;
+        }
+        if (rollout != null) {
+            rollout.requireLeaderThenComplete();
+        } else if (luck.chance(0.5)) {
+            bareQuorumElectionMs = new MinorityDown(simulation, luck).requireLeader();
+        }
+        world.trace().line(0, () -> "all faults end");
+        long healedMs = world.agenda().nowMs();
+        checks.requireService();
+        if (profile == Profile.FULL) {
+            checks.requireRest(healedMs);
+            if (space != null) {
+                space.requireRecovery();
+            }
+        } else {
+            simulation.drainClients();
+            checks.judgeHistory();
+        }
+    }
+
+    private void heal() {
+        world.workload().heal();
+        if (shuffle != null) {
+            shuffle.stop();
+        }
+        if (maintenance != null) {
+            maintenance.heal();
+        }
+        if (space != null) {
+            space.heal();
+        }
+        for (SimPeer peer : peers) {
+            // Production has parts of megabytes. With tiny ones a learner is hardly faster than the clients.
+            peer.storage().limitLogParts(SimStorage.DIFF_BYTES_MAX);
+            if (world.zabOptions().counterMax() < ZabOptions.COUNTER_MAX) {
+                // A tiny heap makes tiny parts too. The leader notices a slow learner only within an epoch.
+                peer.allowWaiting(Long.MAX_VALUE);
+            }
+        }
+        faults.heal();
+    }
+
+    Simulation simulation() {
+        return simulation;
+    }
+
+    boolean undecided() {
+        return checks.undecided();
+    }
+
+    /** How long a bare quorum took to elect a leader. Empty unless the run has checked that with the shipped limits. */
+    OptionalLong bareQuorumElectionMs() {
+        return world.zabOptions().equals(ServerOptions.SHIPPED.zab()) ? bareQuorumElectionMs : OptionalLong.empty();
+    }
+}
