@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Reads the znodes of a lock's holders and of an election's candidates. As in Curator, a candidate's name is the UTF-8 data of its znode. */
@@ -37,23 +38,41 @@ public final class Contenders {
                         .thenApply(all -> all.stream().map(NodeData::text).toList()));
     }
 
+    /** Returns the sequential names in the order of their numbers. */
+    static List<String> inOrder(List<String> names) {
+        return names.stream()
+                .filter(name -> Sequence.number(name) >= 0)
+                .sorted(Comparator.comparingLong(Sequence::number))
+                .toList();
+    }
+
     /**
-     * Reads some of the sequential children. A child that is deleted meanwhile is omitted. If all of them are, others may have taken their place, so
-     * the read starts again.
+     * Reads some of the contenders.
      *
      * @param choice gets the names in the order of their numbers
      */
     static CompletableFuture<List<NodeData>> read(Client client, String parent, UnaryOperator<List<String>> choice) {
-        return Retry.read(client, () -> Znodes.children(client, parent)).thenCompose(children -> {
-            List<String> names = choice.apply(children.names().stream()
-                    .filter(name -> Sequence.number(name) >= 0)
-                    .sorted(Comparator.comparingLong(Sequence::number))
-                    .toList());
+        return readChosen(
+                client,
+                parent,
+                names -> DataChildren.exclude(client, parent, names).thenApply(choice));
+    }
+
+    /**
+     * Reads some of the sequential children. A child that is deleted meanwhile is omitted. If all of them are, others may have taken their place, so
+     * the read starts again.
+     */
+    static CompletableFuture<List<NodeData>> readChosen(
+            Client client, String parent, Function<List<String>, CompletableFuture<List<String>>> choice) {
+        CompletableFuture<List<String>> chosen = Retry.read(
+                client,
+                () -> Znodes.children(client, parent).thenCompose(children -> choice.apply(inOrder(children.names()))));
+        return chosen.thenCompose(names -> {
             return concat(names.stream()
                             .map(name -> readIfPresent(client, Znodes.join(parent, name)))
                             .toList())
                     .thenCompose(found -> found.isEmpty() && !names.isEmpty()
-                            ? read(client, parent, choice)
+                            ? readChosen(client, parent, choice)
                             : CompletableFuture.completedFuture(found));
         });
     }

@@ -60,10 +60,11 @@ public final class LeaseClaim extends Claim {
 
             @Override
             public CompletableFuture<List<NodeData>> holders() {
-                return Contenders.read(
+                return Contenders.readChosen(
                         client,
                         Znodes.join(path, "leases"),
-                        names -> names.subList(0, Math.min(names.size(), leasesMax)));
+                        names ->
+                                CompletableFuture.completedFuture(names.subList(0, Math.min(names.size(), leasesMax))));
             }
         };
     }

@@ -28,6 +28,10 @@ public final class Place extends ZnodeClaim {
     /** The znode of kazoo's {@code ReadLock}. */
     private static final Pattern KAZOO_READER = Pattern.compile("[0-9a-f]{32}__rlock__[0-9]{10}");
 
+    /** The znodes of the locks of go-zookeeper and kazoo. */
+    private static final Pattern OTHER_LIBRARY =
+            Pattern.compile("(_c_[0-9a-f]{32}-lock-|[0-9a-f]{32}__r?lock__)[0-9]{10}");
+
     private final Kind kind;
     private final BooleanSupplier waits;
 
@@ -54,7 +58,7 @@ public final class Place extends ZnodeClaim {
 
         /**
          * Whether this kind has to wait for that child if the child is older. A sequential child of unknown form counts as an exclusive contender,
-         * because it may be the lock of another library, such as go-zookeeper or kazoo.
+         * because it may be the lock of another library. The caller excludes {@link DataChildren}.
          */
         boolean conflictsWith(String name) {
             if (Sequence.number(name) < 0) {
@@ -88,6 +92,11 @@ public final class Place extends ZnodeClaim {
                             .filter(READ::conflictsWith)
                             .toList();
             };
+        }
+
+        /** Whether the name alone shows that the child belongs to a lock or an election. */
+        static boolean isKnown(String name) {
+            return of(name) != null || OTHER_LIBRARY.matcher(name).matches();
         }
 
         /** Returns null for a name that neither Paddock nor Curator gives. */
@@ -192,6 +201,20 @@ public final class Place extends ZnodeClaim {
                 nearest = name;
             }
         }
+        if (nearest == null || Kind.isKnown(nearest)) {
+            onNearest(nearest);
+            return;
+        }
+        List<String> ahead = Contenders.inOrder(names).stream()
+                .filter(name -> Sequence.number(name) < ownNumber && kind.conflictsWith(name))
+                .toList();
+        then(
+                read(() -> DataChildren.exclude(client, parent, ahead)),
+                contenders -> onNearest(contenders.isEmpty() ? null : contenders.get(contenders.size() - 1)));
+    }
+
+    /** The argument is the nearest conflicting contender ahead, or null if there is none. */
+    private void onNearest(String nearest) {
         if (nearest == null) {
             grant();
         } else if (waits.getAsBoolean()) {

@@ -57,6 +57,38 @@ class ContendersTest {
     }
 
     @Test
+    void aPersistentChildIsNoContender() throws Exception {
+        client.create(NewNode.persistent("/p/entry-").sequential().data("entry"))
+                .join();
+        client.create(NewNode.persistent("/p/locks")).join();
+        client.create(NewNode.persistent("/p/locks/entry-").sequential()).join();
+        ReadWriteLock shared = new ReadWriteLock(client, "/p");
+        for (Lock lock : List.of(
+                new Lock(client, "/p"), shared.read(), shared.write(), new Semaphore(client, "/p", 1).leases(1))) {
+            Lock.Held held = named(lock, "own").tryAcquire(Duration.ZERO).orElseThrow();
+            assertThat(names(lock)).containsExactly("own");
+            held.close();
+        }
+        assertThat(LeaderSelector.candidatesOf(client, "/p").join()).isEmpty();
+        assertThat(Place.ofCandidate(client, "/p", Place.Kind.LATCH, "own").granted())
+                .isCompleted();
+        assertThat(LeaderElection.leaderOf(client, "/p").join()).hasValue("own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lock-", "other-", "entry-"})
+    void aPersistentChildHidesNoOlderHolder(String prefix) {
+        String holder = client.create(NewNode.ephemeral("/p/" + prefix).sequential())
+                .join()
+                .path();
+        client.create(NewNode.persistent("/p/entry-").sequential()).join();
+        var waiter = new Lock(client, "/p").acquireAsync();
+        assertThat(waiter).isNotDone();
+        client.delete(holder, Client.ANY_VERSION).join();
+        assertThat(waiter).isCompleted();
+    }
+
+    @Test
     void aCandidateOfAnotherLibraryLeads() {
         client.create(NewNode.ephemeral("/p/0123456789abcdef0123456789abcdef__lock__")
                         .sequential()

@@ -23,6 +23,8 @@ import io.paddock.client.recipes.ReadWriteLock;
 import io.paddock.client.recipes.Semaphore;
 import io.paddock.client.recipes.ServiceDiscovery;
 import io.paddock.client.recipes.ServiceInstance;
+import io.paddock.common.Acl;
+import io.paddock.common.AuthId;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.OpCode;
 import io.paddock.common.protocol.AddWatchMode;
@@ -384,6 +386,22 @@ class RecipePromisesTest extends ClientSuite {
             steady.blocking().delete(foreign, Client.ANY_VERSION);
             get(waiting).close();
         }
+    }
+
+    @Test
+    void aLockPassesDataZnodesWithOneRequestForEachPrefix() throws Exception {
+        Transaction entries = new Transaction();
+        for (int i = 0; i < 100; i++) {
+            entries.create(NewNode.persistent(path + "/entry-").sequential());
+            entries.create(NewNode.persistent(path + "/unreadable-")
+                    .sequential()
+                    .acl(List.of(new Acl(Acl.WRITE, AuthId.ANYONE))));
+        }
+        steady.blocking().commit(entries);
+        Client client = opened(Client.builder(proxy.connectString()));
+        int before = proxy.requests();
+        get(new Lock(client, path).acquireAsync()).close();
+        assertThat(proxy.requests() - before).isLessThan(20);
     }
 
     @Test
