@@ -339,7 +339,7 @@ final class QueueTaker {
         }
         client.commit(transaction).whenComplete((result, failure) -> {
             if (failure == null) {
-                deliver(name, item, ownerOf(result.of(claim)));
+                deliver(name, item, result.of(claim).stat().ephemeralOwner());
             } else if (Retry.isLoss(failure)) {
                 findClaim(name, item, failure);
             } else if (!(Retry.cause(failure) instanceof TransactionRefusedException refusal)) {
@@ -354,11 +354,6 @@ final class QueueTaker {
                 fail(failure);
             }
         });
-    }
-
-    /** A ZooKeeper server may send no stat in a transaction. */
-    private long ownerOf(Created claim) {
-        return claim.stat() == null ? Znodes.sessionId(client) : claim.stat().ephemeralOwner();
     }
 
     private Part<Created> addClaim(Transaction transaction, String name, NodeData item) {

@@ -71,6 +71,9 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
     private RuntimeException failure;
     private boolean settled;
 
+    /** The read that completes the result, or null. It is delivered after this call, and never retried. */
+    private Call<T> followUp;
+
     /** Nobody has this future but a thread that waits for it. Written by that one. */
     private volatile boolean onlyAwaited;
 
@@ -157,6 +160,11 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
 
     /** Takes the result from a reply; the watch table learns of it. */
     void settle(int code, long zxid, WireInput body, WatchTable table) {
+        settle(code, zxid, body, table, null);
+    }
+
+    /** Also sends the reader's follow-up, unless the link is null. */
+    void settle(int code, long zxid, WireInput body, WatchTable table, Link link) {
         try {
             result = code == 0 ? reader.read(body, zxid) : reader.refused(code, op, path);
         } catch (ClientException e) {
@@ -165,7 +173,15 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
         if (watchHook != null) {
             watchHook.onReply(code, table);
         }
+        ReplyReader.FollowUp<T> read = link == null || failure != null ? null : reader.followUp(result);
+        if (read != null) {
+            followUp = new Call<>(callbacks(), read.request().op(), path, read.request(), read.reader(), () -> {});
+        }
         settle();
+        if (followUp != null) {
+            link.send(followUp);
+            link.flush();
+        }
     }
 
     /** It was sent, and no answer came. */
@@ -196,6 +212,11 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
     }
 
     @Override
+    public boolean isReady() {
+        return followUp == null || followUp.settled;
+    }
+
+    @Override
     public boolean onlyWakes() {
         return onlyAwaited && end == null;
     }
@@ -206,7 +227,7 @@ final class Call<T> extends CallbackFuture<T> implements Delivery {
         if (failure != null) {
             completeExceptionally(failure);
         } else {
-            complete(result);
+            complete(followUp == null || followUp.failure != null ? result : followUp.result);
         }
         result = null;
     }

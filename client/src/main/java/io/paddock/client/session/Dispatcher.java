@@ -54,6 +54,9 @@ final class Dispatcher {
     private long lastAccepted;
     private long lastSent;
 
+    /** No request may follow the one that closes the session. */
+    private boolean closeSent;
+
     Dispatcher(ClientOptions options, ScheduledExecutorService timer, CallbackQueue callbacks, SessionWatches watches) {
         this.timer = timer;
         this.callbacks = callbacks;
@@ -122,6 +125,7 @@ final class Dispatcher {
             ledger().onCredentialsAdded();
         }
         lastSent = Math.max(lastSent, call.order);
+        closeSent |= op == OpCode.CLOSE_SESSION;
         link.send(call);
     }
 
@@ -184,7 +188,7 @@ final class Dispatcher {
         }
         boolean repeatable = code == ErrorCode.THROTTLED_OP.code() && (mayRunLate(call.op()) || call.order == lastSent);
         if (!repeatable || !tryRetry(call)) {
-            call.settle(code, zxid, body, watches.table());
+            call.settle(code, zxid, body, watches.table(), closeSent ? null : link);
         }
     }
 

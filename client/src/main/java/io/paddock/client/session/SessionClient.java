@@ -255,11 +255,17 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
     public CompletableFuture<TransactionResult> commit(Transaction transaction) {
         TransactionReply reply;
         try {
-            reply = new TransactionReply(transaction, chroot, creates);
+            reply = replyTo(transaction);
         } catch (DidNotHappenException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return submit(OpCode.MULTI, null, reply.request(), reply);
+        // No follow-up for the recipes: they use no times, and must learn at once that a session is in doubt.
+        return submit(OpCode.MULTI, null, reply.request(), isSteps() ? reply::read : reply);
+    }
+
+    private TransactionReply replyTo(Transaction transaction) {
+        return new TransactionReply(
+                transaction, chroot, creates, () -> session.info().id());
     }
 
     @Override
@@ -483,7 +489,7 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
 
     @Override
     public boolean fits(Transaction transaction) {
-        ClientRequest request = new TransactionReply(transaction, chroot, creates).request();
+        ClientRequest request = replyTo(transaction).request();
         return RequestSize.over(request, session.options().requestBytesMax()) == 0;
     }
 

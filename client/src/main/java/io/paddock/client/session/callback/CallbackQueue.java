@@ -1,6 +1,8 @@
 package io.paddock.client.session.callback;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +40,9 @@ public final class CallbackQueue {
     /** Added since the last publication. */
     private List<Delivery> burst = new ArrayList<>();
 
+    /** The oldest delivery that is not ready, and all that were added after it. */
+    private final Deque<Delivery> held = new ArrayDeque<>();
+
     private final Object lock = new Object();
 
     /** Published and not yet taken; guarded by the lock, like the field below. */
@@ -70,13 +75,20 @@ public final class CallbackQueue {
     }
 
     public void add(Delivery delivery) {
-        burst.add(delivery);
+        if (held.isEmpty() && delivery.isReady()) {
+            burst.add(delivery);
+        } else {
+            held.add(delivery);
+        }
     }
 
     /** Makes what was added visible to the delivering task. */
     public void publish() {
         if (steps != null) {
             steps.publish();
+        }
+        while (!held.isEmpty() && held.peek().isReady()) {
+            burst.add(held.remove());
         }
         wakeInTurn();
         if (burst.isEmpty()) {

@@ -11,9 +11,11 @@ import io.paddock.client.TransactionRefusedException;
 import io.paddock.client.TransactionResult;
 import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
+import io.paddock.common.Stat;
 import io.paddock.common.protocol.CheckVersion;
 import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Exists;
 import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.ServerReply;
@@ -22,6 +24,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** A transaction as request, and its results from the reply (specification, client protocol 3.9). Immutable. */
 public final class TransactionReply implements ReplyReader<TransactionResult> {
@@ -30,9 +33,11 @@ public final class TransactionReply implements ReplyReader<TransactionResult> {
     private final List<Change> changes;
     private final Chroot chroot;
     private final Multi request;
+    private final LongSupplier sessionId;
 
-    /** Takes the changes as they are now. */
-    public TransactionReply(Transaction transaction, Chroot chroot, CreateRequests creates) {
+    /** Takes the changes as they are now. The session ID is read when the response arrives. */
+    public TransactionReply(Transaction transaction, Chroot chroot, CreateRequests creates, LongSupplier sessionId) {
+        this.sessionId = sessionId;
         this.transaction = transaction;
         this.changes = List.copyOf(transaction.changes());
         this.chroot = chroot;
@@ -69,17 +74,33 @@ public final class TransactionReply implements ReplyReader<TransactionResult> {
         }
         refuseIfFailed(parts);
         List<Object> results = new ArrayList<>(parts.size());
-        for (MultiResult part : parts) {
-            results.add(result(part.body()));
+        for (int i = 0; i < parts.size(); i++) {
+            results.add(result(changes.get(i), parts.get(i).body(), zxid));
         }
-        return new TransactionResult(transaction, results, zxid);
+        return new TransactionResult(transaction, CreateStats.withSharedTime(results), zxid);
     }
 
-    private Object result(ServerReply body) {
+    @Override
+    public FollowUp<TransactionResult> followUp(TransactionResult result) {
+        String path = CreateStats.pathToRead(changes, result.all());
+        if (path == null) {
+            return null;
+        }
+        return new FollowUp<>(new Exists(Path.of(chroot.toServer(path)), false), (body, zxid) -> {
+            Stat now = Stat.read(body);
+            return now.czxid() == result.zxid() // Otherwise another znode has taken the path.
+                    ? new TransactionResult(transaction, CreateStats.withTime(result.all(), now.ctime()), result.zxid())
+                    : result;
+        });
+    }
+
+    private Object result(Change change, ServerReply body, long zxid) {
         if (body instanceof ServerReply.Create2Reply created) {
             return new Created(chroot.toClient(created.path().toString()), created.stat());
-        } else if (body instanceof ServerReply.CreateReply created) {
-            return new Created(chroot.toClient(created.path().toString()), null);
+        } else if (body instanceof ServerReply.CreateReply created && change instanceof Creation creation) {
+            return new Created(
+                    chroot.toClient(created.path().toString()),
+                    CreateStats.withoutTime(creation.node(), zxid, sessionId.getAsLong()));
         } else if (body instanceof ServerReply.StatReply stat) {
             return stat.stat();
         } else if (body instanceof ServerReply.EmptyReply) {

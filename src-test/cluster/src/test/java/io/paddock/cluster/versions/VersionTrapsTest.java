@@ -64,7 +64,13 @@ class VersionTrapsTest {
         try (Client client = Client.open(ensemble.server(FOLLOWER).connectString())) {
             Transaction transaction = new Transaction();
             io.paddock.client.Part<Created> create = transaction.create(NewNode.persistent("/c"));
-            assertThat(client.blocking().commit(transaction).of(create)).isEqualTo(new Created("/c", null));
+            io.paddock.client.Part<Created> ephemeral =
+                    transaction.create(NewNode.ephemeral("/e-").sequential().data("abc"));
+            var result = client.blocking().commit(transaction);
+            for (Created created : List.of(result.of(create), result.of(ephemeral))) {
+                assertThat(client.blocking().exists(created.path())).hasValue(created.stat());
+            }
+            client.blocking().delete(result.of(ephemeral).path(), 0);
         }
         Trees.expectEqual(ensemble, List.of("/a/rest", "/b/rest", "/c"));
     }
