@@ -48,7 +48,7 @@ record ExportHeader(String root) {
             switch (fields.name()) {
                 case "export" -> version = fields.number();
                 case "root" -> root = fields.path();
-                default -> json.skipChildren();
+                default -> fields.skip();
             }
         }
         if (version == null || root == null) {

@@ -56,7 +56,7 @@ final class ExportReader implements AutoCloseable {
                 return null;
             }
             firstLine = lines.number();
-            return ExportedNode.read(json);
+            return ExportedNode.read(json, lines::number);
         } catch (IOException e) {
             throw withLine(e);
         }
@@ -79,7 +79,7 @@ final class ExportReader implements AutoCloseable {
                                     "( \\((for|start marker) [^(]*\\[Source|: enable `| \\(not recognized as one).*",
                                     "");
         }
-        int line = Math.max(1, lines.number());
+        int line = e instanceof JsonFields.Misspelling misspelling ? misspelling.line : Math.max(1, lines.number());
         String start = firstLine == 0 || firstLine == line ? "" : " (the znode starts in line " + firstLine + ")";
         return new IOException("line " + line + ": " + problem + start, e);
     }

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 
 /**
  * A znode as a line of an export: {@code
@@ -31,6 +33,8 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
 
     private static final String ACL_EXAMPLE = "a list such as [{\"scheme\":\"world\",\"id\":\"anyone\",\"perms\":31}]";
     private static final List<String> SCHEMES = List.of("world", "auth", "digest", "ip", "sasl", "x509");
+    private static final Pattern TEXT_ENCODING =
+            Pattern.compile("(?i)(utf[-_]?8|(us-)?ascii|text|plain|string|raw|none)?");
 
     /**
      * What changes with every change of data or list, also if the znode is deleted and created again. The times are for a server that
@@ -95,12 +99,12 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
     static ExportedNode parse(String line) throws IOException {
         return Json.read(line, json -> {
             json.nextToken();
-            return read(json);
+            return read(json, () -> 1);
         });
     }
 
-    /** Reads the value that starts at the current token. An unknown field is an error, because ignoring a misspelled field stores wrong data. */
-    static ExportedNode read(JsonParser json) throws IOException {
+    /** Reads the value that starts at the current token. It ignores unknown fields, except a misspelling that would store wrong data. */
+    static ExportedNode read(JsonParser json, IntSupplier currentLine) throws IOException {
         String path = null;
         String data = null;
         boolean base64 = false;
@@ -118,21 +122,30 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
                 case "data" ->
                     data = fields.isNull()
                             ? null
-                            : fields.text("a string or null; write JSON as a string, with \\\" for its quotes");
-                case "encoding" -> base64 = fields.oneOf("base64", "utf-8").equals("base64");
-                case "mzxid" -> mzxid = fields.text("a string such as \"0x1f\"");
+                            : fields.scalar("a string or null; write JSON as a string, with \\\" for its quotes");
+                case "encoding" -> base64 = readIsBase64(fields);
+                case "mzxid" -> mzxid = fields.isNull() ? null : fields.scalar("a string such as \"0x1f\"");
                 case "aclVersion" -> aclVersion = fields.int32();
-                case "ctime" -> ctime = fields.number();
-                case "mtime" -> mtime = fields.number();
+                case "ctime" -> ctime = fields.time();
+                case "mtime" -> mtime = fields.time();
                 case "ephemeral" -> ephemeral = fields.bool();
                 case "acl" -> acl = readAcl(json, fields);
-                default ->
-                    throw fields.unknown("path, data, encoding, acl, ephemeral, mzxid, aclVersion, ctime or mtime");
+                default -> fields.skip(currentLine.getAsInt());
             }
         }
+        fields.rejectMisspellings("data", "encoding", "ephemeral");
         require(path != null, "\"path\" is missing");
         require(acl != null, "\"acl\" is missing; expected " + ACL_EXAMPLE);
         return new ExportedNode(path, bytes(data, base64), acl, edition(mzxid, aclVersion, ctime, mtime), ephemeral);
+    }
+
+    private static boolean readIsBase64(JsonFields fields) throws IOException {
+        String expected = "\"base64\" or \"utf-8\"";
+        String encoding = fields.isNull() ? "" : fields.text(expected);
+        if (!encoding.equals("base64") && !TEXT_ENCODING.matcher(encoding).matches()) {
+            throw fields.invalid(expected);
+        }
+        return encoding.equals("base64");
     }
 
     /** Earlier files have no times: what they say of a znode may be true of another server. */
@@ -178,9 +191,9 @@ record ExportedNode(String path, byte[] data, List<Acl> acl, Edition edition, bo
         while (fields.next()) {
             switch (fields.name()) {
                 case "scheme" -> scheme = readScheme(fields);
-                case "id" -> id = fields.text("a string");
+                case "id" -> id = fields.scalar("a string");
                 case "perms" -> permissions = fields.int32();
-                default -> throw fields.unknown("scheme, id or perms");
+                default -> fields.skip();
             }
         }
         require(scheme != null, "\"scheme\" is missing in an entry of \"acl\"");

@@ -8,11 +8,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Checks a whole export before the import writes anything: every znode is valid, no path appears twice, and no child comes before its parent. A
- * parent may be missing from the file, because the server may have it.
+ * Checks a whole export before the import writes anything: every znode is valid, and no child comes before a parent that has to be
+ * created. A parent may be missing from the file, because the server may have it.
  *
  * <p>The check remembers a hash of each path. If the hashes do not fit into the heap, it divides them into shares and reads the file once for each
- * share. Both rules concern a single path, so a pass can ignore the paths of the other shares.
+ * share. The rule concerns a single path, so a pass can ignore the paths of the other shares.
  *
  * <p>Owned by the thread that imports.
  */
@@ -21,6 +21,13 @@ final class ImportCheck {
     /** The lowest bit of a slot. It marks a path that has appeared only as the parent of another. */
     private static final long ONLY_PARENT = 1;
 
+    /** The place to which the export is imported. */
+    interface Destination {
+        /** The path is that of a line. */
+        boolean has(String path) throws InterruptedException;
+    }
+
+    private final Destination destination;
     private final int share;
     private final int shares;
     private final long slotsMax;
@@ -31,7 +38,8 @@ final class ImportCheck {
 
     private int used;
 
-    private ImportCheck(int share, int shares, long slotsMax) {
+    private ImportCheck(Destination destination, int share, int shares, long slotsMax) {
+        this.destination = destination;
         this.share = share;
         this.shares = shares;
         this.slotsMax = slotsMax;
@@ -43,17 +51,18 @@ final class ImportCheck {
     }
 
     /** @throws IOException with the line and the cause, if the file is invalid */
-    static void run(ImportFile file, Output output) throws IOException {
-        run(file, output, Math.min(Runtime.getRuntime().maxMemory() / 3 / Long.BYTES, 1 << 30));
+    static void run(ImportFile file, Destination destination, Output output) throws IOException, InterruptedException {
+        run(file, destination, output, Math.min(Runtime.getRuntime().maxMemory() / 3 / Long.BYTES, 1 << 30));
     }
 
-    static void run(ImportFile file, Output output, long slotsMax) throws IOException {
+    static void run(ImportFile file, Destination destination, Output output, long slotsMax)
+            throws IOException, InterruptedException {
         Progress progress = new Progress(output, "check");
         try {
             int shares = 1;
             int share = 0;
             while (share < shares) {
-                if (new ImportCheck(share, shares, slotsMax).pass(file, progress)) {
+                if (new ImportCheck(destination, share, shares, slotsMax).pass(file, progress)) {
                     share++;
                 } else {
                     shares *= 2;
@@ -66,7 +75,7 @@ final class ImportCheck {
     }
 
     /** Returns false if the share is too large. */
-    private boolean pass(ImportFile file, Progress progress) throws IOException {
+    private boolean pass(ImportFile file, Progress progress) throws IOException, InterruptedException {
         long fileBytes = file.size();
         long znodes = 0;
         try (ExportReader export = file.read()) {
@@ -81,13 +90,10 @@ final class ImportCheck {
         return true;
     }
 
-    private void check(String path, ExportReader export) throws IOException {
-        long earlier = putIfAbsent(path, 0);
-        if (earlier != 0) {
+    private void check(String path, ExportReader export) throws IOException, InterruptedException {
+        if ((putIfAbsent(path, 0) & ONLY_PARENT) != 0 && !destination.has(path)) {
             throw export.error("\"path\" is " + JsonFields.quote(path)
-                    + ((earlier & ONLY_PARENT) == 0
-                            ? ", which an earlier line has too; remove one"
-                            : ", and an earlier line has its child; put the parent first"));
+                    + ", and an earlier line has its child; put the parent first");
         }
         putIfAbsent(path.substring(0, Math.max(1, path.lastIndexOf('/'))), ONLY_PARENT);
     }

@@ -35,10 +35,14 @@ public final class ImportCommand implements Command {
         String destination = in.count() > 1 ? PathCheck.valid(in.word(1)) : null;
         ImportRun run = null;
         try (ImportFile source = ImportFile.open(file)) {
-            ImportCheck.run(source, in.output());
+            String root;
             try (ExportReader export = source.read()) {
-                String root = destination == null ? export.header().root() : destination;
-                run = new ImportRun(in.client(), in.output(), root, in.has("overwrite"), in.has("dry-run"));
+                root = destination == null ? export.header().root() : destination;
+            }
+            ImportRun planned = new ImportRun(in.client(), in.output(), root, in.has("overwrite"), in.has("dry-run"));
+            ImportCheck.run(source, planned::exists, in.output());
+            try (ExportReader export = source.read()) {
+                run = planned;
                 run.take(export, source.size());
             }
         } catch (NoSuchFileException e) {

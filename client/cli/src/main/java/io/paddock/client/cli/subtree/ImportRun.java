@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * One import: compares the lines with what is there, and creates what is missing. It does so a batch at a time, first all reads
@@ -40,6 +42,7 @@ final class ImportRun {
     private final boolean dry;
     private final ImportCounts counts = new ImportCounts();
     private final Deque<Line> lines = new ArrayDeque<>();
+    private final Set<String> batchPaths = new HashSet<>();
     private final Deque<Write> writes = new ArrayDeque<>();
     private SubtreeImport.Preview preview = (path, replaces) -> {};
     private long batchBytes;
@@ -58,7 +61,7 @@ final class ImportRun {
 
     /** A change on its way. */
     private record Write(
-            CompletableFuture<?> answer, long bytes, Runnable onDone, Function<RefusedException, String> refusal) {}
+            CompletableFuture<?> answer, long bytes, Runnable onDone, Consumer<RefusedException> onRefused) {}
 
     ImportRun(Client client, Output output, String root, boolean overwrite, boolean dry) {
         this.client = client;
@@ -114,19 +117,31 @@ final class ImportRun {
                     advance.result(),
                     0,
                     () -> advance.result().join().ifPresent(this::warn),
-                    refusal -> "create -s below " + advance.parent()
+                    refusal -> warn("create -s below " + advance.parent()
                             + " may fail, because its sequence counter cannot be advanced: "
-                            + ErrorTexts.text(refusal)));
+                            + ErrorTexts.text(refusal))));
         }
         settle(0);
     }
 
-    private void read(ExportedNode wanted) {
-        String path =
-                wanted.path().equals("/") ? root : Step.join(root, wanted.path().substring(1));
+    /** Whether the server has the znode for this path of the export. */
+    boolean exists(String exported) throws InterruptedException {
+        return client.blocking().exists(destinationOf(exported)).isPresent();
+    }
+
+    private String destinationOf(String exported) {
+        return exported.equals("/") ? root : Step.join(root, exported.substring(1));
+    }
+
+    private void read(ExportedNode wanted) throws InterruptedException {
+        String path = destinationOf(wanted.path());
         if (wanted.ephemeral()) {
             counts.ephemerals++;
         } else {
+            if (batchPaths.contains(path)) {
+                decide(); // This line is compared with what the earlier line writes.
+            }
+            batchPaths.add(path);
             batchBytes += bytesOf(path, wanted);
             lines.add(new Line(path, wanted, readExisting(path, wanted)));
             if (!dry && !wanted.path().equals("/")) {
@@ -164,6 +179,7 @@ final class ImportRun {
     /** The whole batch. */
     private void decide() throws InterruptedException {
         batchBytes = 0;
+        batchPaths.clear();
         client.blocking()
                 .await(CompletableFuture.allOf(
                                 lines.stream().map(Line::existing).toArray(CompletableFuture<?>[]::new))
@@ -233,7 +249,8 @@ final class ImportRun {
     }
 
     private void write(Line line, CompletableFuture<?> answer, Runnable onDone) throws InterruptedException {
-        Write write = new Write(answer, bytesOf(line.path, line.wanted), onDone, ErrorTexts::text);
+        Write write =
+                new Write(answer, bytesOf(line.path, line.wanted), onDone, refusal -> fail(ErrorTexts.text(refusal)));
         writes.add(write);
         writeBytes += write.bytes;
         settle(WRITES_MAX);
@@ -247,7 +264,7 @@ final class ImportRun {
                 client.blocking().await(write.answer);
                 write.onDone.run();
             } catch (RefusedException e) {
-                fail(write.refusal.apply(e));
+                write.onRefused.accept(e);
             }
             writeBytes -= writes.remove().bytes;
         }

@@ -6,11 +6,15 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.paddock.client.cli.command.CommandFailure;
 import io.paddock.client.cli.command.PathCheck;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads the fields of one JSON object without converting between types. Each error names the field, its value and what was expected.
+ * Reads the fields of one JSON object. Each error names the field, its value and what was expected.
  *
  * <p>Owned by the thread that reads.
  */
@@ -23,7 +27,20 @@ final class JsonFields {
 
     private final JsonParser json;
     private final Set<String> seen = new HashSet<>();
+    private final Map<String, Integer> skippedLines = new LinkedHashMap<>();
     private String name;
+
+    /** An error that shows only after the parser has left its line. */
+    static final class Misspelling extends IOException {
+        private static final long serialVersionUID = 1;
+
+        final int line;
+
+        private Misspelling(int line, String message) {
+            super(message);
+            this.line = line;
+        }
+    }
 
     /** The parser is at the start of the object. */
     JsonFields(JsonParser json) {
@@ -64,13 +81,17 @@ final class JsonFields {
         return text;
     }
 
-    String oneOf(String first, String second) throws IOException {
-        String expected = quote(first) + " or " + quote(second);
-        String text = text(expected);
-        if (!text.equals(first) && !text.equals(second)) {
-            throw invalid(expected);
+    /** Also accepts a number or a boolean, as it is written. */
+    String scalar(String expected) throws IOException {
+        return json.currentToken().isNumeric() || json.currentToken().isBoolean() ? json.getText() : text(expected);
+    }
+
+    /** Drops a fraction. */
+    long time() throws IOException {
+        if (!json.currentToken().isNumeric() || Math.abs(json.getDoubleValue()) > 0x1p63) {
+            throw invalid("a time in milliseconds");
         }
-        return text;
+        return (long) json.getDoubleValue();
     }
 
     String path() throws IOException {
@@ -108,8 +129,44 @@ final class JsonFields {
         return number;
     }
 
-    IOException unknown(String expected) {
-        return new IOException(quote(name) + " is not a known field; expected " + expected);
+    /** Skips an unknown field, which may appear more than once. */
+    void skip() throws IOException {
+        seen.remove(name);
+        json.skipChildren();
+    }
+
+    /** Also remembers the field and its line for {@link #rejectMisspellings}. */
+    void skip(int line) throws IOException {
+        skippedLines.putIfAbsent(name, line);
+        skip();
+    }
+
+    /** Call at the end of the object. Fails if one of these fields is absent and a skipped field nearly has its name. */
+    void rejectMisspellings(String... optional) throws IOException {
+        for (String other : skippedLines.keySet()) {
+            for (String field : optional) {
+                if (!seen.contains(field) && resembles(other.strip().toLowerCase(Locale.ROOT), field)) {
+                    throw new Misspelling(
+                            skippedLines.get(other),
+                            quote(other) + " is not a known field; rename it to " + quote(field)
+                                    + ", or add that field");
+                }
+            }
+        }
+    }
+
+    /** Allows one missing, extra or swapped letter. A replaced letter often makes another word, such as "date". */
+    private static boolean resembles(String name, String field) {
+        int same = Arrays.mismatch(name.toCharArray(), field.toCharArray());
+        if (same < 0) {
+            return true;
+        }
+        String rest = name.substring(same);
+        String wanted = field.substring(same);
+        return (!wanted.isEmpty() && rest.equals(wanted.substring(1)))
+                || (!rest.isEmpty() && wanted.equals(rest.substring(1)))
+                || (wanted.length() > 1
+                        && rest.equals(wanted.substring(1, 2) + wanted.charAt(0) + wanted.substring(2)));
     }
 
     IOException invalid(String expected) throws IOException {

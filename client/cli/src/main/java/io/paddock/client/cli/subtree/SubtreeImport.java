@@ -29,8 +29,8 @@ public record SubtreeImport(Client client, Output output, String root, boolean o
     /** Writes nothing unless the whole export has arrived and is valid. */
     public Counts run(Export export, Preview preview) throws IOException, InterruptedException {
         try (ImportFile source = ImportFile.of(export)) {
-            ImportCheck.run(source, output);
             ImportRun run = new ImportRun(client, output, root, overwrite, dryRun);
+            ImportCheck.run(source, run::exists, output);
             run.previewTo(preview);
             try (ExportReader reader = source.read()) {
                 run.take(reader, source.size());

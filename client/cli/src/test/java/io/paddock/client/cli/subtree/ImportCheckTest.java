@@ -63,6 +63,26 @@ class ImportCheckTest {
         assertThat(rewrite(text.getBytes(charset))).isEqualTo(EXPORT);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "data":"a","comment":"x","comment":{"data":[1]}       | "a"
+            "data2":"x","data":"a"                                | "a"
+            "date":"2026-01-01"                                   | null
+            "data":9090                                           | "9090"
+            "data":1.50                                           | "1.50"
+            "data":true                                           | "true"
+            "data":"a","encoding":"UTF8"                          | "a"
+            "data":"a","encoding":null                            | "a"
+            "data":"a","mzxid":7,"ctime":1769356740.5             | "a"
+            "data":"a","mzxid":null,"mtime":1769356740123456789   | "a"
+            """)
+    void aLineWithAClearMeaningIsAccepted(String fields, String data) throws IOException {
+        String line = "{\"path\":\"/\"," + fields + "," + ACL.replace("{", "{\"note\":[{}],") + "}";
+
+        assertThat(rewrite((HEADER + line).getBytes(UTF_8)))
+                .isEqualTo(HEADER + "{\"path\":\"/\",\"data\":" + data + "," + ACL + "}\n");
+    }
+
     @Test
     void objectsMayShareALine() throws IOException {
         assertThat(rewrite(EXPORT.replace("\n", "").getBytes(UTF_8))).isEqualTo(EXPORT);
@@ -73,7 +93,7 @@ class ImportCheckTest {
             {"path":"/a",ACL,"data":{"port":9090}}                  | "data" is an object; expected a string or null
             {"path":"/a","data":{"port":9090},ACL}                  | "data" is an object
             {"path":"/a","data":[1],ACL}                            | "data" is a list
-            {"path":"/a","data":9090,ACL}                           | "data" is 9090
+            {"path":"/a","dtaa":"a",ACL}                            | "dtaa" is not a known field
             {"path":"/a","data":"\\ud83d",ACL}                      | "data" has half of a surrogate pair
             {"path":"/a","data":"a","data":"b",ACL}                 | "data" appears twice
             {"path":"/a","Data":"a",ACL}                            | "Data" is not a known field
@@ -84,14 +104,13 @@ class ImportCheckTest {
             {"path":"/a","ephemeral":"true",ACL}                    | "ephemeral" is "true"; expected true or false
             {"path":"/a","ctime":1e999,ACL}                         | "ctime" is 1e999
             {"path":"/a//b",ACL}                                    | "path" is "/a//b"
-            {"path":"/",ACL}                                        | "path" is "/", which an earlier line has too
             {"data":"a",ACL}                                        | "path" is missing
             {"path":"/a"}                                           | "acl" is missing
             {"path":"/a","acl":[]}                                  | "acl" is empty
             {"path":"/a","acl":"world:anyone:r"}                    | "acl" is "world:anyone:r"
             {"path":"/a","acl":[{"scheme":"ip","id":"::1","perms":1},7]}    | "acl" has an entry that is no object
             {"path":"/a","acl":[{"scheme":"ip","id":"::1"}]}                | "perms" is missing
-            {"path":"/a","acl":[{"scheme":"ip","id":"::1","perm":1}]}       | "perm" is not a known field
+            {"path":"/a","acl":[{"scheme":"ip","id":"::1","perm":1}]}       | "perms" is missing
             {"path":"/a","acl":[{"scheme":"ip","id":"::1","perms":3.1}]}    | "perms" is 3.1
             {"path":"/a","acl":[{"scheme":"ip","id":"::1","perms":"rw"}]}   | "perms" is "rw"
             {"path":"/a","acl":[{"scheme":"ip","id":null,"perms":1}]}       | "id" is null
@@ -100,7 +119,7 @@ class ImportCheckTest {
             {"path":"/a",ACL},"data":"a"}                           | invalid JSON
             {"path":"/a","data":"say "a"",ACL}                      | invalid JSON
             {"path":"/a",ACL                                        | the file ends inside a JSON object
-            {"export":1,"root":"/b"}                                | "export" is not a known field
+            {"export":1,"root":"/b"}                                | "path" is missing
             null                                                    | expected a JSON object
             """)
     void aNearMissNamesItsLineAndField(String line, String message) {
@@ -151,8 +170,7 @@ class ImportCheckTest {
         for (int i = 0; i < 300; i += 60) {
             String twice = valid + line("/" + i);
             String lateParent = valid + line("/" + i + "/missing");
-            assertThatThrownBy(() -> check(twice.getBytes(UTF_8), slotsMax))
-                    .hasMessageContainingAll("line 602", "an earlier line has too");
+            assertThatCode(() -> check(twice.getBytes(UTF_8), slotsMax)).doesNotThrowAnyException();
             assertThatThrownBy(() -> check(lateParent.getBytes(UTF_8), slotsMax))
                     .hasMessageContainingAll("line 602", "put the parent first");
         }
@@ -238,11 +256,11 @@ class ImportCheckTest {
         }
     }
 
-    private void check(byte[] content, long slotsMax) throws IOException {
+    private void check(byte[] content, long slotsMax) throws IOException, InterruptedException {
         OutputStream nowhere = OutputStream.nullOutputStream();
         Output output = new Output(new StreamSink(nowhere, nowhere, false, false), Format.TEXT, Style.PLAIN, false);
         try (ImportFile file = ImportFile.open(Files.write(directory.resolve("export"), content))) {
-            ImportCheck.run(file, output, slotsMax);
+            ImportCheck.run(file, path -> false, output, slotsMax);
         }
     }
 }

@@ -85,7 +85,21 @@ class ImportTest {
 
             ShellOutcome denied = importText(server, HEADER + line("/kept", "null", 5) + lines("/kept/0000000001"));
             assertThat(denied.err()).contains("create -s", "/app/kept", "Insufficient permission");
-            assertThat(denied.exitCode()).isEqualTo(1);
+            assertThat(denied.exitCode()).isZero();
+            assertThat(denied.out()).isEqualTo("Created 2, replaced 0, 0 are the same\n");
+        }
+    }
+
+    @Test
+    void aPathMayRepeatAndAParentThatExistsMayFollowItsChild() throws Exception {
+        try (ServerProcess server = start(Installation.paddock());
+                Client client = Client.open(server.connectString())) {
+            String text = HEADER + line("/a", "1", 31) + lines("/") + line("/a", "2", 31);
+            assertThat(importText(server, text).err()).contains("put the parent first", "Nothing was imported");
+
+            client.blocking().create(NewNode.persistent("/app"));
+            assertThat(importText(server, text).exitCode()).isZero();
+            assertThat(client.blocking().getData("/app/a").text()).isEqualTo("2");
         }
     }
 

@@ -9,8 +9,8 @@ export const FILE_BYTES_MAX = 256 << 20;
 /** The server's rules for paths: no empty or relative name, and no control, surrogate or private character. */
 const INVALID_PATH = /^(?!\/)|\/\/|[^/]\/$|\/\.\.?(\/|$)|[\u0000-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/;
 const LONE_SURROGATE = /\p{Surrogate}/u;
-const ZNODE_FIELDS = ['path', 'data', 'encoding', 'acl', 'ephemeral', 'mzxid', 'aclVersion', 'ctime', 'mtime'];
-const ACL_FIELDS = ['scheme', 'id', 'perms'];
+const OPTIONAL_FIELDS = ['data', 'encoding', 'ephemeral'];
+const USED_FIELDS = ['export', 'root', 'path', 'acl', 'scheme', 'id', 'perms', ...OPTIONAL_FIELDS];
 const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'];
 const UTF8 = new TextEncoder();
 
@@ -75,7 +75,7 @@ function rootOf(value) {
   return header.root;
 }
 
-function objectOf({ text, duplicate }) {
+function objectOf({ text, duplicates }) {
   let object;
   try {
     object = JSON.parse(text);
@@ -83,6 +83,7 @@ function objectOf({ text, duplicate }) {
     throw new Error(`expected a JSON object (${problem.message})`);
   }
   require(text.startsWith('{'), () => 'expected a JSON object');
+  const duplicate = duplicates.find(({ name }) => USED_FIELDS.includes(name));
   if (duplicate !== undefined) {
     throw Object.assign(new Error(`${quote(duplicate.name)} appears twice; remove one`), { line: duplicate.line });
   }
@@ -90,7 +91,7 @@ function objectOf({ text, duplicate }) {
 }
 
 function znodeOf(object) {
-  requireKnownFields(object, ZNODE_FIELDS);
+  rejectMisspellings(object);
   const { path, data = null, encoding = 'utf-8', acl, ephemeral = false } = object;
   requireField('path', path, typeof path === 'string' && isValidPath(path), 'a znode path such as "/a/b"');
   requireField('data', data, data === null || isText(data), 'a Unicode string or null');
@@ -104,7 +105,6 @@ function znodeOf(object) {
 
 /** A server may have custom schemes, so only a misspelled built-in scheme is an error here. */
 function checkAclEntry(entry) {
-  requireKnownFields(entry, ACL_FIELDS);
   const { scheme, id, perms } = entry;
   requireField('scheme', scheme, isText(scheme), 'a string');
   const plain = scheme.trim().toLowerCase();
@@ -117,17 +117,30 @@ function checkAclEntry(entry) {
 /** The browser's decoder skips white space, and so would take plain words for base64. */
 function bytesOf(base64) {
   try {
-    require(!/\s/.test(base64), () => 'white space');
+    require(!/[ \t]/.test(base64), () => 'white space');
     return decode(base64);
   } catch {
     throw Object.assign(new Error('"data" is not valid base64'), { field: 'data' });
   }
 }
 
-/** Ignoring a misspelled field would store wrong data. */
-function requireKnownFields(object, known) {
-  const field = Object.keys(object).find(name => !known.includes(name));
-  require(field === undefined, () => `${quote(field)} is not a known field; expected one of ${known.join(', ')}`, field);
+/** Unknown fields are ignored, except a misspelling that would store wrong data. The shell's JsonFields has the same rule. */
+function rejectMisspellings(object) {
+  for (const field of OPTIONAL_FIELDS.filter(name => !(name in object))) {
+    const other = Object.keys(object).find(name => resembles(name.trim().toLowerCase(), field));
+    require(other === undefined, () => `${quote(other)} is not a known field; rename it to "${field}", or add that field`, other);
+  }
+}
+
+/** Allows one missing, extra or swapped letter. */
+function resembles(name, field) {
+  let same = 0;
+  while (same < field.length && name[same] === field[same]) {
+    same++;
+  }
+  const rest = name.slice(same);
+  const wanted = field.slice(same);
+  return rest === wanted.slice(1) || wanted === rest.slice(1) || rest === wanted.charAt(1) + wanted.charAt(0) + wanted.slice(2);
 }
 
 function requireField(field, value, isValid, expected) {

@@ -1,8 +1,8 @@
 /** Finds the JSON values of a file, each on one line or on several, as a pretty-printer writes them. */
 
 /**
- * Yields `{text, line, fieldLines, duplicate}` for each top-level value, and leaves the syntax to `JSON.parse`. `fieldLines` maps the name of
- * each field to its first line. `duplicate` is `{name, line}` of a field that one object has twice, which `JSON.parse` would hide.
+ * Yields `{text, line, fieldLines, duplicates}` for each top-level value, and leaves the syntax to `JSON.parse`. `fieldLines` maps the name of
+ * each field to its first line. `duplicates` has `{name, line}` of each field that one object has twice, which `JSON.parse` would hide.
  */
 export function* valuesOf(lines) {
   let value;
@@ -16,7 +16,7 @@ export function* valuesOf(lines) {
       if (char === ' ' || char === '\t') {
         continue;
       } else if (value === undefined) {
-        value = { text: '', line, fieldLines: new Map() };
+        value = { text: '', line, fieldLines: new Map(), duplicates: [] };
         from = at;
       }
       if (char === '{') {
@@ -71,7 +71,7 @@ function noteField(value, siblings, line) {
     return; // The whole value is invalid too.
   }
   if (siblings.has(name)) {
-    value.duplicate ??= { name, line };
+    value.duplicates.push({ name, line });
   }
   siblings.add(name);
   if (!value.fieldLines.has(name)) {

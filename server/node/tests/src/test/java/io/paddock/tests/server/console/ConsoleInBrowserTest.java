@@ -349,7 +349,7 @@ class ConsoleInBrowserTest {
                 start + "{\"path\":\"/a\",\"data\":\"some text\",\"encoding\":\"base64\"," + acl,
                 "Line 3: \"data\" is not valid base64",
                 start + "{\"path\":\"/a\"," + acl.replace("perms", "perm"),
-                "Line 3: \"perm\" is not a known field",
+                "Line 3: \"perms\" is missing",
                 start + "{\"path\":\"/a/b\"," + acl + "{\"path\":\"/a\"," + acl,
                 "Line 4: \"/a\" must come before its child on line 3",
                 start + "{\"path\":\"/a\",\"data\":\"" + "x".repeat(1 << 20) + "\"," + acl,
@@ -377,8 +377,9 @@ class ConsoleInBrowserTest {
         for (String path : List.of("/", "/far", "/far/n-0007000000", "/n-0000000003", "/n-0000004999")) {
             file.append("{\n  \"path\": \"").append(path).append("\",\n").append("""
                       "data": "} \\" {",
+                      "comment": "one", "comment": "two",
                       "acl": [
-                        { "scheme": "world", "id": "anyone", "perms": 31 }
+                        { "scheme": "world", "id": "anyone", "perms": 31, "comment": "open" }
                       ]
                     }
                     """);
