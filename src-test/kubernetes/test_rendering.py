@@ -74,6 +74,15 @@ def environment(values):
     return {variable["name"]: variable["value"] for variable in container["env"]}
 
 
+def notes(values):
+    """helm template does not print NOTES.txt, so a copy of the chart puts the text into an object."""
+    with tempfile.TemporaryDirectory() as directory:
+        chart = shutil.copytree(CHART, Path(directory) / "paddock")
+        text = '{{ include "paddock/templates/NOTES.txt" . | toJson }}'
+        (chart / "templates/notes.yaml").write_text("kind: Notes\nmetadata: {name: notes}\ntext: " + text)
+        return render(values, chart=chart)["Notes/notes"]["text"]
+
+
 def selects(selector, metadata):
     return selector.items() <= metadata["labels"].items()
 
@@ -178,16 +187,28 @@ class RenderingTest(unittest.TestCase):
         for limit in ("1Gi", "1.5Gi", "1024Mi", "1G", "1e9", 1073741824):
             with self.subTest(limit):
                 self.assertEqual(environment({"heapMb": 900, "resources": {"limits": {"memory": limit}}})["ZK_SERVER_HEAP"], "900")
-                with self.assertRaisesRegex(Refused, "heapMb asks for a heap of 1536 MB"):
-                    render({"heapMb": 1536, "resources": {"limits": {"memory": limit}}})
+                self.assertIn("heapMb asks for a heap of 1536 MB", notes({"heapMb": 1536, "resources": {"limits": {"memory": limit}}}))
+        self.assertIn("-Xmx2g in jvmFlags asks for a heap of 2048 MB", notes({"jvmFlags": ["-Xmx2g"]}))
+        self.assertNotIn("heap", notes({"heapMb": 680}))
 
     def test_heap_fits_the_limit_with_an_initial_heap(self):
         self.assertNotIn("ZK_SERVER_HEAP", environment({"jvmFlags": ["-Xms680m"]}))
         for flag, heap in (("-Xms256M", "680"), ("-XX:InitialHeapSize=800000k", "782"), ("-Xms1G", "1024")):
             with self.subTest(flag):
                 self.assertEqual(environment({"jvmFlags": [flag], "resources": {"limits": None}})["ZK_SERVER_HEAP"], heap)
-        with self.assertRaisesRegex(Refused, "jvmFlags asks for a heap of 1024 MB"):
-            render({"jvmFlags": ["-Xms1g"]})
+        self.assertIn("jvmFlags asks for a heap of 1024 MB", notes({"jvmFlags": ["-Xms1g"]}))
+
+    def test_values_of_earlier_releases_can_be_upgraded(self):
+        for values in (
+            {"heapMb": 1024},
+            {"heapMb": 680, "resources": {"requests": {"memory": "512Mi"}, "limits": {"memory": "512Mi"}}},
+            {"jvmFlags": ["-Xmx2g"]},
+            {"extraVolumeMounts": [{"name": "data", "mountPath": "/audit", "subPath": "audit"}]},
+            {"extraVolumes": [{"name": "data-log", "emptyDir": {}}], "extraVolumeMounts": [{"name": "data-log", "mountPath": "/audit"}]},
+        ):
+            with self.subTest(values):
+                statefulset = upgrade(values, values)["StatefulSet/paddock"]
+                self.assertIn("StatefulSet/paddock", render_in(pods(statefulset), values))
 
     def test_selectors_match_only_their_own_objects(self):
         objects = render(EVERYTHING, release="one") | render(EVERYTHING, release="two")
@@ -224,7 +245,6 @@ class RenderingTest(unittest.TestCase):
             ({"backup": {"claimName": "backups", "pod": 3}}, "ordinals 0 to 2"),
             ({"backup": {"schedule": "daily"}}, "schedule"),
             ({"restore": {"pod": 0}}, "needs backup.claimName"),
-            ({"jvmFlags": ["-Xmx2g"]}, "-Xmx2g in jvmFlags asks for a heap of 2048 MB"),
             ({"voters": 4}, "replicas is only 3"),
             ({"storage": {"existingClaim": "data"}}, "needs replicas=1"),
             ({"storage": {"subPath": "../a"}}, "subPath"),

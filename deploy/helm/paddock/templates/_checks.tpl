@@ -13,18 +13,6 @@
 {{- if eq (include "paddock.headlessName" .) (include "paddock.clientName" .) }}
 {{- fail (printf "Both Services would be named %s. Change service.name or service.headlessName." (include "paddock.clientName" .)) }}
 {{- end }}
-{{- $source := empty .Values.heapMb | ternary "jvmFlags" "heapMb" }}
-{{- $heapMb := include "paddock.heapMb" . | default (include "paddock.initialHeapMb" .) | int }}
-{{- range .Values.jvmFlags }}
-{{- if regexMatch "^-Xmx[0-9]+[mMgG]$" . }}
-{{- $source = print . " in jvmFlags" }}
-{{- $heapMb = include "paddock.mebibytes" (print (trimPrefix "-Xmx" . | upper) "i") | int }}
-{{- end }}
-{{- end }}
-{{- $limitMb := include "paddock.limitMb" . | int }}
-{{- if and $limitMb (ge $heapMb $limitMb) }}
-{{- fail (printf "%s asks for a heap of %d MB, but resources.limits.memory is %d MB, so the kernel would kill the server. Raise the limit, or remove the heap setting; the heap then follows the limit." $source $heapMb $limitMb) }}
-{{- end }}
 {{- end }}
 
 {{/*
@@ -39,6 +27,7 @@ the servers of the plain manifest or of Bitnami's chart.
 {{- range $first.spec.containers }}
 {{- range .volumeMounts }}{{ $_ := set $mounts .name (get $mounts .name | default .) }}{{ end }}
 {{- end }}
+{{- range .Values.extraVolumes }}{{ if eq .name "data-log" }}{{ $_ := unset $mounts .name }}{{ end }}{{ end }}
 {{- with $mounts.data }}
 {{- $subPath := eq .mountPath "/bitnami/zookeeper" | ternary (print (.subPath | default ".") "/data" | clean) (.subPath | default "") }}
 {{- if ne $subPath ($.Values.storage.subPath | default "") }}
@@ -127,7 +116,7 @@ The remaining checks take root and live, the StatefulSet in the cluster. They do
 {{- $subPath := "" }}
 {{- range .live.spec.template.spec.containers }}
 {{- range .volumeMounts }}
-{{- if eq .name "data" }}{{ $subPath = .subPath | default "" }}{{ end }}
+{{- if and (eq .name "data") (eq .mountPath "/data") }}{{ $subPath = .subPath | default "" }}{{ end }}
 {{- end }}
 {{- end }}
 {{- $hadClaim := false }}
