@@ -4,6 +4,7 @@ import io.paddock.client.ConnectString.Server;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.doctor.probe.ClientAddresses;
+import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.probe.ZooKeeperVersion;
@@ -69,11 +70,14 @@ final class PeerVersionCheck {
                 report.skip(Check.VERSION, status.server(), status.problem(), REMEDY);
             }
         }
+        if (config.ensemble() != null && properties.getProperty(Create2Advice.KEY) == null) {
+            Create2Advice.report(statuses, config.ensemble().ensemble().peers().size(), report);
+        }
         return new OwnPort(probe, statuses.get(0));
     }
 
     private static void checkCreate2(Status status, Properties properties, Report report) {
-        String key = "paddock.keepCreate2InMulti";
+        String key = Create2Advice.KEY;
         if (Boolean.parseBoolean(properties.getProperty(key))) {
             status.version()
                     .filter(ZooKeeperVersion::skipsCreate2InMulti)

@@ -5,6 +5,7 @@ import io.paddock.client.ClientException;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.doctor.probe.ClientAddresses;
+import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
@@ -123,6 +124,13 @@ public final class EnsembleDoctor {
                 + ".");
         report.figure("servers", serving.size());
         MembershipCheck.run(serving, members, report);
+        // Only before a migration, because a running Paddock server may already have the setting.
+        if (members != null && serving.stream().noneMatch(RunningServer::isPaddock)) {
+            Create2Advice.report(
+                    serving.stream().map(RunningServer::status).toList(),
+                    members.peers().size(),
+                    report);
+        }
         DataComparison.run(serving, probe, report);
         for (RunningServer server : serving) {
             new ServerCheck(server, report).run(probe, treeBytes);

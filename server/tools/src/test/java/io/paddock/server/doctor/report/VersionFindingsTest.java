@@ -3,7 +3,9 @@ package io.paddock.server.doctor.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Status;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +35,21 @@ class VersionFindingsTest {
         assertThat(report.findings().stream()
                         .anyMatch(finding -> finding.message().contains("need read permission")))
                 .isEqualTo(named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.7.2 3.8.2 3.9.5, 3, 1",
+        "3.9.5 3.8.1 3.9.5, 3, 0",
+        "3.9.5 down 3.9.5, 3, 0",
+        "3.9.5 3.9.5, 3, 0",
+        "3.9.5, 1, 0"
+    })
+    void keepingCreate2IsRecommendedOnlyIfEveryMemberIsSafe(String versions, int members, int findings) {
+        Report report = new Report(versions);
+        Create2Advice.report(
+                Stream.of(versions.split(" ")).map(VersionFindingsTest::status).toList(), members, report);
+        assertThat(report.findings()).hasSize(findings);
     }
 
     private static Status status(String version) {

@@ -94,7 +94,7 @@ class EnsembleDoctorTest {
             Path client = clientConfiguration(authority);
             eventually(() -> {
                 Diagnosis diagnosis = Diagnosis.of("-client-configuration", client, String.join(",", secure));
-                diagnosis.assertHealthy();
+                diagnosis.assertFinds("note version paddock.keepCreate2InMulti");
                 assertThat(diagnosis.figure("servers")).isEqualTo(3);
                 assertThat(diagnosis.figure("znodes")).isEqualTo(4);
                 Diagnosis.of(ensemble.directoryOf(1)).assertHealthy();

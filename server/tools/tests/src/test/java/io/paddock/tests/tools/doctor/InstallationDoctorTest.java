@@ -197,6 +197,21 @@ class InstallationDoctorTest {
     }
 
     @Test
+    void keepingCreate2IsRecommendedUntilItIsSet() throws Exception {
+        // One ZooKeeper server responds for both members, under two names.
+        List<Integer> ports = FreePorts.some(4);
+        Path config = config(
+                "clientPort=" + zookeeper.port(),
+                "server.1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1),
+                "server.2=localhost:" + ports.get(2) + ":" + ports.get(3) + ";" + zookeeper.port());
+        String advice = "note version paddock.keepCreate2InMulti";
+        eventually(() -> assertThat(Diagnosis.of(config).findings()).anyMatch(finding -> finding.startsWith(advice)));
+
+        Files.writeString(directory.resolve("java.env"), "SERVER_JVMFLAGS=-Dpaddock.keepCreate2InMulti=true\n");
+        assertThat(Diagnosis.of(config).findings()).noneMatch(finding -> finding.contains("keepCreate2InMulti"));
+    }
+
+    @Test
     void keepingCreate2BesideAnOldZooKeeperIsABlocker() throws Exception {
         try (ServerProcess old = ServerSetup.of(Installation.apache("3.5.10"), directory.resolve("old"))
                 .config("preAllocSize", "64")

@@ -97,6 +97,7 @@ class RunningDataTest {
             String odd = ensemble.server(2).connectString();
             eventually(() -> Diagnosis.of("--skip-znodes", ensemble.connectString())
                     .assertFinds(
+                            "note version paddock.keepCreate2InMulti",
                             "blocker data node count: .*6 on " + odd + "[;.]",
                             "blocker data digest: .*\\d on " + odd + "[;.]",
                             "warning voters ensemble: .*server 1 fails"));

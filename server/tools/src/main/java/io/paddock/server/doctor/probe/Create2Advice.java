@@ -1,0 +1,34 @@
+package io.paddock.server.doctor.probe;
+
+import io.paddock.server.doctor.report.Check;
+import io.paddock.server.doctor.report.Report;
+import io.paddock.server.doctor.report.Severity;
+import java.util.List;
+
+/** Recommends {@code paddock.keepCreate2InMulti} where it is useful and known to be safe (decision 0039). */
+public final class Create2Advice {
+
+    public static final String KEY = "paddock.keepCreate2InMulti";
+
+    private Create2Advice() {}
+
+    /** Reports nothing unless each of the ensemble's members has shown a version that is safe. */
+    public static void report(List<Status> servers, int members, Report report) {
+        boolean safe = servers.size() >= members
+                && servers.stream()
+                        .allMatch(server -> server.version()
+                                .filter(version -> !version.skipsCreate2InMulti())
+                                .isPresent());
+        if (safe && members > 1 && !servers.stream().allMatch(Status::isPaddock)) {
+            report.add(
+                    Severity.NOTE,
+                    Check.VERSION,
+                    KEY,
+                    "This setting is safe with every server's version. Without it, a ZooKeeper follower of a Paddock leader returns no Stat"
+                            + " for a create in a multi, and some clients fail.",
+                    "Add -D" + KEY
+                            + "=true to SERVER_JVMFLAGS on all servers, unless you may roll back to an older ZooKeeper."
+                            + " See docs/start/migrate.md#creates-in-a-multi.");
+        }
+    }
+}
