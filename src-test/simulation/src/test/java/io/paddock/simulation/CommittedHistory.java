@@ -85,7 +85,18 @@ final class CommittedHistory {
         }
 
         private boolean mayBeRefusedWithoutTxn() {
-            return committed == null && RefusalChecker.needsDiskSpace(body) && serverHasRefused.getAsBoolean();
+            return committed == null
+                    && serverHasRefused.getAsBoolean()
+                    && (RefusalChecker.needsDiskSpace(body) || followsManyFailures());
+        }
+
+        /** A full disk refuses deletes only on a connection with 100 failed writes. */
+        private boolean followsManyFailures() {
+            int failures = 0;
+            for (Write write = previous; write != null; write = write.previous) {
+                failures += write.committed != null && errorOf(write.committed.txn()) != 0 ? 1 : 0;
+            }
+            return failures >= 100;
         }
 
         void onRefusedWithoutTxn() {

@@ -9,7 +9,11 @@ import static io.paddock.simulation.BulkWriter.Mode.LEAK;
 import static io.paddock.simulation.BulkWriter.Mode.OVERWRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
+import io.paddock.common.protocol.Delete;
+import io.paddock.common.protocol.Multi;
 import io.paddock.server.space.DiskLevel;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.ReserveFile;
@@ -18,6 +22,7 @@ import io.paddock.server.storage.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -205,7 +210,11 @@ class DiskPolicyScenarioTest {
     void aBurstOfWritesCannotOvertakeTheDiskLevel() {
         startOneServer(0);
         writer = newWriter(8_000, 400);
+        long startMs = stage.nowMs();
         writeUntilRefused(OVERWRITE);
+        assertThat(stage.nowMs() - startMs)
+                .as("simulated ms; no write waits for the timer")
+                .isLessThan(1_000);
         pause();
         assertThat(server.space().measured()).isEqualTo(DELETES_ONLY);
     }
@@ -278,6 +287,93 @@ class DiskPolicyScenarioTest {
 
         deleteAll();
         assertThat(server.storage().files()).containsAll(files);
+    }
+
+    // Transactions that free nothing.
+
+    private void reachTheFloor() {
+        write(LEAK, 100 * KB);
+        writeUntilRefused(OVERWRITE);
+        pause();
+        awaitLevel(DELETES_ONLY);
+    }
+
+    private static Multi failingDeletes(int count) {
+        return new Multi(Collections.nCopies(count, new Delete(Path.of("/missing"), -1)));
+    }
+
+    @Test
+    void deletesThatKeepFailingAreRefusedWithoutATransaction() {
+        startOneServer(0);
+        reachTheFloor();
+        ClientSession client = clients.connect(1);
+        List<Integer> errors = new ArrayList<>();
+        long zxid = server.tree().lastZxid();
+        for (int i = 0; i < 150; i++) {
+            client.send(new Delete(Path.of("/missing"), -1), response -> errors.add(response.err()));
+            clients.settle();
+        }
+        assertThat(server.tree().lastZxid() - zxid).isLessThan(110);
+
+        client.send(new Delete(ClientStage.A, -1), response -> errors.add(response.err()));
+        clients.settle();
+        assertThat(errors).startsWith(ErrorCode.NO_NODE.code()).endsWith(ErrorCode.QUOTA_EXCEEDED.code(), 0);
+    }
+
+    @Test
+    void aClientThatOpensSessionsInALoopLeavesTheFloorToTheOperator() {
+        startOneServer(0);
+        reachTheFloor();
+        for (int i = 0; i < 400; i++) {
+            ClientSession client = clients.newClient(30_000, List.of(new AuthId("ip", "127.0.0.2")));
+            client.connect(server, 0);
+            stage.pass(15);
+            client.disconnect();
+        }
+        assertThat(server.tree().sessions()).hasSizeLessThan(200);
+
+        clients.connect(1).send(new Delete(ClientStage.A, -1));
+        clients.settle();
+        assertThat(stage.has(server, "/a")).isFalse();
+    }
+
+    @Test
+    void aLeaderLeavesTheSpaceThatItsNextStartNeeds() {
+        startOneServer(0);
+        exhaustTheFloorAndRecover();
+    }
+
+    @Test
+    void aStandaloneServerLeavesTheSpaceThatItsNextStartNeeds() {
+        stage = ClientStage.stage(1, 0, Variant.USUAL);
+        server = stage.peer(1);
+        server.runStandalone();
+        disk = new SmallDisk(server, DISK_BYTES, 0);
+        clients = new ClientStage(stage);
+        writer = newWriter(8_000, 2);
+        exhaustTheFloorAndRecover();
+    }
+
+    private void exhaustTheFloorAndRecover() {
+        reachTheFloor();
+        for (int restarts = 0; restarts < 2; restarts++) {
+            ClientSession client = clients.newClient(30_000, ClientSession.ANYBODY);
+            client.connect(server, 0);
+            stage.pass(100);
+            for (int i = 0; i < 60 && client.isEstablished(); i++) {
+                client.send(failingDeletes(500));
+            }
+            stage.pass(12_000);
+            client.disconnect();
+            if (restarts == 0) {
+                restart();
+            }
+        }
+        SimProcess process = server.process();
+        disk.enlarge();
+        stage.pass(5_000);
+        requireCreateSucceeds();
+        assertThat(server.process()).isSameAs(process);
     }
 
     // Purges.

@@ -42,9 +42,6 @@ final class FillingDisks {
                 disk.purgeBy(PurgeRule.forVolume(disk.totalBytes()));
             }
             disk.slowDownSnapshotThread(luck.chance(0.3) ? luck.between(20, 400) : 3);
-            if (retain == 0) {
-                disk.allowOverflow();
-            }
             disks.add(disk);
         }
         int valueBytes = (int) luck.between(fast ? 8_000 : 2_000, 12_000);

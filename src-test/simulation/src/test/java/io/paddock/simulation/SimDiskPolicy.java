@@ -71,7 +71,6 @@ final class SimDiskPolicy implements DiskEffects {
 
     private boolean leads;
     private int snapshotsInFlight;
-    private boolean lastSnapshotFailed;
     private long timerMs = Long.MAX_VALUE;
     private long awaitedZxid = Long.MAX_VALUE;
 
@@ -205,10 +204,9 @@ final class SimDiskPolicy implements DiskEffects {
     @Override
     public void publish(DiskLevel level, long uncommittedBytes) {
         peer.space().onMeasured(level);
-        if (level == DiskLevel.DELETES_ONLY && lastSnapshotFailed) {
-            machine.allowOverflow();
-        }
+        machine.onMeasured(space.budget().queuedBytes());
         onReplica(replica -> {
+            replica.limitLog(space.budget());
             replica.limitUncommitted(uncommittedBytes);
             if (replica.space().own().disk() != peer.space().capacity().disk()) {
                 replica.onDiskLevel(peer.space().capacity().disk());
@@ -295,13 +293,11 @@ final class SimDiskPolicy implements DiskEffects {
     private boolean tryWrite(TreeCapture capture) {
         try {
             Path file = writer.write(capture);
-            lastSnapshotFailed = false;
             peer.trace(() -> "writes " + file.getFileName());
             retention.onWritten(file);
             machine.onSnapshotWritten();
             return true;
         } catch (IOException e) {
-            lastSnapshotFailed = true;
             peer.trace(() -> "cannot write a snapshot: " + e.getMessage());
             return false;
         }

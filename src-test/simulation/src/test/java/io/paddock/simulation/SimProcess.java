@@ -538,6 +538,9 @@ final class SimProcess implements PeerWorld {
 
     @Override
     public void append(Proposal proposal) {
+        if (storage.policy() != null) {
+            storage.policy().learnerSpace().onAppended(proposal.bytes());
+        }
         TxnHeader header = proposal.txn().header();
         if (leads()
                 && !peer.isStandalone()

@@ -203,7 +203,11 @@ final class SimStorage {
         log = openLog(Math.max(0, state.lastZxid()));
         keeper = new HistoryKeeper(
                 new HistoryKeeper.Options(
-                        peer.ensemble(), peer.sid(), false, SnapshotOptions.DEFAULTS, this::reloadOptions),
+                        peer.ensemble(),
+                        peer.sid(),
+                        small != null && small.retain() == 0,
+                        SnapshotOptions.DEFAULTS,
+                        this::reloadOptions),
                 disk,
                 DIRECTORIES,
                 this::openLog,
@@ -411,9 +415,6 @@ final class SimStorage {
     // Tasks.
 
     void append(Proposal proposal, GhostNode node) {
-        if (policy != null) {
-            policy.learnerSpace().onAppended(proposal.bytes());
-        }
         add(() -> {
             log.append(proposal.zxid(), proposal.payload());
             appendedBytes += proposal.payload().length + LogFormat.FRAME_BYTES;

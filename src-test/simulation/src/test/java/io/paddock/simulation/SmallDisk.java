@@ -1,6 +1,7 @@
 package io.paddock.simulation;
 
 import io.paddock.server.storage.SimDisk;
+import io.paddock.server.storage.io.ReserveFile;
 import io.paddock.server.storage.recovery.PurgeRule;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
 
@@ -9,6 +10,8 @@ final class SmallDisk {
 
     /** So large that nothing in a run comes near the reserve. */
     private static final long ENLARGED_BYTES = 1L << 40;
+
+    private static final long START_BYTES = 32 << 10;
 
     private final SimPeer peer;
     private final int retain;
@@ -52,7 +55,7 @@ final class SmallDisk {
 
     /** Another program's file grows or shrinks until that much is free, as far as it can. */
     void leaveFree(long bytes) {
-        allowOverflow();
+        mayOverflow |= bytes < freeBytes();
         disk().foreignFile(Math.max(0, totalBytes - disk().usedBytes() - bytes));
         peer.trace(() -> "has " + freeBytes() + " bytes free beside another program's file");
     }
@@ -68,16 +71,19 @@ final class SmallDisk {
         removeForeignFile();
     }
 
-    /**
-     * Whether a failed write breaks no promise. Another program can take the space that the server has counted on. Without autopurge, or when no
-     * snapshot fits, the sessions and failed deletes of a random run can use up the floor.
-     */
+    /** Whether another program has taken space that the server had counted on, so that a failed write breaks no promise. */
     boolean mayOverflow() {
         return mayOverflow;
     }
 
-    void allowOverflow() {
-        mayOverflow = true;
+    /** A server that has seen enough space for its queued writes and its next start is responsible for that space again (Q11). */
+    void onMeasured(long queuedBytes) {
+        long availableBytes = freeBytes() + new ReserveFile(disk(), SimStorage.DIRECTORY).bytes();
+        if (availableBytes - queuedBytes >= 2 * START_BYTES && !peer.storage().cutsAhead()) {
+            mayOverflow = false;
+        } else if (availableBytes < START_BYTES && !mayOverflow) {
+            throw new Broken("Q11", peer + " has left only " + availableBytes + " bytes for its next start");
+        }
     }
 
     /** Applies from the next start. */

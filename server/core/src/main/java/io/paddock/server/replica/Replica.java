@@ -14,6 +14,7 @@ import io.paddock.server.replica.requests.Serving;
 import io.paddock.server.replica.stream.Applied;
 import io.paddock.server.space.Capacity;
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.LogLimit;
 import io.paddock.server.space.SpaceUsage;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
@@ -238,6 +239,11 @@ public final class Replica {
     /** Sets the level of this server's own disk. It takes effect with the next tick. */
     public void onDiskLevel(DiskLevel level) {
         capacity.set(new Capacity(capacity.get().treeBytes(), level));
+    }
+
+    /** As a leader, this server proposes only what that limit allows. */
+    public void limitLog(LogLimit limit) {
+        capacity.limitLog(limit);
     }
 
     /** Lowers a leader's limit on uncommitted transactions below the one from the memory budget, or lifts it back. */

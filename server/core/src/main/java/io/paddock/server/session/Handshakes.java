@@ -38,6 +38,7 @@ final class Handshakes {
     private final ShardServices services;
     private final Map<ClientConnection, Handshake> unfinished = new LinkedHashMap<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
+    private final FullDiskConnects fullDisk = new FullDiskConnects();
     private final boolean readOnly;
     private ShardOptions options;
 
@@ -71,6 +72,12 @@ final class Handshakes {
             return "the connect request is malformed: " + e.getMessage();
         }
         services.meter().connectRequested();
+        if (lacksDiskSpace(connection, request)) {
+            services.listener().connectRefusedForDisk(connection);
+            reportRefusal(connection, request, ConnectRefusal.THROTTLED);
+            close(connection);
+            return null;
+        }
         int deficit = options.admission().admit(request.sessionId() != 0);
         if (deficit == Admission.REFUSED) {
             services.listener().connectRefused(connection);
@@ -86,6 +93,14 @@ final class Handshakes {
             wakeFilter.setAwaitsSessions(true);
         }
         return null;
+    }
+
+    private boolean lacksDiskSpace(Connection connection, ConnectRequest request) {
+        long id = request.sessionId();
+        return options.deletesOnly().getAsBoolean()
+                && (id == 0 ? !options.localSessions() : SessionPassword.matches(id, request.password()))
+                && !fullDisk.tryAdmit(
+                        connection.identities(), id, services.clock().nowMs());
     }
 
     /** Checks the request of a connecting client (section 2.5), and asks the replica for the session. Requires the tree lock. */

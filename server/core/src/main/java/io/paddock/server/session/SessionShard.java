@@ -32,6 +32,7 @@ import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
+import io.paddock.server.session.pipeline.FullDiskWrites;
 import io.paddock.server.session.pipeline.ReadyQueue;
 import io.paddock.server.session.pipeline.RequestDecoder;
 import io.paddock.server.session.pipeline.RequestOrder;
@@ -140,7 +141,7 @@ public final class SessionShard {
                         limits,
                         term.start().results()),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
-                options.deletesOnly(),
+                new FullDiskWrites(options.deletesOnly(), tree, services.acls()),
                 options.spaceError());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);

@@ -23,7 +23,7 @@ public final class Deletes {
         return request instanceof Create || request instanceof SetData || request instanceof SetAcl;
     }
 
-    private static boolean isDelete(ClientRequest op) {
+    public static boolean isDelete(ClientRequest op) {
         return op instanceof Delete || op instanceof TryRemove || op instanceof RemoveRecursive;
     }
 }

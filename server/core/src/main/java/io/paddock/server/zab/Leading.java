@@ -63,6 +63,11 @@ public final class Leading implements EnsembleRole {
      */
     private long nextDiskTransferMs;
 
+    /** The next proposal, while this server's disk has no space for it; otherwise null. No other server has seen it. */
+    private Proposal awaitingSpace;
+
+    private long awaitingSinceMs;
+
     Leading(Self self, long epoch, Learners learners, long nowMs, EnsembleEffects effects) {
         this(self, epoch, Zxid.of(epoch, 0), learners, nowMs);
         // The quorum that established this leader has agreed to its whole history, including a pending change.
@@ -99,8 +104,12 @@ public final class Leading implements EnsembleRole {
 
     // Requests
 
-    /** Whether another transaction may be proposed. None may at the end of an epoch, or during a leadership transfer. */
+    /** Whether another transaction may be proposed. None may at the end of an epoch, during a leadership transfer, or while the log is full. */
     public boolean accepts() {
+        return awaitingSpace == null && isOpen();
+    }
+
+    private boolean isOpen() {
         return transfer == null && rollover.hasZxids();
     }
 
@@ -112,6 +121,7 @@ public final class Leading implements EnsembleRole {
     public boolean hasRoom() {
         return !history.hasTooMuchOutstanding()
                 && !history.lag().holdsWritesBack()
+                && !self.capacity().log().awaitsMeasurement()
                 && catchUps.allowsWrite()
                 && !capacity.isWaiting();
     }
@@ -122,6 +132,12 @@ public final class Leading implements EnsembleRole {
     }
 
     public void onProposed(Proposal proposal, long nowMs, EnsembleEffects effects) {
+        if (!self.capacity().log().fits(proposal.bytes())) {
+            awaitingSinceMs = awaitingSpace == null ? nowMs : awaitingSinceMs;
+            awaitingSpace = proposal;
+            return;
+        }
+        awaitingSpace = null;
         checks.onProposed(nowMs);
         broadcast.propose(proposal, nowMs, effects);
         syncs.onProposed(proposal.txn().header().sessionId(), proposal.zxid());
@@ -299,6 +315,9 @@ public final class Leading implements EnsembleRole {
         if (resignation == null) {
             resignation = rollover.onTick(nowMs, effects);
         }
+        if (resignation == null && awaitingSpace != null && isOpen()) {
+            resignation = retryProposal(nowMs, effects);
+        }
         if (resignation != null) {
             return resign(resignation, effects);
         }
@@ -312,6 +331,15 @@ public final class Leading implements EnsembleRole {
             ping(nowMs, effects);
         }
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;
+    }
+
+    /** Returns null, or a resignation after a long wait: another voter may have space even if its disk level is no better. */
+    private Resignation retryProposal(long nowMs, EnsembleEffects effects) {
+        onProposed(awaitingSpace, nowMs, effects);
+        boolean resigns = awaitingSpace != null
+                && self.quorums().isQuorum(sid -> sid != self.sid())
+                && nowMs - awaitingSinceMs > self.options().syncLimitMs();
+        return resigns ? new Resignation("this server's disk has no space for more transactions", true) : null;
     }
 
     private void ping(long nowMs, EnsembleEffects effects) {
@@ -329,7 +357,7 @@ public final class Leading implements EnsembleRole {
         if (transfer == null) { // Writes wait during a transfer, and the successor may have space for them.
             capacity.update(nowMs, clients);
         }
-        boolean mayTransfer = accepts() && (capacity.isWaiting() || nowMs >= nextDiskTransferMs);
+        boolean mayTransfer = isOpen() && (capacity.isWaiting() || nowMs >= nextDiskTransferMs);
         if (mayTransfer && learners.capacity().wouldRestrictAsLeader(self.sid())) {
             transferTo(LeaderTransfer.ANY, nowMs, effects).markAsCausedByDisk();
             nextDiskTransferMs =

@@ -15,6 +15,9 @@ public interface LimitListener {
     /** The connection throttle refuses a connect request. */
     default void connectRefused(Connection connection) {}
 
+    /** The client connects too often while the disks allow only deletes. */
+    default void connectRefusedForDisk(Connection connection) {}
+
     /** @param deficit tokens missing in the bucket of the connection throttle */
     default void connectAdmitted(int deficit) {}
 

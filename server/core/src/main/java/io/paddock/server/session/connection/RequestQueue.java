@@ -55,6 +55,9 @@ public final class RequestQueue {
 
     private boolean tracksWrites;
 
+    /** The writes that deleted nothing while the disks allowed only deletes, less those that did. */
+    private int futileWrites;
+
     RequestQueue(Credit credit) {
         this.credit = credit;
     }
@@ -149,6 +152,14 @@ public final class RequestQueue {
     /** An upper bound for what the writes in flight may add to the list of the session's ephemerals. */
     public long creatingBytes() {
         return creatingBytes;
+    }
+
+    public int futileWrites() {
+        return futileWrites;
+    }
+
+    public void setFutileWrites(int count) {
+        futileWrites = count;
     }
 
     // Moving.

@@ -57,7 +57,7 @@ public record EagerAclCheck(Tree tree, AclRules acls) {
     }
 
     /** Null if the path has none that could be asked. */
-    private static Path parent(Path path) {
+    static Path parent(Path path) {
         boolean hasNone = path == null || path.hasNul() || SYSTEM_NODES.contains(path);
         return hasNone ? null : path.parent();
     }

@@ -19,9 +19,7 @@ import io.paddock.server.session.connection.LimitListener;
 import io.paddock.server.session.connection.Request;
 import io.paddock.server.session.connection.RequestQueue;
 import io.paddock.server.tree.TreeView;
-import io.paddock.server.txn.Deletes;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -53,7 +51,7 @@ public final class RequestOrder {
             Submissions submissions,
             Responder responder,
             EagerAclCheck eagerAcls,
-            BooleanSupplier deletesOnly,
+            FullDiskWrites fullDisk,
             ErrorCode spaceError) {}
 
     /** A request that may delete more znodes waits for its connection's earlier writes. So one client cannot queue minutes of work at the leader. */
@@ -67,7 +65,7 @@ public final class RequestOrder {
     private final Submissions submissions;
     private final Responder responder;
     private final EagerAclCheck eagerAcls;
-    private final BooleanSupplier deletesOnly;
+    private final FullDiskWrites fullDisk;
     private final ErrorCode spaceError;
     private final FlowControl flow;
     private final WorkBudget work;
@@ -92,7 +90,7 @@ public final class RequestOrder {
         this.submissions = parts.submissions;
         this.responder = parts.responder;
         this.eagerAcls = parts.eagerAcls;
-        this.deletesOnly = parts.deletesOnly;
+        this.fullDisk = parts.fullDisk;
         this.spaceError = parts.spaceError;
         this.flow = flow;
         this.work = work;
@@ -137,6 +135,9 @@ public final class RequestOrder {
             Request next = queue.firstWaiting();
             if (queue.firstInFlight() != null && isLargeDelete(next)) {
                 return; // It is dropped with the connection, and so are the writes after it.
+            } else if (next.isWrite() && fullDisk.excludes(next)) {
+                queue.refuseFirstWaiting(spaceError);
+                listener.writeRefusedForDisk();
             } else if (next.isWrite()) {
                 submissions.addWrite(next, queue.submitFirstWaiting());
                 submissions.hurry();
@@ -158,7 +159,7 @@ public final class RequestOrder {
     public boolean needsTree(Connection connection) {
         Request due = connection.requests().due();
         if (due != null) {
-            return eagerAcls != null || !due.isWrite() || lacksDiskSpace(due);
+            return eagerAcls != null || !due.isWrite() || fullDisk.restricts(due);
         }
         Request first = connection.requests().firstWaiting();
         return first != null && !first.isWrite() && deferredReads.isCandidate(first);
@@ -201,7 +202,7 @@ public final class RequestOrder {
         Request next = queue.firstWaiting();
         if (next == null) {
             return false;
-        } else if (next.isWrite() && lacksDiskSpace(next)) {
+        } else if (next.isWrite() && lacksDiskSpace(next, due != null && holdsLock)) {
             return tryRefuse(next.connection(), due != null, holdsLock);
         } else if (next.isWrite() && maySubmit(next, queue)) {
             submissions.addWrite(next, queue.submitFirstWaiting());
@@ -220,8 +221,8 @@ public final class RequestOrder {
         return false;
     }
 
-    private boolean lacksDiskSpace(Request write) {
-        return deletesOnly.getAsBoolean() && Deletes.excludes(write.body());
+    private boolean lacksDiskSpace(Request write, boolean mayAskTree) {
+        return fullDisk.restricts(write) && !(mayAskTree && fullDisk.wouldDelete(write));
     }
 
     /** The leader would log an error transaction, so a client that retries could fill the rest of the disk. The refusal waits for earlier writes. */
@@ -420,6 +421,9 @@ public final class RequestOrder {
                 answer.outcome() != null && write.type() != OpCode.SYNC && write.type() != OpCode.CLOSE_SESSION;
         if (committed && connection.requests().firstInFlight() != write) {
             completeSyncs(connection, answer.zxid());
+        }
+        if (committed) {
+            fullDisk.onCommitted(connection.requests(), answer.outcome());
         }
         write.setAnswer(answer);
         respondToWrites(connection);

@@ -51,6 +51,15 @@ final class LimitReports implements LimitListener {
     }
 
     @Override
+    public void connectRefusedForDisk(Connection connection) {
+        counters.increment(Metric.CONNECTION_REJECTED);
+        refusals.warn(
+                LOG,
+                "Rejected connection of " + ClientPort.remoteOf(connection)
+                        + ": it connects too often while the disk level is DELETES_ONLY. Stop that client, or free disk space");
+    }
+
+    @Override
     public void connectAdmitted(int deficit) {
         counters.record(Metric.CONNECTION_TOKEN_DEFICIT, deficit);
     }

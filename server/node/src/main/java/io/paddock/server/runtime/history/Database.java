@@ -30,6 +30,7 @@ import io.paddock.server.storage.space.DiskPolicy;
 import io.paddock.server.storage.space.DiskSpace;
 import io.paddock.server.storage.space.FullDiskStart;
 import io.paddock.server.storage.space.LearnerSpace;
+import io.paddock.server.storage.space.LogBudget;
 import io.paddock.server.storage.space.TreeSize;
 import io.paddock.server.storage.transfer.CatchUpLog;
 import io.paddock.server.storage.transfer.HistoryKeeper;
@@ -187,6 +188,10 @@ public final class Database {
     /** The replica thread calls this after it has applied transactions. */
     public void onApplied() {
         watcher.onApplied();
+    }
+
+    public LogBudget logBudget() {
+        return space.budget();
     }
 
     /** For the one owner that receives from a leader. */

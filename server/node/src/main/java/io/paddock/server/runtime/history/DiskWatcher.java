@@ -123,6 +123,7 @@ final class DiskWatcher implements LogThread.Watcher, DiskEffects {
     @Override
     public void publish(DiskLevel level, long uncommittedBytes) {
         parts.replicaThread.post(() -> {
+            parts.replicaThread.replica().limitLog(parts.space.budget());
             parts.replicaThread.onDiskSpace(level, uncommittedBytes);
             if (!parts.changes.isUnderWay()) {
                 TreeSize size = TreeSize.of(parts.replicaThread.replica().tree());

@@ -10,6 +10,7 @@ import io.paddock.server.storage.HeapBudget;
 import io.paddock.server.tree.AclRules;
 import io.paddock.server.tree.Tree;
 import io.paddock.server.txn.WriteResults;
+import io.paddock.server.zab.wire.Proposal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +41,18 @@ final class Standalone implements RunMode {
         return newReplica(given, RunMode.beginning(parts.machine().clock(), given.newestTimeMs(), results));
     }
 
+    private void append(Proposal proposal) {
+        parts.database().logBudget().onAccepted(proposal.bytes());
+        parts.replicaThread().driver().append(proposal);
+    }
+
     private Replica newReplica(Tree tree, Beginning beginning) {
         return Replica.standalone(
                 tree,
                 acls,
                 CoreSettings.prepare(parts.config(), parts.memory()),
                 CoreSettings.replica(parts.config()),
-                parts.replicaThread().driver()::append,
+                this::append,
                 listener,
                 beginning);
     }

@@ -41,7 +41,9 @@ public final class DiskPolicy {
     private final String remedy;
 
     private volatile DiskUsage usage = DiskUsage.UNKNOWN;
-    private volatile long logLimitBytes = Long.MAX_VALUE;
+
+    /** {@link LogBudget#usedBytes} at the last measurement. */
+    private long usedBytes;
 
     private long checkedMs;
     private long nextCheckBytes;
@@ -77,11 +79,6 @@ public final class DiskPolicy {
         return usage;
     }
 
-    /** The value of {@code appendedBytes} at which a learner must stop. Any thread. */
-    long logLimitBytes() {
-        return logLimitBytes;
-    }
-
     /** Call before the log thread and the replica thread start, so that the level applies to the first request. */
     public void start(long nowMs) {
         space.prepareReserveFiles();
@@ -110,6 +107,7 @@ public final class DiskPolicy {
      * @param filesChanged whether a task may have written or removed files since the last step
      */
     public void step(long nowMs, long appendedBytes, boolean filesChanged) {
+        space.budget().onLogged(appendedBytes);
         reclaimer.step(nowMs, appendedBytes);
         if (!holdsLog() && !filesChanged && appendedBytes < nextCheckBytes && nowMs - checkedMs < IDLE_MS / 2) {
             return;
@@ -153,6 +151,7 @@ public final class DiskPolicy {
     }
 
     private DiskUsage measure() {
+        usedBytes = space.budget().usedBytes();
         Volume log = measure(space.log(), usage.log());
         return new DiskUsage(space.isShared() ? log : measure(space.data(), usage.data()), log);
     }
@@ -185,7 +184,7 @@ public final class DiskPolicy {
         checkedMs = nowMs;
         if (!space.isEnforced() || measured.log().totalBytes() == 0) {
             nextCheckBytes = Long.MAX_VALUE;
-            logLimitBytes = Long.MAX_VALUE;
+            space.budget().limit(Long.MAX_VALUE, Long.MAX_VALUE);
             effects.publish(measured.level(), Long.MAX_VALUE);
             return;
         }
@@ -196,8 +195,16 @@ public final class DiskPolicy {
                 freeBytes - limits.reserveBytes(),
                 measured.data().freeBytes() - measured.data().reserveBytes());
         nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
-        logLimitBytes = appendedBytes + availableBytes - space.rejoinBytes();
         long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - limits.floorBytes());
+        space.budget().limit(usedBytes + availableBytes, nextCheckBytes + Math.max(0, spareBytes / 4));
+        if (space.budget().takeExhausted() && nowMs >= nextRefusalWarningMs) {
+            nextRefusalWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;
+            LOG.warn(
+                    "No disk space for the next transaction: {}. This server keeps the rest for its next start, so deletes and"
+                            + " connects wait too. Run bin/zkCleanup.sh --keep-one, remove other files or enlarge the disk."
+                            + " The server then continues by itself",
+                    text(space.log(), measured.log()));
+        }
         // Published after every check, because a restore replaces the replica.
         effects.publish(measured.level(), Math.max(STRIDE_BYTES_MIN, spareBytes / 8));
     }

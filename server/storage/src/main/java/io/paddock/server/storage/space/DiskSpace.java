@@ -20,7 +20,7 @@ public final class DiskSpace implements SnapshotGuard {
     /** A start or an epoch change needs this much, with some hundred sessions to spare. */
     static final long MINIMUM_BYTES = 32 << 10;
 
-    /** A learner never uses this much, so that it can start again. The extra half covers partly used blocks. */
+    /** A server never uses this much, so that it can start again. The extra half covers partly used blocks. */
     static final long RESTART_BYTES = MINIMUM_BYTES + MINIMUM_BYTES / 2;
 
     /** The reserve file on a disk with plenty of space. */
@@ -38,6 +38,8 @@ public final class DiskSpace implements SnapshotGuard {
     private final boolean compresses;
     private final FileSystem data;
     private final FileSystem log;
+
+    private final LogBudget budget = new LogBudget();
 
     private volatile TreeSize tree = new TreeSize(0, 0);
 
@@ -71,6 +73,15 @@ public final class DiskSpace implements SnapshotGuard {
     /** False if the reserve is disabled, or if a file system does not report its size. */
     boolean isEnforced() {
         return enforced;
+    }
+
+    public LogBudget budget() {
+        return budget;
+    }
+
+    /** What a snapshot could take at most. The transactions that are queued for the log come first. */
+    long availableForSnapshot() {
+        return data.reserveFile.availableBytes() - (isShared() ? budget.queuedBytes() : 0);
     }
 
     FileSystem data() {
@@ -140,7 +151,7 @@ public final class DiskSpace implements SnapshotGuard {
 
     /** Whether a snapshot as large as this server's tree fits twice: as an uncompressed spool, and as the final file. */
     boolean spoolFits() {
-        return !enforced || tree.snapshotBytes() + snapshotBytes() < data.reserveFile.availableBytes() - RESTART_BYTES;
+        return !enforced || tree.snapshotBytes() + snapshotBytes() < availableForSnapshot() - RESTART_BYTES;
     }
 
     /** Space that a snapshot in progress has taken out of the reserve, which is meant for it. */
@@ -206,9 +217,10 @@ public final class DiskSpace implements SnapshotGuard {
     private long bytesToLeave(long availableBytes, boolean purgeFollows) {
         DiskLimits limits = limits(data);
         if (snapshotBytes() <= availableBytes / 8) {
-            return Math.min(limits.floorBytes(), availableBytes / 2);
+            return Math.max(
+                    purgeFollows ? MINIMUM_BYTES : RESTART_BYTES, Math.min(limits.floorBytes(), availableBytes / 2));
         } else if (!isShared()) {
-            return MINIMUM_BYTES;
+            return RESTART_BYTES;
         }
         return purgeFollows
                 ? rejoinBytes() + Math.min(limits.marginBytes() / 2, availableBytes / 8)
@@ -216,7 +228,7 @@ public final class DiskSpace implements SnapshotGuard {
     }
 
     boolean snapshotFits(boolean purgeFollows) {
-        long available = data.reserveFile.availableBytes();
+        long available = availableForSnapshot();
         return snapshotBytes() <= available - bytesToLeave(available, purgeFollows);
     }
 
@@ -225,16 +237,17 @@ public final class DiskSpace implements SnapshotGuard {
         if (!enforced) {
             return;
         }
-        long available = data.reserveFile.availableBytes();
+        long available = availableForSnapshot();
         long leave = bytesToLeave(available, compacting);
         if (snapshotBytes() > available - leave) {
             throw new IOException("it needs about " + SizeText.of(snapshotBytes()) + ", and only "
                     + SizeText.of(Math.max(0, available - leave)) + " of disk space can be spared");
         }
-        abortBelowBytes = leave / 2;
+        abortBelowBytes = Math.max(MINIMUM_BYTES, leave / 2);
         uncompressedBytes = tree.snapshotBytes();
         writtenBytes = 0;
         expectedBytes = snapshotBytes();
+        budget.onOtherWrite(isShared() ? expectedBytes : 0);
     }
 
     @Override
@@ -242,10 +255,11 @@ public final class DiskSpace implements SnapshotGuard {
     public void beforeWrite(int bytes) throws IOException {
         if (!enforced) {
             return;
-        } else if (data.reserveFile.availableBytes() - bytes < abortBelowBytes) {
+        } else if (availableForSnapshot() - bytes < abortBelowBytes) {
             throw new IOException("the remaining disk space is needed for the transaction log");
         }
         data.reserveFile.releaseFor(bytes);
+        budget.onOtherWrite(isShared() ? Math.max(0, bytes - promisedBytes(data)) : 0);
         writtenBytes += bytes;
     }
 

@@ -25,8 +25,8 @@ public final class LearnerSpace {
     private final DiskPolicy policy;
     private final Consumer<DiskEvent> events;
 
-    /** Counts as the argument of {@link DiskPolicy#step} does, and is ahead of it by what is queued. */
-    private long appendedBytes;
+    /** The file of a received snapshot, while it may still have to be written to the log's file system. */
+    private volatile long snapshotBytes;
 
     /** Received and not yet given to the log, as during a truncation. */
     private long heldBytes;
@@ -44,7 +44,8 @@ public final class LearnerSpace {
             return true;
         }
         heldBytes += payloadBytes + LogFormat.FRAME_BYTES;
-        if (appendedBytes + heldBytes <= policy.logLimitBytes()) {
+        long keptBytes = Math.max(space.rejoinBytes(), serves ? 0 : snapshotBytes + DiskSpace.RESTART_BYTES);
+        if (heldBytes + keptBytes <= space.budget().remainingBytes()) {
             return true;
         } else if (!serves) {
             history.requestSnapshot(); // A snapshot can be far smaller than the missing transactions.
@@ -55,7 +56,7 @@ public final class LearnerSpace {
 
     /** Call for every transaction that goes to the log, in any role. */
     public void onAppended(int payloadBytes) {
-        appendedBytes += payloadBytes + LogFormat.FRAME_BYTES;
+        space.budget().onAccepted(payloadBytes);
         heldBytes = 0;
     }
 
@@ -66,6 +67,7 @@ public final class LearnerSpace {
 
     /** A new connection to a leader begins. */
     public void onConnected() {
+        snapshotBytes = 0;
         heldBytes = 0;
     }
 
@@ -86,6 +88,7 @@ public final class LearnerSpace {
                     (skipsDraft ? SnapshotIntake.IN_MEMORY : intake).read(limited, hashSeed, zxid, recordBytesMax);
             // The file may still have to be written.
             space.data().reserveFile().releaseFor(space.fileBytesOf(limited.bytes));
+            snapshotBytes = skipsDraft && space.isShared() ? space.fileBytesOf(limited.bytes) : 0;
             return received;
         };
     }
@@ -93,7 +96,7 @@ public final class LearnerSpace {
     /** Does not close the stream. */
     private final class Limited extends FilterInputStream {
         private final ReserveFile reserveFile = space.data().reserveFile();
-        private final long limitBytes = reserveFile.availableBytes() - DiskSpace.RESTART_BYTES;
+        private final long limitBytes = space.availableForSnapshot() - DiskSpace.RESTART_BYTES;
         private final boolean spools;
         private long bytes;
 

@@ -36,6 +36,15 @@ public class LogSpace implements TxnLogListener {
 
     @Override
     public boolean mayPreallocate(long bytes) {
-        return !space.isEnforced() || space.log().reserveFile().availableBytes() >= 3 * bytes;
+        if (!space.isEnforced()) {
+            return true;
+        }
+        long availableBytes = Math.min(
+                space.log().reserveFile().availableBytes(), space.budget().remainingBytes());
+        if (availableBytes < 3 * bytes + DiskSpace.RESTART_BYTES) {
+            return false;
+        }
+        space.budget().onOtherWrite(bytes);
+        return true;
     }
 }

@@ -1,0 +1,80 @@
+package io.paddock.server.storage.space;
+
+import io.paddock.server.space.LogLimit;
+import io.paddock.server.storage.log.LogFormat;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Tracks the space on the log's file system between two measurements, so that a server accepts no transaction that it cannot write. All counts
+ * run from the start of the process.
+ *
+ * <p>Thread-safe. The replica thread accepts transactions, and the log thread logs them and measures.
+ */
+public final class LogBudget implements LogLimit {
+
+    private final AtomicLong acceptedBytes = new AtomicLong();
+
+    /** Snapshots and preallocation. */
+    private final AtomicLong otherBytes = new AtomicLong();
+
+    private volatile long loggedBytes;
+
+    /** The disk is full when the accepted and the other bytes reach this sum. */
+    private volatile long fullAtBytes = Long.MAX_VALUE;
+
+    private volatile long waitAtBytes = Long.MAX_VALUE;
+    private volatile boolean exhausted;
+
+    /** Call for every transaction that goes to the log, in any role. */
+    public void onAccepted(int payloadBytes) {
+        acceptedBytes.addAndGet(payloadBytes + LogFormat.FRAME_BYTES);
+    }
+
+    void onLogged(long totalBytes) {
+        loggedBytes = totalBytes;
+    }
+
+    void onOtherWrite(long bytes) {
+        otherBytes.addAndGet(bytes);
+    }
+
+    /** Read this before a measurement. A write in between then counts twice instead of never. */
+    long usedBytes() {
+        return loggedBytes + otherBytes.get();
+    }
+
+    void limit(long newFullAtBytes, long newWaitAtBytes) {
+        fullAtBytes = newFullAtBytes;
+        waitAtBytes = newWaitAtBytes;
+    }
+
+    /** Accepted and not yet written. */
+    public long queuedBytes() {
+        return Math.max(0, acceptedBytes.get() - loggedBytes);
+    }
+
+    long remainingBytes() {
+        return fullAtBytes - acceptedBytes.get() - otherBytes.get();
+    }
+
+    /** Whether a transaction did not fit since the last call. */
+    boolean takeExhausted() {
+        boolean was = exhausted;
+        exhausted = false;
+        return was;
+    }
+
+    @Override
+    public boolean fits(long payloadBytes) {
+        if (payloadBytes + LogFormat.FRAME_BYTES + DiskSpace.RESTART_BYTES <= remainingBytes()) {
+            return true;
+        }
+        exhausted = true;
+        return false;
+    }
+
+    @Override
+    public boolean awaitsMeasurement() {
+        return acceptedBytes.get() > waitAtBytes;
+    }
+}
