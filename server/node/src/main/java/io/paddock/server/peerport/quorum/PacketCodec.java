@@ -7,6 +7,7 @@ import io.paddock.common.wire.MalformedRecord;
 import io.paddock.common.wire.WireInput;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.buffers.LongFrames;
+import io.paddock.server.zab.wire.PacketType;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.List;
 
@@ -25,6 +26,9 @@ final class PacketCodec {
     private static final int IDENTITIES_BYTES_MAX = 1 << 20;
 
     private static final int IDENTITY_BYTES_GUESSED = 64;
+
+    /** A PING lists sessions, so a small {@code jute.maxbuffer} must not limit it. */
+    private static final int PING_BYTES_MAX = 2 << 20;
 
     private final long dataBytesMax;
 
@@ -69,9 +73,10 @@ final class PacketCodec {
             return null;
         }
         int dataLength = in.getInt(start + DATA_AT - Integer.BYTES);
-        if (dataLength < NULL || dataLength > dataBytesMax) {
+        long limit = in.getInt(start) == PacketType.PING.code() ? Math.max(dataBytesMax, PING_BYTES_MAX) : dataBytesMax;
+        if (dataLength < NULL || dataLength > limit) {
             throw new MalformedRecord("a packet of type " + in.getInt(start) + " announces " + dataLength
-                    + " bytes of data, 0 to " + dataBytesMax + " are allowed");
+                    + " bytes of data, 0 to " + limit + " are allowed");
         }
         int identitiesAt = start + DATA_AT + Math.max(0, dataLength);
         int end = endOfIdentities(in, identitiesAt);
