@@ -98,6 +98,14 @@ public final class LogThread implements Runnable {
         mailbox.post(task);
     }
 
+    /** Runs the action before any proposal that is appended later is written. */
+    public void execute(Runnable action) {
+        runLater(current -> {
+            action.run();
+            return current;
+        });
+    }
+
     public long busyNanos() {
         return mailbox.busyNanos();
     }

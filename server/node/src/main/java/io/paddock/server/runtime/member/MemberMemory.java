@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,8 @@ final class MemberMemory {
 
     /** Null if there is no configuration file. */
     private final MemberFiles files;
+
+    private Runnable lastProposal = () -> {};
 
     private volatile Ensemble current;
     private volatile Ensemble proposed;
@@ -54,7 +57,11 @@ final class MemberMemory {
         return proposed;
     }
 
-    void remember(Configuration members) {
+    /**
+     * Records a change. A server that serves leaves the file of proposed members to the log thread, so that a stalled disk does not stop its heartbeats.
+     * The file is still on disk before the proposal, which reaches the log only at the end of the replica's step.
+     */
+    void remember(Configuration members, boolean serves, Executor logThread) {
         Ensemble nextCurrent = members.current().withHostsOf(current).withHostsOf(proposed);
         Ensemble nextProposed = members.lastSeen().withHostsOf(proposed).withHostsOf(current);
         boolean activated = !nextCurrent.equals(current);
@@ -62,23 +69,57 @@ final class MemberMemory {
             LOG.info("Members of the ensemble: {}", nextCurrent);
             warnOfWildcards(members.current(), nextCurrent);
         }
-        try {
-            if (members.changes() && !nextProposed.equals(proposed) && files != null) {
-                files.propose(nextProposed);
+        if (files != null) {
+            lastProposal.run();
+            if (members.changes() && !nextProposed.equals(proposed)) {
+                lastProposal = new ProposalWrite(nextProposed);
+                if (serves && !activated) {
+                    logThread.execute(lastProposal);
+                } else {
+                    lastProposal.run();
+                }
             }
-            if (activated && files != null) {
-                files.activate(nextCurrent, current);
+            try {
+                if (activated) {
+                    files.activate(nextCurrent, current);
+                }
+                if (!members.changes()) {
+                    files.propose(null);
+                }
+            } catch (IOException e) {
+                logFailure(e);
             }
-            if (!members.changes() && files != null) {
-                files.propose(null);
-            }
-        } catch (IOException e) {
-            LOG.error(
-                    "Cannot write the dynamic configuration file: {}. Make the configuration directory writable. Otherwise this server restarts with the old members and learns the new ones from the other servers",
-                    e.toString());
         }
         current = nextCurrent;
         proposed = nextProposed;
+    }
+
+    /** Writes the file of proposed members once, on the first thread that needs it on disk. */
+    private final class ProposalWrite implements Runnable {
+        private final Ensemble members;
+        private boolean done;
+
+        ProposalWrite(Ensemble members) {
+            this.members = members;
+        }
+
+        @Override
+        public synchronized void run() {
+            if (!done) {
+                done = true;
+                try {
+                    files.propose(members);
+                } catch (IOException e) {
+                    logFailure(e);
+                }
+            }
+        }
+    }
+
+    private static void logFailure(IOException e) {
+        LOG.error(
+                "Cannot write the dynamic configuration file: {}. Make the configuration directory writable. Otherwise this server restarts with the old members and learns the new ones from the other servers",
+                e.toString());
     }
 
     private static void warnOfWildcards(Ensemble agreed, Ensemble used) {

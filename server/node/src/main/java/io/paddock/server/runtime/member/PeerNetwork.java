@@ -104,7 +104,7 @@ final class PeerNetwork implements PeerEvents {
     void configure(Configuration configuration) {
         long sid = parts.config().serverId();
         Peer before = members.current().peer(sid);
-        members.remember(configuration);
+        members.remember(configuration, replica().serves(), parts.database().logThread()::execute);
         clientPorts.onLine(before, configuration.current().peer(sid), port::lookUp);
         parts.tls().onMembersChanged(members.current(), members.proposed());
         port.configure(members.current(), members.proposed());
