@@ -71,6 +71,7 @@ def suite(jdk: int) -> list[Step]:
 STEPS = [
     Step("self-test", "python3 src-test/release/test_check.py", ("src-test/release/",), jdk=None),
     Step("shellcheck", ".ci/shellcheck", EVERYTHING, programs=(("shellcheck", "shellcheck"),), jdk=None),
+    Step("model", "src-test/model/check", ("src-test/model/",), programs=(("spin", "spin"), ("gcc", "gcc")), jdk=None),
     Step("monitoring-rules", "src-test/monitoring/run rules", ("src-test/monitoring/", "deploy/"), jdk=None),
     Step("monitoring-schema", "src-test/monitoring/run schema", ("src-test/monitoring/", "deploy/"), jdk=None),
     Step("monitoring-live", f"{BUILD} && src-test/monitoring/run live", ("src-test/monitoring/", "deploy/")),
