@@ -211,7 +211,7 @@ class DiskScenarioTest {
     /** H42: the way of a damaged server back to its vote is interrupted after each single change of its disk. */
     @Test
     void theWayOutOfQuarantineMayBeInterruptedAnywhere() throws IOException {
-        for (int changes = 0; changes < 24; changes++) {
+        for (int changes = 0; changes < 26; changes++) {
             Stage stage = new Stage(3);
             SimPeer damaged = damaged(stage);
             damaged.storage().losePowerAfter(changes);

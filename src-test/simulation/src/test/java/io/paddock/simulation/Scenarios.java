@@ -16,6 +16,7 @@ final class Scenarios {
             SynchronizationScenarioTest.class,
             LogPartScenarioTest.class,
             DiskScenarioTest.class,
+            PowerScenarioTest.class,
             ElectionScenarioTest.class,
             MemberListScenarioTest.class,
             HeavyVoterScenarioTest.class,

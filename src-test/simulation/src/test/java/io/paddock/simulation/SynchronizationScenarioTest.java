@@ -406,7 +406,7 @@ class SynchronizationScenarioTest {
     /** H10: the power fails while the history of a new epoch is on disk and the epoch is not. */
     @Test
     void aHistoryThatIsAheadOfItsEpochIsNoDamage() {
-        for (int changes = 0; changes < 10; changes++) {
+        for (int changes = 0; changes < 14; changes++) {
             Stage stage = new Stage(3);
             stage.boot(2, 3);
             SimPeer leader = stage.leaderOf(2, 3);

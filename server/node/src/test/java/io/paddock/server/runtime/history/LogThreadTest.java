@@ -1,6 +1,7 @@
 package io.paddock.server.runtime.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
@@ -9,6 +10,7 @@ import io.paddock.common.OpCode;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageFailure;
+import io.paddock.server.storage.log.LogFile;
 import io.paddock.server.storage.log.TxnLog;
 import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
@@ -98,9 +100,26 @@ class LogThreadTest {
         }
         List<Long> reports = reportsUpTo(500);
         assertThat(reports).isSorted().doesNotHaveDuplicates();
-        disk.crash(SimDisk.Loss.NOTHING_SURVIVES);
-        assertThat(onDisk()).hasSize(500).isSorted();
+        thread.runLater(log -> {
+            disk.crash(SimDisk.Loss.NOTHING_SURVIVES); // On the thread that uses the disk.
+            return log;
+        });
         thread.stop();
+        assertThat(onDisk()).hasSize(500).isSorted();
+    }
+
+    @Test
+    void theForcedMarkFollowsEachBatch() throws Exception {
+        LogThread thread = thread(Integer.MAX_VALUE);
+        thread.append(proposals(1, 1));
+        thread.runLater(log -> {
+            disk.kill();
+            return log;
+        });
+        thread.start();
+        thread.stop();
+        disk.flip(LOGS.resolve("log.1"), 60, 1);
+        assertThatThrownBy(this::onDisk).hasMessageContaining("paddock.forced records");
     }
 
     @Test
@@ -246,7 +265,7 @@ class LogThreadTest {
         }
         thread.stop();
         assertThat(snapshots.get()).isBetween(5, 20);
-        assertThat(disk.list(LOGS).size()).isBetween(snapshots.get(), snapshots.get() + 1);
+        assertThat(LogFile.list(disk, LOGS).size()).isBetween(snapshots.get(), snapshots.get() + 1);
         assertThat(onDisk()).hasSize(100);
     }
 }

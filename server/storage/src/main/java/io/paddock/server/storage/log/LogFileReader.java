@@ -36,6 +36,7 @@ public final class LogFileReader implements Closeable {
     private int payloadBytes;
     private long zxid;
     private LogFileEnd end;
+    private long firstUnreadZxid = -1;
 
     /** The payload of a record that is there and not sound, where reading ended because of it; otherwise 0. */
     private int unsoundBytes;
@@ -72,7 +73,15 @@ public final class LogFileReader implements Closeable {
         if (end == null) {
             end = readRecord();
         }
+        if (end != null && firstUnreadZxid < 0) {
+            firstUnreadZxid = zxid + 1;
+        }
         return end == null;
+    }
+
+    /** Returns the zxid after the last record before the first {@link #end}. */
+    long firstUnreadZxid() {
+        return firstUnreadZxid;
     }
 
     /**

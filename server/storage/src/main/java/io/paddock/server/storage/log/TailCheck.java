@@ -87,7 +87,7 @@ public final class TailCheck {
             return Verdict.TORN;
         }
         // ZooKeeper leaves a torn batch in place and continues in a new file. It does not move the mark.
-        boolean wasNewest = nextLogZxid == NEWEST || nextLogZxid == lastZxid + 1 || mark.perBatch();
+        boolean wasNewest = nextLogZxid == NEWEST || nextLogZxid == reader.firstUnreadZxid() || mark.perBatch();
         return wasNewest && lacksSector(reader, end, next) ? Verdict.UNSYNCED : Verdict.CORRUPT;
     }
 

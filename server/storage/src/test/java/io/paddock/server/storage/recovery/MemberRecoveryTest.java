@@ -91,6 +91,24 @@ class MemberRecoveryTest {
     }
 
     @Test
+    void aSnapshotThatAKilledProcessHasJustRenamedSurvivesALaterPowerFailure() throws IOException {
+        java.nio.file.Path snapshots = Records.LOGS.resolveSibling("snapshots");
+        for (int changes = 0; changes < 8; changes++) {
+            SimDisk device = Records.disk();
+            device.createDirectories(snapshots);
+            device.losePowerAfter(changes);
+            try {
+                new Recovery(device, snapshots, Records.LOGS, RecoveryOptions.defaults(1)).run();
+            } catch (SimDisk.PowerLoss e) {
+                device.kill();
+            }
+            device.losePowerAfter(-1);
+            new Recovery(device, snapshots, Records.LOGS, RecoveryOptions.defaults(1)).run();
+            assertThat(device.durableCopy().list(snapshots)).contains("snapshot.0");
+        }
+    }
+
+    @Test
     void logsWithoutASnapshotAreForTheOperatorToJudge() throws Exception {
         log(1, 2, 3);
         assertThatThrownBy(() -> run(true)).hasMessageContaining("snapshot.trust.empty");

@@ -372,7 +372,7 @@ class RecoveryTest {
                 .isInstanceOf(DamagedData.class)
                 .hasMessageContaining("snapshot.0.bak (not a valid snapshot file name)")
                 .hasMessageContaining("as snapshot.0.");
-        assertThat(disk.list(FILES)).as("nothing was changed").containsExactly("snapshot.0.bak");
+        assertThat(disk.list(FILES)).as("nothing was changed").containsExactly("paddock.forced", "snapshot.0.bak");
         disk.rename(FILES.resolve("snapshot.0.bak"), FILES.resolve("snapshot.before-upgrade"));
         assertThat(recover(disk).lastZxid()).isZero();
     }
