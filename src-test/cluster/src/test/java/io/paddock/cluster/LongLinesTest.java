@@ -83,7 +83,7 @@ class LongLinesTest {
             network.cutOff(cut, Duration.ZERO);
             Eventually.eventually(LIMIT, () -> assertThat(ensemble.mode(cut)).isEqualTo("follower"));
         }
-        assertThat(ensemble.server(cut).log()).contains("later transactions were never committed");
+        assertThat(ensemble.server(cut).log()).contains("the leader lacks the later transactions");
         ensemble.server(cut).kill();
         ensemble.start(LIMIT);
         try (Client there = Client.open(ensemble.server(cut).connectString())) {

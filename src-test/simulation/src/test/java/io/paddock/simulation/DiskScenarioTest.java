@@ -9,6 +9,7 @@ import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
 import io.paddock.server.txn.TxnHeader;
+import io.paddock.server.zab.Discovering;
 import io.paddock.server.zab.wire.PacketType;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -121,6 +122,21 @@ class DiskScenarioTest {
                 assertThat(peer.storage().files()).doesNotContain("paddock.quarantine");
             }
         }
+    }
+
+    /** H19: the leader hears no quorum, so it may have been replaced. A voter that it restored would give it a quorum again. */
+    @Test
+    void onlyAConfirmedLeaderRestoresAVoter() {
+        Stage stage = new Stage(3, 0, ServerOptions.SHIPPED.zab());
+        stage.boot(1, 2, 3);
+        assertThat(stage.leaderOf(1, 2, 3).sid()).isEqualTo(3);
+        stage.peer(1).wipe();
+        stage.boot(1);
+        stage.await("server 1 has found the leader", () -> stage.peer(1).replicaRole() instanceof Discovering);
+        stage.peer(2).pause(800);
+        stage.pass(700);
+        assertThat(stage.peer(1).isBlank()).isTrue();
+        stage.leaderOf(1, 2, 3);
     }
 
     /** H19: two have new disks, the third knows what was acknowledged. That is for an operator to decide. */

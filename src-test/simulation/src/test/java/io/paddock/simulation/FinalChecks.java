@@ -53,6 +53,13 @@ final class FinalChecks {
         simulation.lookAround();
     }
 
+    void requireAllResponses() {
+        world.workload().clients().forEach(SimClient::stop);
+        simulation.awaitResponses(
+                world.workload().clients().stream().map(SimClient::session).toList());
+        judgeHistory();
+    }
+
     /** Live sessions stay. When the clients leave, the ensemble becomes idle. */
     void requireRest(long healedMs) {
         long healthyMs = world.agenda().nowMs();
@@ -100,7 +107,7 @@ final class FinalChecks {
     }
 
     /** Whether one copy of the data could have given all the answers that clients got. */
-    void judgeHistory() {
+    private void judgeHistory() {
         world.workload().forgetLostWrites();
         Verdict verdict = Linearizability.check(world.workload().history(), SEARCH_STEPS_MAX);
         if (verdict.isImpossible()) {

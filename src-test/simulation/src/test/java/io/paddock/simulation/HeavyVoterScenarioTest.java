@@ -211,15 +211,31 @@ class HeavyVoterScenarioTest {
             SimPeer leader = stage.leaderOf(1, 2, 3);
             stage.peer(1).vanish();
             Stranger empty = stage.stranger(1);
-            empty.dial(leader.sid());
-            stage.await("a link", empty::isLinked);
-            empty.introduces(0);
-            stage.await("LEADERINFO", () -> empty.last(PacketType.LEADER_INFO) != null);
+            empty.awaitsEpochOf(stage, leader.sid(), 0);
             empty.promises(0, currentEpoch);
             stage.pass(100);
             assertThat(empty.last(PacketType.NEW_LEADER)).isNull();
             assertThat(leader.leads()).isFalse();
         }
+    }
+
+    /** Since their promises, the other voters may have committed in a later epoch that only the lost disk would reveal. */
+    @Test
+    void promisesFromBeforeTheLossDoNotCount() {
+        Stage stage = ensemble(2);
+        stage.peer(1).kill("test");
+        Stranger heavy = stage.stranger(1);
+        SimPeer leader = stage.peer(3);
+        stage.await("server 3 is elected again", () -> leader.replicaRole() instanceof Establishing);
+        heavy.awaitsEpochOf(stage, 3, 1);
+        stage.await("server 2 has promised", () -> stage.peer(2).acceptedEpochOnDisk() == 2);
+        stage.pass(50);
+
+        heavy.hangUp();
+        heavy.awaitsEpochOf(stage, 3, 0);
+        heavy.promises(0, 0);
+        stage.pass(100);
+        assertThat(leader.currentEpochOnDisk()).isEqualTo(1);
     }
 
     /** A leader of ZooKeeper or of an earlier release would end its discovery without server 3. */

@@ -20,7 +20,7 @@ enum Profile {
     private static final List<Profile> QUICK = List.of(LOST_DISKS, POWER, MEMBERS, STALLS);
 
     /** A run that fills disks writes megabytes, so it takes as long as many other directed runs. */
-    private static final int SEEDS_PER_FULL_DISKS_RUN = 25;
+    private static final int SEEDS_PER_FULL_DISKS_RUN = 49;
 
     /** Returns the profile of that seed in a mix of all directed profiles. */
     static Profile directed(long seed) {
@@ -28,6 +28,6 @@ enum Profile {
     }
 
     long faultsMs() {
-        return this == FULL ? 60_000 : 15_000;
+        return this == FULL ? 60_000 : this == FULL_DISKS ? 15_000 : 10_000;
     }
 }

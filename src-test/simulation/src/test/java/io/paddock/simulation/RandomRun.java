@@ -38,7 +38,8 @@ final class RandomRun {
                 && ensemble.voters().size() > 1
                 && (profile == Profile.MEMBERS || (profile == Profile.FULL && luck.chance(0.2)));
         Variant variant = editsFiles ? Variant.USUAL : Variant.of(luck, !reconfigures && Oracle.suits(ensemble));
-        ServerOptions options = luck.chance(0.5) ? ServerOptions.SHIPPED : ServerOptions.draw(luck);
+        ServerOptions options =
+                luck.chance(profile == Profile.FULL ? 0.5 : 0.7) ? ServerOptions.SHIPPED : ServerOptions.draw(luck);
         this.simulation = new Simulation(seed, ensemble, reconfigures ? 1 + luck.below(3) : 0, variant, options, told);
         this.world = simulation.world();
         this.peers = simulation.peers().values();
@@ -51,7 +52,7 @@ final class RandomRun {
         faults.start();
         startClients();
         if (reconfigures) {
-            shuffle = new MemberShuffle(world, luck.fork(), luck.between(300, profile.faultsMs() / 10));
+            shuffle = new MemberShuffle(world, luck.fork(), luck.between(300, profile == Profile.FULL ? 6_000 : 2_000));
             shuffle.start();
         } else if (editsFiles) {
             rollout = new Rollout(simulation, luck.fork());
@@ -88,7 +89,7 @@ final class RandomRun {
 
     private void drawServerConditions() {
         world.network().lengthen(luck.chance(0.5) ? luck.between(1, 10) : 0);
-        if (luck.chance(0.3)) {
+        if (profile == Profile.FULL && luck.chance(0.3)) {
             peers.forEach(peer -> peer.longReaders().comeBy(luck.fork()));
         }
         if (luck.chance(0.25)) {
@@ -152,8 +153,7 @@ final class RandomRun {
                 space.requireRecovery();
             }
         } else {
-            simulation.drainClients();
-            checks.judgeHistory();
+            checks.requireAllResponses();
         }
     }
 

@@ -20,6 +20,8 @@ final class Scenarios {
             ElectionScenarioTest.class,
             MemberListScenarioTest.class,
             HeavyVoterScenarioTest.class,
+            BareQuorumScenarioTest.class,
+            DivergedHistoryScenarioTest.class,
             SilenceScenarioTest.class,
             SessionScenarioTest.class,
             ClientScenarioTest.class,

@@ -120,11 +120,12 @@ class SessionTrustScenarioTest {
             all.add(pingingRarely(clients.connect(sid, IDLE_TIMEOUT_MS)));
         }
         for (int round = 0; round < 8; round++) {
-            long pauseMs = round % 2 == 0 ? 1_500 : 3_000;
+            // The hold of an idle client lasts a third of its timeout, less up to 900 ms for its last report.
+            long pauseMs = round % 2 == 0 ? 1_500 : 2_400;
             SimPeer leader = stage.leaderOf(1, 2, 3);
-            // A client of the paused server itself cannot outlast a pause of more than two thirds of its timeout.
+            // A busy client of the paused server has a shorter timeout, and outlasts only the short pause.
             List<ClientSession> busy = LongStream.rangeClosed(1, 3)
-                    .filter(sid -> sid != leader.sid() || pauseMs < 2 * TIMEOUT_MS / 3)
+                    .filter(sid -> sid != leader.sid() || pauseMs < TIMEOUT_MS / 2)
                     .mapToObj(sid -> clients.pinging(clients.connect(sid, TIMEOUT_MS)))
                     .toList();
             all.addAll(busy);

@@ -90,7 +90,7 @@ final class SimClient {
         this.history = world.workload().history();
         this.luck = luck;
         this.largeValueChance = largeValueChance;
-        this.timeoutMs = (int) luck.between(Math.max(800, 2 * world.zabOptions().tickMs()), 8_000);
+        this.timeoutMs = (int) luck.between(Math.max(800, world.sessionTimeoutMsMin()), 8_000);
         this.readsBadly = luck.chance(0.4);
         this.restartsXids = luck.chance(0.5);
         this.tracksWrites = luck.chance(0.4);

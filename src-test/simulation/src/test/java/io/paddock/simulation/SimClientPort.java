@@ -42,8 +42,6 @@ import java.util.List;
 /** The client side of one server process. It builds the production session shards for each period that {@link ServingPeriods} starts. */
 final class SimClientPort implements ServingPeriods.Host {
 
-    static final int SESSION_TIMEOUT_MS_MIN = 400;
-
     private static final int SESSION_TIMEOUT_MS_MAX = 60_000;
     private static final int LISTING_BYTES = 64 << 10;
 
@@ -125,7 +123,7 @@ final class SimClientPort implements ServingPeriods.Host {
         ServingMode writable = peer.isStandalone() ? ServingMode.STANDALONE : ServingMode.ENSEMBLE;
         boolean dropsStale = world.workload().isDisturbed() && luck.chance(0.5);
         return new ShardOptions(
-                SESSION_TIMEOUT_MS_MIN,
+                world.sessionTimeoutMsMin(),
                 SESSION_TIMEOUT_MS_MAX,
                 period.isReadOnly() ? ServingMode.READ_ONLY : writable,
                 world.workload().sessionScope() != SessionScope.GLOBAL,

@@ -67,7 +67,7 @@ final class SimEventLoop {
         this.luck = luck;
         this.lateChance = luck.chance(0.5) ? 0.3 : 0.02;
         this.touchIntervalMs =
-                ClientPort.touchIntervalMs((int) world.zabOptions().tickMs(), SimClientPort.SESSION_TIMEOUT_MS_MIN);
+                ClientPort.touchIntervalMs((int) world.zabOptions().tickMs(), world.sessionTimeoutMsMin());
         peer.afterwards(touchIntervalMs, this::reportTouched);
     }
 

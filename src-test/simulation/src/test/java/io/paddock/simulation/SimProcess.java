@@ -592,6 +592,11 @@ final class SimProcess implements PeerWorld {
     }
 
     @Override
+    public void saveDiverged(long afterZxid) {
+        storage.saveDiverged(afterZxid);
+    }
+
+    @Override
     public void truncate(long zxid) {
         driver.flushAppends();
         ghosts.cut(zxid);

@@ -423,6 +423,10 @@ final class SimStorage {
         });
     }
 
+    void saveDiverged(long afterZxid) {
+        add(() -> keeper.saveDiverged(afterZxid));
+    }
+
     void truncate(long zxid, GhostNode node, boolean reload) {
         cutsAhead++;
         changes.begin();

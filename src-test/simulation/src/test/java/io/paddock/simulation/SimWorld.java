@@ -22,6 +22,11 @@ record SimWorld(
         long recentBytesMax,
         long recentBytesMost) {
 
+    /** The default of {@code minSessionTimeout}. */
+    int sessionTimeoutMsMin() {
+        return 2 * (int) zabOptions.tickMs();
+    }
+
     ElectionOptions electionOptions() {
         return variant.waitsForAllVoters()
                 ? ElectionOptions.DEFAULTS.withNewcomersMs(ElectionOptions.FOR_EVER)

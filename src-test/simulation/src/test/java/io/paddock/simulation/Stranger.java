@@ -54,13 +54,18 @@ final class Stranger implements Party {
 
     /** It joins that leader as a follower without any data, until it is sent NEWLEADER. */
     void joins(Stage stage, long leader) {
+        awaitsEpochOf(stage, leader, 0);
+        promises(0, 0);
+        stage.await("NEWLEADER", () -> last(PacketType.NEW_LEADER) != null);
+    }
+
+    /** Connects to that leader as a follower, and waits for LEADERINFO. */
+    void awaitsEpochOf(Stage stage, long leader, long acceptedEpoch) {
         received.clear();
         dial(leader);
         stage.await("a link", this::isLinked);
-        introduces(0);
+        introduces(acceptedEpoch);
         stage.await("LEADERINFO", () -> last(PacketType.LEADER_INFO) != null);
-        promises(0, 0);
-        stage.await("NEWLEADER", () -> last(PacketType.NEW_LEADER) != null);
     }
 
     /** It says from now on that this one leads, with that history and an established epoch. */

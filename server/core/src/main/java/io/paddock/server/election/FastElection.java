@@ -339,6 +339,7 @@ public final class FastElection {
         peer.last = Heard.of(n);
         peer.lastHeardMs = nowMs;
         peer.unreachable = false;
+        peer.hasNoData = theyLook ? n.vote().zxid() == -1 : peer.hasNoData;
         newestSeen = n.vote().isAheadOf(newestSeen) ? n.vote() : newestSeen;
         if (theyLook && (!looks() || candidacy.blank())) {
             peer.missed = peer.last;
@@ -608,6 +609,10 @@ public final class FastElection {
         // A report has the zxid of its leader's election, and the voter may have logged more since.
         return message.vote().leader() == vote.leader()
                 || (peer(voter).report() == null && !message.vote().isAheadOf(vote));
+    }
+
+    public boolean hasReportedNoData(long voter) {
+        return peer(voter).hasNoData;
     }
 
     /** Whether this looks like a first installation under that leader, and has waited long enough for that voter. */

@@ -18,6 +18,9 @@ final class PeerRecord {
     /** The last vote that arrived while this server could not count it. */
     Heard missed;
 
+    /** Whether the last vote said that the peer has no data. */
+    boolean hasNoData;
+
     long lastHeardMs = Long.MIN_VALUE;
     boolean unreachable;
 
@@ -29,8 +32,6 @@ final class PeerRecord {
 
     /** Whether the peer is looking and has no data to vote with. */
     boolean cannotVote() {
-        return inElection != null
-                && inElection.state() == PeerState.LOOKING
-                && inElection.vote().zxid() == -1;
+        return inElection != null && inElection.state() == PeerState.LOOKING && hasNoData;
     }
 }

@@ -21,6 +21,7 @@ import io.paddock.server.zab.MasterSearch;
 import io.paddock.server.zab.Observing;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.HistoryEnd;
@@ -76,6 +77,8 @@ public final class Participation {
     private long nowMs;
     /** Failures in a row. */
     private int failures;
+    /** The last leader that this server has left for its silence while joining it, since this server last served. */
+    private long silentLeader = Looking.NOBODY;
 
     /** In which it leads or follows. */
     private long servedEpoch;
@@ -356,13 +359,30 @@ public final class Participation {
     private void onElected(long leader, boolean byOracle) {
         judgeWhoseDataTheseAre(leader);
         if (leader == self.sid()) {
-            Vote own = new Vote(leader, history.end(), history.currentEpoch());
-            Establishing establishing = new Establishing(
-                    self, byOracle, (voter, atMs) -> election.mayStartWithout(voter, own, atMs), nowMs);
+
+            Establishing establishing = new Establishing(self, byOracle, new ElectionView(), nowMs);
             become(establishing);
             become(establishing.begin(nowMs, world));
         } else {
-            become(new Discovering(self, masters.next(leader, nowMs), failures >= FAILURES_OFTEN, nowMs, world));
+            become(new Discovering(
+                    self,
+                    masters.next(leader, nowMs),
+                    failures >= FAILURES_OFTEN,
+                    leader == silentLeader,
+                    nowMs,
+                    world));
+        }
+    }
+
+    private final class ElectionView implements Promises.Election {
+        @Override
+        public boolean mayStartWithout(long voter, long atMs) {
+            return election.mayStartWithout(voter, new Vote(self.sid(), history.end(), history.currentEpoch()), atMs);
+        }
+
+        @Override
+        public boolean hasReportedNoData(long voter) {
+            return election.hasReportedNoData(voter);
         }
     }
 
@@ -413,10 +433,12 @@ public final class Participation {
                 election.onNotFollowed();
             }
             if (looking.silent() != Looking.NOBODY) {
+                silentLeader = last.serves() ? Looking.NOBODY : looking.silent();
                 election.onReachable(looking.silent(), false, nowMs, world); // Its vote is not waited for.
             }
         } else if (next.serves()) {
             failures = 0;
+            silentLeader = Looking.NOBODY;
             servedEpoch = epochOf(next);
             election.onEstablished(servedEpoch);
             if (next instanceof Following) {

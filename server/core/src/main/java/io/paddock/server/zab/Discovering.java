@@ -42,6 +42,7 @@ public final class Discovering implements EnsembleRole {
     private final long begunMs;
     private final long giveUpMs;
     private final LookingVoters lookingVoters;
+    private final AbandonedLeader abandoned;
     private long link = NO_LINK;
     private long redialAtMs = Long.MAX_VALUE;
     private long answerByMs = Long.MAX_VALUE;
@@ -59,20 +60,24 @@ public final class Discovering implements EnsembleRole {
      *
      * @param failedOften this peer could not follow several times in a row: who does not let it in will hardly do so in a
      *     moment, and the pause between two attempts is long by now
+     * @param isSlow this peer has left that leader for its silence, and the leader has turned out to be alive
      */
-    public Discovering(Self self, Master master, boolean failedOften, long nowMs, EnsembleEffects effects) {
+    public Discovering(
+            Self self, Master master, boolean failedOften, boolean isSlow, long nowMs, EnsembleEffects effects) {
         this.self = self;
         this.master = master;
         this.muteLinksMax = failedOften ? 0 : MUTE_LINKS_MAX;
         this.begunMs = nowMs;
         this.giveUpMs = nowMs + self.options().initLimitMs();
         this.lookingVoters = new LookingVoters(self.quorums(), nowMs);
+        this.abandoned = new AbandonedLeader(self, master.leader(), isSlow, nowMs);
         dial(effects);
     }
 
     @Override
     public void onLookingHeard(long sid, HistoryEnd vote, Set<Long> absent, long nowMs) {
         lookingVoters.onLookingHeard(sid, absent, nowMs);
+        abandoned.onLookingHeard(sid, vote, absent, begunMs, nowMs);
     }
 
     public long leader() {
@@ -99,6 +104,7 @@ public final class Discovering implements EnsembleRole {
                 self.capacity().get(),
                 self.history().recent().endsWithoutDigest(),
                 Math.min(LOG_PART_BYTES_MAX, self.history().lag().roomBytes() / 4),
+                true,
                 true);
         effects.send(
                 link,
@@ -182,6 +188,10 @@ public final class Discovering implements EnsembleRole {
         if (epoch == -1 && counts() && lookingVoters.leaveNoQuorum(sid -> sid == self.sid())) {
             return giveUp(master + " has no quorum: " + lookingVoters, effects);
         }
+        Looking left = epoch == -1 ? abandoned.tryLeave(begunMs, nowMs) : null;
+        if (left != null) {
+            return leave(left, effects);
+        }
         if (nowMs >= redialAtMs) {
             redialAtMs = Long.MAX_VALUE;
             dials++;
@@ -199,10 +209,14 @@ public final class Discovering implements EnsembleRole {
     }
 
     private Looking giveUp(String why, EnsembleEffects effects) {
+        return leave(new Looking(why, true), effects);
+    }
+
+    private Looking leave(Looking next, EnsembleEffects effects) {
         if (link != NO_LINK) {
-            effects.unlink(link, why);
+            effects.unlink(link, next.why());
         }
-        return new Looking(why, true);
+        return next;
     }
 
     /** What it has promised binds a server whose promises are counted, and no other. */
@@ -222,7 +236,7 @@ public final class Discovering implements EnsembleRole {
                 ? -1
                 : self.history().claim();
         effects.send(link, QuorumPacket.of(PacketType.ACK_EPOCH, claim, data));
-        return new Synchronizing(self, master, link, epoch, leader, nowMs);
+        return new Synchronizing(self, master, link, epoch, leader, abandoned, nowMs);
     }
 
     @Override

@@ -59,6 +59,7 @@ public final class Establishing implements EnsembleRole {
     private final Learners learners;
     private final LookingVoters lookingVoters;
     private final Promises promises;
+    private final long electedMs;
 
     /** Whether it was elected for want of the other voter. If not, that one is waited for: it may have more. */
     private final boolean byOracle;
@@ -75,13 +76,14 @@ public final class Establishing implements EnsembleRole {
 
     private long nextPingMs;
 
-    public Establishing(Self self, boolean byOracle, Promises.FirstInstallation firstInstallation, long nowMs) {
-        this.promises = new Promises(self, firstInstallation);
+    public Establishing(Self self, boolean byOracle, Promises.Election election, long nowMs) {
+        this.promises = new Promises(self, election);
         this.byOracle = byOracle;
         this.self = self;
         this.history = self.history();
         this.learners = new Learners(self);
         this.lookingVoters = new LookingVoters(self.quorums(), nowMs);
+        this.electedMs = nowMs;
         this.stepStartMs = nowMs;
         this.movedMs = nowMs;
         this.nextPingMs = nowMs;
@@ -175,6 +177,7 @@ public final class Establishing implements EnsembleRole {
         long highest = Math.max(history.acceptedEpoch(), highestAccepted);
         epoch = self.oracle().epochAfter(highest, self.configuration().current());
         learners.announce(self.options().keepConnections() ? history.leadershipIn(epoch) : null);
+        promises.onEpochChosen(learners);
         next(Step.PROMISING, nowMs);
         history.persistEpochs(epoch, history.currentEpoch(), effects);
     }
@@ -219,6 +222,11 @@ public final class Establishing implements EnsembleRole {
     private EnsembleRole onPromise(Learner learner, QuorumPacket packet, long nowMs, EnsembleEffects effects) {
         boolean tookLogPart = learner.claim() > 0 && packet.zxid() > learner.claim();
         long theirs = learners.promised(learner, packet, epoch);
+        if (!promises.cameBeforeEpoch(learner)
+                && Promises.needsNewDiscovery(
+                        learner, theirs, learners.deciders(self.configuration().current()))) {
+            return resign(Promises.newDiscoveryReason(learner), effects);
+        }
         if (step == Step.ASKING) {
             if (theirs != -1 && decides(learner) && isAhead(new HistoryEnd(theirs, packet.zxid()))) {
                 learners.drop(
@@ -228,9 +236,6 @@ public final class Establishing implements EnsembleRole {
             }
             promises.onResponse(learner, theirs);
             tryEndDiscovery(nowMs, effects);
-        } else if (Promises.needsNewDiscovery(
-                learner, theirs, learners.deciders(self.configuration().current()))) {
-            return resign(Promises.newDiscoveryReason(learner), effects);
         } else {
             if (tookLogPart) {
                 moved(learner, nowMs);
@@ -284,14 +289,25 @@ public final class Establishing implements EnsembleRole {
 
     @Override
     public void onLookingHeard(long sid, HistoryEnd vote, Set<Long> absent, long nowMs) {
+        if (vote.zxid() == -1) {
+            promises.onDataLost(sid);
+        }
         if (!isHere(sid)) {
-            lookingVoters.onLookingHeard(sid, absent, nowMs);
+            // A voter that has not connected within a tick has failed since the election.
+            boolean overdue = nowMs - electedMs > self.options().joinSilenceMs();
+            lookingVoters.onLookingHeard(sid, overdue && vote.zxid() != -1 ? notHere() : absent, nowMs);
         }
     }
 
     @Override
     public void onVoteHeard(long sid, long candidate, long nowMs) {
         lookingVoters.onVote(sid, byOracle || candidate == self.sid() || isHere(sid), nowMs);
+    }
+
+    private Set<Long> notHere() {
+        Set<Long> voters = new TreeSet<>(self.quorums().voters());
+        voters.removeIf(this::isHere);
+        return voters;
     }
 
     private boolean isHere(long sid) {
@@ -312,7 +328,8 @@ public final class Establishing implements EnsembleRole {
             if (highestAccepted > epoch) {
                 history.persistEpochs(highestAccepted, history.currentEpoch(), effects);
             }
-            return resign("the voters " + promises.refused() + " have newer data or a later epoch", effects);
+            return resign(
+                    "the voters " + promises.refused() + " cannot promise epoch " + epoch + " to this server", effects);
         }
         lookingVoters.onTick(nowMs);
         if (lookingVoters.leaveNoQuorum(this::isHere)) {

@@ -303,7 +303,9 @@ public final class Leading implements EnsembleRole {
 
     private void serveSynchronized(long nowMs, EnsembleEffects effects) {
         for (Learner learner : learners.all()) {
-            learners.tryServe(learner, nowMs, effects);
+            if (!learners.awaitsConfirmedLeader(learner, nowMs)) {
+                learners.tryServe(learner, nowMs, effects);
+            }
         }
     }
 
@@ -328,6 +330,7 @@ public final class Leading implements EnsembleRole {
         updateCapacity(nowMs, effects);
         catchUps.onTick(nowMs, effects);
         if (nowMs >= nextPingMs || learners.awaitsFirstConfirmation(nowMs)) {
+            serveSynchronized(nowMs, effects);
             ping(nowMs, effects);
         }
         return self.oracle().exists() ? tryAlone(nowMs, effects) : this;

@@ -10,6 +10,7 @@ import io.paddock.server.zab.history.TxnFootprint;
 import io.paddock.server.zab.learner.Master;
 import io.paddock.server.zab.peer.EnsembleEffects;
 import io.paddock.server.zab.wire.ActivationPacket;
+import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.LeaderInfo;
 import io.paddock.server.zab.wire.Leadership;
 import io.paddock.server.zab.wire.PacketType;
@@ -18,6 +19,7 @@ import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Set;
 
 /**
  * Takes over the leader's history (specification, quorum protocol 9.5).
@@ -66,6 +68,7 @@ public final class Synchronizing implements EnsembleRole {
     private final long link;
     private final long epoch;
     private final LeaderInfo leader;
+    private final AbandonedLeader abandoned;
     /** How this peer has introduced itself. */
     private final boolean asVoter;
 
@@ -74,6 +77,8 @@ public final class Synchronizing implements EnsembleRole {
     private long committedUpTo;
     /** Transactions at or below are in the snapshot; -1 without one. */
     private long snapshotEnd = -1;
+    /** The leader lacks the transactions after this zxid, if it has said so. */
+    private long divergedAfter = Long.MAX_VALUE;
     /** Received, not committed before NEWLEADER: still to be acknowledged. In order. */
     private final ArrayDeque<Long> toAck = new ArrayDeque<>();
     /** Received, and their commits are still to come. In order. */
@@ -104,7 +109,9 @@ public final class Synchronizing implements EnsembleRole {
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
 
-    Synchronizing(Self self, Master master, long link, long epoch, LeaderInfo leader, long nowMs) {
+    Synchronizing(
+            Self self, Master master, long link, long epoch, LeaderInfo leader, AbandonedLeader abandoned, long nowMs) {
+        this.abandoned = abandoned;
         this.self = self;
         this.history = self.history();
         this.master = master;
@@ -113,6 +120,15 @@ public final class Synchronizing implements EnsembleRole {
         this.leader = leader;
         this.asVoter = self.voter();
         this.lastHeardMs = nowMs;
+    }
+
+    @Override
+    public void onLookingHeard(long sid, HistoryEnd vote, Set<Long> absent, long nowMs) {
+        // ZooKeeper sends no PINGs during synchronization, and no leader does while this server writes a part of the
+        // log.
+        if (leader.ours() && progress != Progress.WRITING_PART) {
+            abandoned.onLookingHeard(sid, vote, absent, lastHeardMs, nowMs);
+        }
     }
 
     @Override
@@ -240,6 +256,10 @@ public final class Synchronizing implements EnsembleRole {
                 onLogPart(packet, effects);
                 return;
             }
+            case DIVERGED -> {
+                divergedAfter = packet.zxid();
+                return;
+            }
             case DIFF -> committedUpTo = history.end();
             case TRUNC -> {
                 history.checkRewrite(packet, epoch);
@@ -251,6 +271,9 @@ public final class Synchronizing implements EnsembleRole {
                     // Only after History#requestSnapshot. Clients may have seen what this server has committed early.
                     throw new ProtocolViolation(
                             "the snapshot ends at " + Zxid.toHex(packet.zxid()) + ", before this server's log");
+                }
+                if (divergedAfter < history.durable()) {
+                    effects.saveDiverged(divergedAfter);
                 }
                 history.replace(link, packet.zxid(), effects);
                 snapshotEnd = packet.zxid();
@@ -271,6 +294,7 @@ public final class Synchronizing implements EnsembleRole {
             throw new ProtocolViolation("TRUNC to " + Zxid.toHex(zxid) + " is beyond " + Zxid.toHex(history.end()));
         }
         if (zxid < history.end()) {
+            effects.saveDiverged(zxid);
             history.truncate(zxid, effects);
             self.configuration().onLogEnds(zxid, effects);
             held = new ArrayDeque<>();
@@ -378,7 +402,11 @@ public final class Synchronizing implements EnsembleRole {
             if (progress == Progress.OVERRUN) {
                 break;
             }
-            onPacket(packet, nowMs, effects); // UPTODATE is not among them: NEWLEADER has not been acknowledged.
+            // UPTODATE is not among them, but a change of the members may end this role.
+            EnsembleRole next = onPacket(packet, nowMs, effects);
+            if (next != this) {
+                return next;
+            }
         }
         return this;
     }
@@ -430,6 +458,11 @@ public final class Synchronizing implements EnsembleRole {
         }
         if (progress == Progress.OVERRUN) {
             return leaveIfWritten();
+        }
+        Looking left = abandoned.tryLeave(lastHeardMs, nowMs);
+        if (left != null) {
+            effects.unlink(link, left.why());
+            return left;
         }
         if (nowMs - lastHeardMs < self.options().initLimitMs()) {
             return this;

@@ -46,6 +46,22 @@ class LeaderRolesTest {
     }
 
     @Test
+    void thePromiseOfAVoterThatHasSinceLostItsDataDoesNotCount() {
+        role = new Establishing(Zab.self(1, 5, history), false, Zab.ELECTION, nowMs);
+        join(21, 2, 1);
+        join(31, 3, 1);
+        persisted(2, 1);
+        receive(21, Zab.ackEpoch(z("1.3"), 1));
+        role.onLookingHeard(2, new HistoryEnd(-1, -1), Set.of(), nowMs);
+        receive(31, Zab.ackEpoch(z("1.3"), 1));
+        assertThat(role.hasQuorumOfPromises()).isFalse();
+
+        join(41, 4, 1);
+        receive(41, Zab.ackEpoch(z("1.3"), 1));
+        assertThat(role.hasQuorumOfPromises()).isTrue();
+    }
+
+    @Test
     void aLearnerThatKnowsMoreIsSentAway() {
         establish();
         join(21, 2, 1);
@@ -89,7 +105,7 @@ class LeaderRolesTest {
 
     @Test
     void aPromiseOutlivesTheLinkThatItCameBy() {
-        role = new Establishing(Zab.self(1, 5, history), false, (voter, atMs) -> false, nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, Zab.ELECTION, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -473,7 +489,7 @@ class LeaderRolesTest {
     @Test
     void whoHasALaterConfigurationStaysOutUnlessItIsOurs() {
         Self self = Zab.self(1, 5, history);
-        role = new Establishing(self, false, (voter, atMs) -> false, nowMs);
+        role = new Establishing(self, false, Zab.ELECTION, nowMs);
         byte[] info = new LearnerInfo(2, LearnerInfo.PROTOCOL_VERSION, 1L << 32).toBytes();
         QuorumPacket follower = QuorumPacket.of(PacketType.FOLLOWER_INFO, Zxid.of(1, 0), info);
         role = role.onLinked(21, EnsembleRole.INBOUND, nowMs, world);
@@ -503,7 +519,7 @@ class LeaderRolesTest {
 
     @Test
     void aForeignerThatComesWhileALeaderIsOnItsWayCostsNobodyElse() {
-        role = new Establishing(Zab.self(1, 5, history), false, (voter, atMs) -> false, nowMs);
+        role = new Establishing(Zab.self(1, 5, history), false, Zab.ELECTION, nowMs);
         join(21, 2, 1);
         join(31, 3, 1);
         persisted(2, 1);
@@ -591,7 +607,7 @@ class LeaderRolesTest {
     @Test
     void aLeaderThatResignsBecauseOfItsDiskGivesThatReason() {
         Self self = Zab.self(1, 3, history);
-        role = new Establishing(self, false, (voter, atMs) -> false, nowMs).begin(nowMs, world);
+        role = new Establishing(self, false, Zab.ELECTION, nowMs).begin(nowMs, world);
         long[] followers = {2, 3};
         for (long sid : followers) {
             LearnerInfo info =
@@ -618,7 +634,7 @@ class LeaderRolesTest {
     }
 
     private void establish() {
-        role = new Establishing(Zab.self(1, 3, history), false, (voter, atMs) -> false, nowMs);
+        role = new Establishing(Zab.self(1, 3, history), false, Zab.ELECTION, nowMs);
         role = ((Establishing) role).begin(nowMs, world);
         assertThat(world.take()).isEmpty();
     }

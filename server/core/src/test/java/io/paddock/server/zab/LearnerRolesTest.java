@@ -62,7 +62,7 @@ class LearnerRolesTest {
     @ParameterizedTest(name = "a refusal takes {0} ms")
     @CsvSource({"0, 10", "150, 5"})
     void aLeaderThatRefusesIsDialledForAboutASecond(long refusalMs, int dials) {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, false, 0, world);
         for (long nowMs = refusalMs; role instanceof Discovering; nowMs += 100 + refusalMs) {
             role = role.onDialFailed(nowMs, world).onTick(nowMs + 100, world);
         }
@@ -121,7 +121,7 @@ class LearnerRolesTest {
     @Test
     void aPeerWithoutDataComesAsAnObserver() {
         history = new History(0, 0, -1, new RecentTxns(500, 0, Zab.txns()));
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         assertThat(world.take()).containsExactly("dial 3", "5 OBSERVER_INFO 0.0");
     }
@@ -209,7 +209,7 @@ class LearnerRolesTest {
 
     @Test
     void aPeerThatFailedOftenTakesALinkThatEndsAtOnceForAnAnswer() {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), true, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), true, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         role = role.onUnlinked(LINK, "closed by the other end", 0, world);
         assertThat(role)
@@ -328,7 +328,14 @@ class LearnerRolesTest {
     @Test
     void aRequestedSnapshotMayNotEndBeforeTheLog() {
         history = new History(2, 2, z("2.7"), new RecentTxns(500, z("2.7"), Zab.txns()));
-        role = new Synchronizing(Zab.self(1, 3, history), Master.leading(3), LINK, 2, new LeaderInfo(true, null), 0);
+        role = new Synchronizing(
+                Zab.self(1, 3, history),
+                Master.leading(3),
+                LINK,
+                2,
+                new LeaderInfo(true, null),
+                new AbandonedLeader(Zab.self(1, 3, history), 3, false, 0),
+                0);
         assertThatThrownBy(() -> receive(PacketType.SNAP, "2.6")).isInstanceOf(ProtocolViolation.class);
         assertThat(world.take()).isEmpty();
         receive(PacketType.SNAP, "2.7");
@@ -494,7 +501,7 @@ class LearnerRolesTest {
     }
 
     private void discover() {
-        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, 0, world);
+        role = new Discovering(Zab.self(1, 3, history), Master.leading(3), false, false, 0, world);
         role = role.onLinked(LINK, 3, 0, world);
         world.take();
     }

@@ -11,6 +11,7 @@ import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.history.History;
 import io.paddock.server.zab.history.RecentTxns;
 import io.paddock.server.zab.history.Self;
+import io.paddock.server.zab.leader.Promises;
 import io.paddock.server.zab.peer.Configuration;
 import io.paddock.server.zab.peer.ZabOptions;
 import io.paddock.server.zab.wire.LearnerInfo;
@@ -22,6 +23,19 @@ import java.util.List;
 
 /** Transactions, packets and peers for tests of roles. */
 public final class Zab {
+
+    /** An election that has heard nothing special. */
+    public static final Promises.Election ELECTION = new Promises.Election() {
+        @Override
+        public boolean mayStartWithout(long voter, long nowMs) {
+            return false;
+        }
+
+        @Override
+        public boolean hasReportedNoData(long voter) {
+            return false;
+        }
+    };
 
     private Zab() {}
 

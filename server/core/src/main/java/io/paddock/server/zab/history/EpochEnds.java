@@ -30,6 +30,11 @@ final class EpochEnds {
         }
     }
 
+    /** Returns the last end before that zxid, or -1. */
+    long lastBefore(long zxid) {
+        return ends.stream().filter(end -> end < zxid).max(Long::compare).orElse(-1L);
+    }
+
     void clear() {
         ends.clear();
     }

@@ -211,6 +211,16 @@ public final class RecentTxns {
         return index == 0 ? base : zxid(index - 1);
     }
 
+    /** Returns the last zxid before that transaction if this history is known to lack the transaction, and otherwise -1. */
+    public long lastBeforeMissing(long zxid) {
+        if (zxid <= 0 || Zxid.counter(zxid) == 0 || isPrefix(zxid)) {
+            return -1;
+        } else if (zxid > base) {
+            return lastBefore(zxid);
+        }
+        return epochEnds.between(zxid, base).isEmpty() ? epochEnds.lastBefore(zxid) : -1;
+    }
+
     /** What follows that zxid. */
     List<Proposal> after(long zxid) {
         int from = zxid == Long.MAX_VALUE ? size() : firstFrom(zxid + 1);

@@ -37,6 +37,7 @@ public final class Learner {
     private boolean understandsTransfer;
     private boolean understandsCapacity;
     private boolean understandsExpiring;
+    private boolean understandsDiverged;
     private boolean unverifiedTree;
     /** The ensemble's capacity as it was last sent; null before the first. */
     private Capacity announced;
@@ -85,6 +86,7 @@ public final class Learner {
         understandsTransfer = info.understandsTransfer();
         understandsCapacity = info.capacity() != null;
         understandsExpiring = info.understandsExpiring();
+        understandsDiverged = info.understandsDiverged();
         unverifiedTree = info.unverifiedTree();
         logParts = new LogParts(info.logPartBytes());
         follower = follows;
@@ -183,6 +185,10 @@ public final class Learner {
 
     public long link() {
         return link;
+    }
+
+    boolean understandsDiverged() {
+        return understandsDiverged;
     }
 
     long linkedMs() {

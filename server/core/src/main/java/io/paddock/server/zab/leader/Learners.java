@@ -288,6 +288,7 @@ public final class Learners {
         } else if (offersLog) { // Its claim is before the base, so the plan is SNAP.
             effects.sendLackOrSnapshot(link, lack, plan.zxid());
         } else if (plan.first() == PacketType.SNAP) {
+            reportDivergence(learner, epoch, effects);
             effects.sendSnapshot(link, plan.zxid());
         } else {
             effects.send(link, QuorumPacket.of(plan.first(), plan.zxid()));
@@ -309,6 +310,28 @@ public final class Learners {
         sent = sendOutstanding(learner, sent, Long.MAX_VALUE, effects);
         long serveAfter = Math.max(plan.serveAfter(), Math.max(changeAhead(), forgotten(learner)));
         learner.synchronizing(plan.end(), serveAfter, sent, nowMs);
+    }
+
+    /** A snapshot does not show the learner which of its transactions it loses. */
+    private void reportDivergence(Learner learner, long epoch, EnsembleEffects effects) {
+        long last = Math.max(learner.claim(), learner.applied());
+        if (learner.understandsDiverged() && Zxid.epoch(last) < epoch) {
+            long shared = self.history().recent().lastBeforeMissing(last);
+            if (shared >= 0) {
+                effects.send(learner.link(), QuorumPacket.of(PacketType.DIVERGED, shared));
+            }
+        }
+    }
+
+    /**
+     * Whether this is a voter without data, and no quorum has confirmed this leader since the voter connected. A replaced leader must not
+     * restore a voter, because the two could be a quorum in the old epoch again (hazard H19).
+     */
+    public boolean awaitsConfirmedLeader(Learner learner, long nowMs) {
+        return learner.phase() == Learner.Phase.SYNCHRONIZED
+                && !learner.follower()
+                && self.quorums().isVoter(learner.sid())
+                && quorumFollowedAtMs(nowMs) <= learner.linkedMs();
     }
 
     /** Sends a follower the uncommitted proposals in that range. Returns the last zxid that it has then. */

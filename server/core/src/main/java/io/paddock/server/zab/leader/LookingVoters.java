@@ -81,6 +81,10 @@ public final class LookingVoters {
         return nowMs - sinceMs > LATE_MS;
     }
 
+    public boolean includes(long sid) {
+        return looking.contains(sid);
+    }
+
     public void onCame(long sid) {
         turnedAwayMs.remove(sid);
         heardMs.remove(sid);

@@ -15,19 +15,24 @@ import java.util.TreeSet;
  *   <li>Two quorums may share only that voter. So any other voter may have the last copy of a committed transaction, or the latest epoch.
  *   <li>An ACKEPOCH states the sender's own disk, after its promise. A vote may be old or second-hand, so it proves nothing.
  *   <li>The voter's epoch stays 0 until it has a leader's whole history. So the rule survives every restart.
+ *   <li>A promise from before the loss may have been overtaken by an epoch that only the lost disk knew. So a voter without data counts only
+ *       if this leader knew of the voter before it chose its epoch. Every promise is then younger than the loss.
  * </ol>
  *
  * <p>Owned by the replica thread.
  */
 public final class Promises {
 
-    /** The only exception: a first installation may start before all of its voters exist. */
-    public interface FirstInstallation {
+    /** What the election knows about the other voters. */
+    public interface Election {
+        /** The only exception to the rule: a first installation may start before all of its voters exist. */
         boolean mayStartWithout(long voter, long nowMs);
+
+        boolean hasReportedNoData(long voter);
     }
 
     private final Self self;
-    private final FirstInstallation firstInstallation;
+    private final Election election;
 
     /** These followers have promised the epoch to this leader. On a later connection they cannot promise it again. */
     private final TreeSet<Long> followers = new TreeSet<>();
@@ -38,19 +43,39 @@ public final class Promises {
     /** These servers have never completed a synchronization, or have lost their data since. */
     private final TreeSet<Long> empty = new TreeSet<>();
 
-    /** These voters are ahead of this leader, or had accepted the epoch or a later one before. */
+    /** When the epoch was chosen, these connections had a known learner. */
+    private final TreeSet<Long> earlyLinks = new TreeSet<>();
+
+    /** When the epoch was chosen, these voters had reported that they have no data. */
+    private final TreeSet<Long> earlyWithoutData = new TreeSet<>();
+
+    /** The responses of these voters cannot count in this epoch. */
     private final TreeSet<Long> refused = new TreeSet<>();
 
-    public Promises(Self self, FirstInstallation firstInstallation) {
+    public Promises(Self self, Election election) {
         this.self = self;
-        this.firstInstallation = firstInstallation;
+        this.election = election;
         note(self.sid(), self.history().currentEpoch());
+    }
+
+    public void onEpochChosen(Learners learners) {
+        learners.all().stream()
+                .filter(learner -> learner.phase() != Learner.Phase.UNIDENTIFIED)
+                .forEach(learner -> earlyLinks.add(learner.link()));
+        self.quorums().voters().stream().filter(election::hasReportedNoData).forEach(earlyWithoutData::add);
+    }
+
+    public boolean cameBeforeEpoch(Learner learner) {
+        return earlyLinks.contains(learner.link());
     }
 
     /** Takes the ACKEPOCH of a learner that is not ahead of this leader. */
     public void onResponse(Learner learner, long currentEpoch) {
-        if (learner.counts() || (!learner.follower() && learner.claim() == -1)) {
+        boolean hasNoData = !learner.follower() && learner.claim() == -1;
+        if (learner.counts() || (hasNoData && (cameBeforeEpoch(learner) || earlyWithoutData.contains(learner.sid())))) {
             note(learner.sid(), currentEpoch);
+        } else {
+            onRefused(learner.sid());
         }
         if (learner.follower() && learner.counts()) {
             followers.add(learner.sid());
@@ -71,6 +96,13 @@ public final class Promises {
         }
     }
 
+    /** The voter has restarted without its data, so it will not keep its promise. Its old connection may still look alive. */
+    public void onDataLost(long sid) {
+        if (followers.remove(sid)) {
+            refused.add(sid);
+        }
+    }
+
     public boolean hasPromised(long sid) {
         return followers.contains(sid);
     }
@@ -87,12 +119,13 @@ public final class Promises {
         }
         return members.voters().stream()
                 .filter(voter -> !checked.contains(voter) && members.mayHaveLastCopy(voter, empty::contains))
-                .filter(voter -> !firstInstallation.mayStartWithout(voter, nowMs))
+                .filter(voter -> !election.mayStartWithout(voter, nowMs))
                 .toList();
     }
 
     /**
-     * Whether a leader that has finished discovery must step down for this ACKEPOCH. The learner may have forgotten its promise to a later
+     * Whether a leader must step down for this ACKEPOCH, if the connection is younger than its epoch.
+     * The learner may have forgotten its promise to a later
      * leader, and would give this one a quorum again. The epoch -1 hides the learner's current epoch, so its zxid decides.
      */
     public static boolean needsNewDiscovery(Learner learner, long currentEpoch, Quorums deciders) {

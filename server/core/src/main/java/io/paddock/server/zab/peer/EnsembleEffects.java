@@ -77,6 +77,12 @@ public interface EnsembleEffects {
      */
     void truncate(long zxid);
 
+    /**
+     * Copy the transactions after that zxid aside, and warn. The next truncation or snapshot removes them. They were never committed, unless an
+     * operator has forced a start without this server. Not answered.
+     */
+    default void saveDiverged(long afterZxid) {}
+
     /** Write both epochs, the accepted one first. Answered by {@code onEpochsPersisted}. */
     void persistEpochs(long acceptedEpoch, long currentEpoch);
 

@@ -92,6 +92,11 @@ public record ZabOptions(
         return Math.max(1, Math.min(PING_MS_MAX, tickMs / 8));
     }
 
+    /** Between an election and service, a peer that is silent for this long counts as absent. A leader then sends only two PINGs per tick. */
+    public long joinSilenceMs() {
+        return Math.max(tickMs, silenceMs);
+    }
+
     /** A server whose last confirmed report is this old may be cut off. In a healthy ensemble it is up to 3 PINGs old, and 4 behind an observer master. */
     public long confirmationTimeoutMs() {
         return Math.max(silenceMs, 5 * pingMs());

@@ -16,6 +16,7 @@ import io.paddock.server.space.Capacity;
  * @param unverifiedTree the flag {@value #UNVERIFIED}: no digest has compared the learner's tree with the others
  * @param logPartBytes the heap that one of the {@code LogParts} may take on the learner; 0 if it takes no parts
  * @param understandsExpiring the flag {@value #EXPIRING}: the learner reads the list of expiring sessions in a PING
+ * @param understandsDiverged the flag {@value #DIVERGED}: the learner takes {@link PacketType#DIVERGED} before a SNAP
  */
 public record LearnerInfo(
         long sid,
@@ -27,7 +28,8 @@ public record LearnerInfo(
         Capacity capacity,
         boolean unverifiedTree,
         long logPartBytes,
-        boolean understandsExpiring) {
+        boolean understandsExpiring,
+        boolean understandsDiverged) {
 
     /** The only version in use since release 3.4. */
     public static final int PROTOCOL_VERSION = 0x10000;
@@ -38,6 +40,7 @@ public record LearnerInfo(
     private static final int TRANSFER = 1;
     private static final int UNVERIFIED = 2;
     private static final int EXPIRING = 4;
+    private static final int DIVERGED = 8;
     private static final int BYTES = 44 + Capacity.BYTES;
 
     public LearnerInfo(
@@ -48,7 +51,7 @@ public record LearnerInfo(
             long applied,
             boolean understandsTransfer,
             Capacity capacity) {
-        this(sid, protocolVersion, configVersion, ours, applied, understandsTransfer, capacity, false, 0, false);
+        this(sid, protocolVersion, configVersion, ours, applied, understandsTransfer, capacity, false, 0, false, false);
     }
 
     /** A learner of another make. */
@@ -77,7 +80,8 @@ public record LearnerInfo(
                 capacity,
                 (flags & UNVERIFIED) != 0,
                 logPartBytes,
-                (flags & EXPIRING) != 0);
+                (flags & EXPIRING) != 0,
+                (flags & DIVERGED) != 0);
     }
 
     public byte[] toBytes() {
@@ -90,7 +94,8 @@ public record LearnerInfo(
             out.int64(applied);
             int flags = (understandsTransfer ? TRANSFER : 0)
                     | (unverifiedTree ? UNVERIFIED : 0)
-                    | (understandsExpiring ? EXPIRING : 0);
+                    | (understandsExpiring ? EXPIRING : 0)
+                    | (understandsDiverged ? DIVERGED : 0);
             if (flags != 0 || capacity != null) {
                 out.int32(flags);
             }

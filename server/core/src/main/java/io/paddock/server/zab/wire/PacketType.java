@@ -40,6 +40,8 @@ public enum PacketType {
     LOG_PART(105),
     /** Ends such a part, or stands for an empty one. The learner responds with another ACKEPOCH. */
     LOG_PART_END(106),
+    /** Only to a learner that asks for it, before a SNAP: the leader lacks the learner's transactions after this zxid. */
+    DIVERGED(107),
     /** Only between Paddock servers: the leader resigns and names its successor ({@code LeaderTransfer}). */
     TRANSFER(110),
     /** Only between Paddock servers: what a learner, or the ensemble, can store ({@link CapacityPacket}). */

@@ -78,7 +78,7 @@ class QuorumSilenceTest {
 
     private void lead(int voters, boolean ours) {
         Self self = new Self(1, Zab.self(1, voters, history).configuration(), ZabOptions.of(2_000, 10, 5), history);
-        role = new Establishing(self, false, (voter, atMs) -> false, nowMs).begin(nowMs, world);
+        role = new Establishing(self, false, Zab.ELECTION, nowMs).begin(nowMs, world);
         join(2, ours);
         persisted(1);
         receive(2, Zab.ackEpoch(z("1.3"), 1));

@@ -183,6 +183,11 @@ final class MemberEffects implements PeerWorld {
     }
 
     @Override
+    public void saveDiverged(long afterZxid) {
+        storage.saveDiverged(afterZxid);
+    }
+
+    @Override
     public void truncate(long zxid) {
         storage.truncate(zxid);
     }

@@ -113,7 +113,7 @@ final class MemberStorage {
 
     void truncate(long zxid) {
         LOG.info(
-                "Truncating the transaction log after zxid {}: later transactions were never committed",
+                "Truncating the transaction log after zxid {}: the leader lacks the later transactions",
                 Zxid.toHex(zxid));
         Replica replica = beginRewrite();
         boolean reload = replica.tree().lastZxid() > zxid;
@@ -125,6 +125,10 @@ final class MemberStorage {
                 reload,
                 result -> endRewrite(
                         result.done() ? () -> replica.onTruncated(zxid, result.tree()) : replica::onTruncateRefused));
+    }
+
+    void saveDiverged(long afterZxid) {
+        files.saveDiverged(afterZxid);
     }
 
     /** Replaces the history with the replica's own tree. */

@@ -167,6 +167,16 @@ public final class HistoryKeeper {
         }
     }
 
+    /** Copies the history after that zxid aside. The log must be at rest. */
+    public void saveDiverged(long afterZxid) {
+        logThread.accept(log -> {
+            synchronized (lock) {
+                new DivergedHistory(disk, directories, afterZxid).save();
+            }
+            return log;
+        });
+    }
+
     public void truncate(long zxid, boolean reload, Consumer<Truncated> answer) {
         logThread.accept(log -> {
             log.close();

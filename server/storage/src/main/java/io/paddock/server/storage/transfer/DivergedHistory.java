@@ -1,0 +1,148 @@
+package io.paddock.server.storage.transfer;
+
+import io.paddock.common.Zxid;
+import io.paddock.server.storage.Disk;
+import io.paddock.server.storage.io.DiskInputStream;
+import io.paddock.server.storage.io.DiskOutputStream;
+import io.paddock.server.storage.io.FileName;
+import io.paddock.server.storage.log.LogCopy;
+import io.paddock.server.storage.log.LogFile;
+import io.paddock.server.storage.log.LogFileReader;
+import io.paddock.server.storage.log.LogFormat;
+import io.paddock.server.storage.recovery.DataDirs;
+import io.paddock.server.storage.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies the transactions that a leader lacks, before a truncation or the leader's snapshot removes them. This server cannot tell the last
+ * proposals of a failed leader from writes that a forced start has given up, so it saves both. No server reads the copies.
+ *
+ * <p>Used once, by the log thread.
+ */
+final class DivergedHistory {
+
+    static final int COPIES_MAX = 10;
+
+    private static final Logger LOG = LoggerFactory.getLogger(DivergedHistory.class);
+
+    private static final String PREFIX = "paddock.diverged-";
+    private static final Pattern NAME = Pattern.compile("(?:" + Pattern.quote(FileName.UNFINISHED) + ")?"
+            + Pattern.quote(PREFIX) + "([0-9]{1,18})-(?:log|snapshot\\..*)");
+
+    /** The synchronization needs the rest of the free space. */
+    private static final int FREE_SPACE_DIVISOR = 8;
+
+    private final Disk disk;
+    private final DataDirs directories;
+    private final long afterZxid;
+    private final List<Path> copies = new ArrayList<>();
+    private long bytesLeft;
+    private boolean isComplete = true;
+
+    DivergedHistory(Disk disk, DataDirs directories, long afterZxid) {
+        this.disk = disk;
+        this.directories = directories;
+        this.afterZxid = afterZxid;
+    }
+
+    /** A copy that cannot be written does not keep this server out of its ensemble. */
+    void save() {
+        String problem;
+        try {
+            String name = PREFIX + rotate() + "-";
+            bytesLeft = disk.freeBytes(directories.logs()) / FREE_SPACE_DIVISOR;
+            copySnapshot(name);
+            copyLog(directories.logs().resolve(name + "log"));
+            problem = isComplete ? "" : " The copy is incomplete, because the disk has too little space.";
+        } catch (IOException e) {
+            problem = " The copy is incomplete: " + e.getMessage() + ".";
+        }
+        LOG.warn(
+                "The leader lacks this server's transactions after zxid {}, so this server removes them. A copy is in {}.{}\n"
+                        + "  After an ordinary failover, no client has seen them succeed. If the ensemble was forced to start without"
+                        + " this server, acknowledged writes are lost: see docs/runbooks/no-quorum.md",
+                Zxid.toHex(afterZxid),
+                copies,
+                problem);
+    }
+
+    /** Removes the oldest copies, and returns the number of the new one. */
+    private long rotate() throws IOException {
+        TreeMap<Long, List<String>> names = new TreeMap<>();
+        for (String name : disk.list(directories.logs())) {
+            Matcher matcher = NAME.matcher(name);
+            if (matcher.matches()) {
+                names.computeIfAbsent(Long.parseLong(matcher.group(1)), number -> new ArrayList<>())
+                        .add(name);
+            }
+        }
+        while (names.size() >= COPIES_MAX) {
+            for (String name : names.pollFirstEntry().getValue()) {
+                disk.delete(directories.logs().resolve(name));
+            }
+        }
+        return names.isEmpty() ? 1 : names.lastKey() + 1;
+    }
+
+    /** The log before the newest snapshot may have been purged. */
+    private void copySnapshot(String name) throws IOException {
+        List<SnapshotFile> snapshots = SnapshotFile.list(disk, directories.snapshots());
+        if (snapshots.isEmpty() || snapshots.get(0).zxid() <= afterZxid) {
+            return;
+        }
+        Path newest = snapshots.get(0).path();
+        if (tryReserve(disk.size(newest))) {
+            Path target = directories.logs().resolve(name + newest.getFileName());
+            try (InputStream in = new DiskInputStream(disk.read(newest));
+                    OutputStream out = new DiskOutputStream(disk.create(target), () -> {})) {
+                in.transferTo(out);
+            }
+            copies.add(target);
+        }
+    }
+
+    private void copyLog(Path target) throws IOException {
+        List<LogFile> logs = LogFile.list(disk, directories.logs());
+        try (LogCopy copy = new LogCopy(disk, target, null)) {
+            for (int i = 0; i < logs.size(); i++) {
+                boolean endsEarlier = i + 1 < logs.size() && logs.get(i + 1).zxid() <= afterZxid + 1;
+                if (!endsEarlier && !tryAppend(logs.get(i), copy)) {
+                    break;
+                }
+            }
+            copy.finish();
+        }
+        copies.add(target);
+    }
+
+    private boolean tryAppend(LogFile log, LogCopy copy) throws IOException {
+        try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+            while (reader.next()) {
+                if (reader.zxid() > afterZxid) {
+                    if (!tryReserve((long) reader.payloadBytes() + LogFormat.FRAME_BYTES)) {
+                        return false;
+                    }
+                    copy.append(reader.payload());
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean tryReserve(long bytes) {
+        boolean fits = bytes <= bytesLeft;
+        bytesLeft -= fits ? bytes : 0;
+        isComplete &= fits;
+        return fits;
+    }
+}
