@@ -340,14 +340,15 @@ ask_server() {
   run_client io.paddock.server.command.servers.FourLetterMain "$address" "$port" "$1" "$ssl"
 }
 
-# find_memory [ROOT]: sets memory_machine, and memory_total and memory_free for this process, all in kB. Fails without Linux's
-# /proc. Tests pass a ROOT with their own /proc and /sys.
+# find_memory [ROOT]: sets memory_total and memory_free for this process, in kB, and memory_limited, which is true if the total is
+# a control group's limit. Fails without Linux's /proc. Tests pass a ROOT with their own /proc and /sys.
 find_memory() {
   local controllers group top file key limit used
-  memory_machine=$(sed -n 's/^MemTotal: *\([0-9]*\) kB/\1/p' "$1/proc/meminfo" 2>/dev/null)
+  memory_limited=false
+  memory_total=$(sed -n 's/^MemTotal: *\([0-9]*\) kB/\1/p' "$1/proc/meminfo" 2>/dev/null)
   memory_free=$(sed -n 's/^MemAvailable: *\([0-9]*\) kB/\1/p' "$1/proc/meminfo" 2>/dev/null)
-  [ -n "$memory_machine" ] && [ -n "$memory_free" ] && [ -r "$1/proc/self/cgroup" ] || return 1
-  memory_total=$memory_machine
+  [ -n "$memory_total" ] && [ -n "$memory_free" ] || return 1
+  [ -r "$1/proc/self/cgroup" ] || return 0
   # A container or a service manager may limit this process's control group, or any group above it.
   while IFS=: read -r _ controllers group; do
     case ,$controllers, in
@@ -362,6 +363,7 @@ find_memory() {
       [[ $limit =~ ^[0-9]{1,18}$ ]] || continue # Without a limit, the file has "max" or 19 digits.
       used=$(sed -n "s/^$key //p" "$top$group/memory.stat" 2>/dev/null)
       used=$((${used:-$limit} / 1024)) limit=$((limit / 1024))
+      ((limit / 1024 > memory_total / 1024)) || memory_limited=true # MemTotal may be this limit, rounded.
       memory_total=$((limit < memory_total ? limit : memory_total))
       memory_free=$((limit - used < memory_free ? limit - used : memory_free))
     done

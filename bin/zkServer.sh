@@ -206,12 +206,30 @@ find_sampling_flags() {
   esac
 }
 
+# Sets crash_flags. The JVM's own file names contain the process ID, so a server that fails at every start would fill the disk.
+# With fixed names, the JVM keeps the first heap dump and the last crash report. An operator's own choice wins.
+find_crash_flags() {
+  local chosen=" $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS ${container_flags[*]}"
+  local options_file='[[:space:]]@|-XX:VMOptionsFile=' existing=$ZOO_LOG_DIR report=hs_err.log
+  crash_flags=()
+  # The JVM reads these files before the command line, which would override a choice in them.
+  [[ ! " $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" =~ $options_file && $chosen != *-XX:Flags=* ]] || return 0
+  # If the JVM cannot write the report, it goes back to its own name. The log directory is created later.
+  while [[ ! -e $existing && $existing == */* ]]; do existing=${existing%/*}; done
+  [ ! -w "${existing:-/}" ] || report=$ZOO_LOG_DIR/$report
+  [[ $chosen == *HeapDumpPath=* ]] || crash_flags+=(-XX:HeapDumpPath=paddock.hprof)
+  [[ $chosen == *ErrorFile=* ]] || crash_flags+=("-XX:ErrorFile=$report")
+  # A crash of the compiler would add replay_pid<pid>.log.
+  [[ $chosen == *ReplayData* ]] || crash_flags+=(-XX:-DumpReplayDataOnError)
+}
+
 # Sets command. The main class stays visible in it, because tools look for the process by that name.
 find_command() {
   use_jars
   find_class_archive classes
   find_heap_flags
   find_sampling_flags
+  find_crash_flags
   local name=zookeeper-$USER-server-$HOSTNAME
   out_file=$ZOO_LOG_DIR/$name.out
   log_file=${ZOO_LOG_FILE:-$name.log}
@@ -221,7 +239,7 @@ find_command() {
   [ $$ != 1 ] || exit_flag=-XX:+ExitOnOutOfMemoryError
   command=("$JAVA" "${autocreate[@]}" "-Dzookeeper.log.dir=$ZOO_LOG_DIR"
     "-Dzookeeper.log.file=$log_file" ${ZOO_LOG_FORMAT:+"-Dpaddock.log.format=$ZOO_LOG_FORMAT"}
-    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"}
+    -XX:+HeapDumpOnOutOfMemoryError "-XX:OnOutOfMemoryError=kill -9 %p" ${exit_flag:+"$exit_flag"} "${crash_flags[@]}"
     ${native_access:+"$native_access"} "${archive_flags[@]}" "${heap_flags[@]}" "${sampling_flags[@]}" "${container_flags[@]}"
     -cp "$CLASSPATH")
   set -f # The flags are words, not patterns.

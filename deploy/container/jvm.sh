@@ -13,7 +13,8 @@ heap_mb_min=32
 find_container_flags() {
   local chosen=" $SERVER_JVMFLAGS $JVMFLAGS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS"
   container_flags=(-Dpaddock.start.exitZeroOnSigterm=true)
-  if find_memory "${1-}" && [ "$memory_total" -lt "$memory_machine" ]; then
+  # A file of options could hold any choice.
+  if find_memory "${1-}" && [[ ! $chosen =~ [[:space:]]@|-XX:(VMOptionsFile|Flags)= ]]; then
     fit_memory $((memory_total / 1024))
   else
     set_default_heap "$ZK_SERVER_HEAP"
@@ -24,9 +25,10 @@ find_container_flags() {
 # fit_memory LIMIT
 fit_memory() {
   local heap direct
-  # A file of options could hold any choice.
-  [[ ! $chosen =~ [[:space:]]@|-XX:(VMOptionsFile|Flags)= ]] || return 0
-  set_default_heap "$(default_heap "$1")"
+  heap=$(default_heap "$1")
+  # MemTotal alone may be a sandbox's limit, as under gVisor, or a machine that others share. So it can only lower the heap.
+  $memory_limited || heap=$(smallest "$heap" "$ZK_SERVER_HEAP")
+  set_default_heap "$heap"
   heap=$(($(server_heap_bytes) >> 20))
   # If the heap leaves too little, the server warns. It still runs while it does not fill its heap.
   direct=$(largest $(($1 - heap - heap / 16 - jvm_mb)) $((heap / 8)) $direct_mb_min)

@@ -107,6 +107,7 @@ public final class Database {
         RecoveredState recovered;
         try {
             lock = disk.isPrivate() ? DirectoryLock.needless() : DirectoryLock.acquire(directories);
+            deleteUploads();
             recovered = new DatabaseLoader(config, disk, directories, metrics).load(snapshots);
         } catch (UnusableDirectory e) {
             throw new UnusableDirectory(e.getMessage() + fullDisk.adviceIfFull());
@@ -231,6 +232,15 @@ public final class Database {
     /** For a snapshot that an operator gives, on the disk of the data. Whoever asks for it removes it. */
     public Path newUpload() throws IOException {
         return Files.createTempFile(directories.snapshots(), "restore-", ".part");
+    }
+
+    /** A snapshot that does not fit into the heap ends the process, and each such attempt leaves its {@link #newUpload upload}. */
+    private void deleteUploads() throws IOException {
+        for (String name : disk.list(directories.snapshots())) {
+            if (name.matches("restore-[0-9]+\\.part")) {
+                disk.delete(directories.snapshots().resolve(name));
+            }
+        }
     }
 
     /** Reads a snapshot that an operator gives. Any thread. */

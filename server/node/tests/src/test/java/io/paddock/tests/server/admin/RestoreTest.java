@@ -78,6 +78,18 @@ class RestoreTest {
         return client.call(Op.EXISTS, Requests.read(path, false)).err() != NO_NODE;
     }
 
+    @Test
+    void aStartDeletesTheUploadThatACrashHasLeft() throws IOException {
+        ServerSetup setup = setup(Installation.underTest(), "server");
+        Path files = Files.createDirectories(setup.dataDir().resolve("version-2"));
+        Path upload = Files.createTempFile(files, "restore-", ".part");
+        Path other = Files.createFile(files.resolve("restore-mine.part"));
+        try (ServerProcess server = setup.start()) {
+            assertThat(upload).as(server.log()).doesNotExist();
+            assertThat(other).exists();
+        }
+    }
+
     private ServerProcess startSoleMember(String name) throws IOException {
         ServerSetup setup = setup(Installation.underTest(), name)
                 .config("standaloneEnabled", "false")

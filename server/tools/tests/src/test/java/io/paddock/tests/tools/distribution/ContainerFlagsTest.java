@@ -46,6 +46,21 @@ class ContainerFlagsTest extends WithOneServer {
                         .toList());
     }
 
+    @ParameterizedTest(name = "MemTotal {0}, cgroup limit {1}")
+    @CsvSource({
+        "512, 512, 292, 74",
+        "2048, 2048, 1365, 470",
+        "512, max, 292, 74",
+        "512, , 292, 74",
+        "1024, 4096, 682, 172",
+        "2048, max, 1000, 858"
+    })
+    void aLimitThatMeminfoShowsCountsToo(long total, String limit, int heap, int direct) throws IOException {
+        assertThat(flags(total, limit, Map.of("ZK_SERVER_HEAP", "")))
+                .startsWith("heap " + heap + "\n")
+                .contains("-XX:MaxDirectMemorySize=" + direct + "m\n");
+    }
+
     @Test
     void theHeapDumpGoesToTheLogDirectoryIfThatHasSpace() throws IOException {
         String logs = Files.createDirectories(paddock.base().resolve("my logs")).toString();
@@ -62,18 +77,25 @@ class ContainerFlagsTest extends WithOneServer {
         String file = server.file().toString();
         assertThat(paddock.zkServer(Map.of("PADDOCK_CONTAINER", "true"), "print-cmd", file)
                         .out())
-                .contains("HeapDumpPath", "exitZero");
-        assertThat(paddock.zkServer("print-cmd", file).out()).doesNotContain("HeapDumpPath", "exitZero");
+                .containsOnlyOnce("HeapDumpPath")
+                .contains("logs/paddock.hprof", "exitZero");
+        assertThat(paddock.zkServer("print-cmd", file).out()).doesNotContain("logs/paddock.hprof", "exitZero");
     }
 
-    /** Returns the heap, and then one option per line. */
     private String flags(String limit, Map<String, String> variables) throws IOException {
+        return flags(16_384, limit, variables);
+    }
+
+    /** Returns the heap, and then one option per line. The limit is null on a system without cgroups. */
+    private String flags(long total, String limit, Map<String, String> variables) throws IOException {
         Path root = folder.resolve("root");
-        write(root.resolve("proc/meminfo"), "MemTotal:  16777216 kB\nMemAvailable:  1000000 kB\n");
-        write(root.resolve("proc/self/cgroup"), "0::/\n");
-        write(
-                root.resolve("sys/fs/cgroup/memory.max"),
-                (limit.equals("max") ? limit : Long.parseLong(limit) << 20) + "\n");
+        write(root.resolve("proc/meminfo"), "MemTotal:  " + (total << 10) + " kB\nMemAvailable:  100000 kB\n");
+        if (limit != null) {
+            write(root.resolve("proc/self/cgroup"), "0::/\n");
+            write(
+                    root.resolve("sys/fs/cgroup/memory.max"),
+                    (limit.equals("max") ? limit : Long.parseLong(limit) << 20) + "\n");
+        }
         String script = """
                 say() { echo "$2"; }
                 . "$0/bin/zkEnv.sh" && . "$0/deploy/container/jvm.sh" && find_container_flags "$1"

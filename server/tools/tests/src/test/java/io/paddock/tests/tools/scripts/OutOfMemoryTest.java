@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The JVM that {@code zkServer.sh} starts exits at the first OutOfMemoryError, even if some code catches the error. */
@@ -40,8 +42,40 @@ class OutOfMemoryTest extends WithOneServer {
                 isolated + "'" + paddock.script("zkServer.sh") + "' start-foreground '" + server.file() + "'");
         assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(3);
         assertThat(outcome.out()).contains("Terminating due to java.lang.OutOfMemoryError");
-        assertThat(PrivateDataTest.mode(paddock.base().resolve("java_pid1.hprof")))
+        assertThat(PrivateDataTest.mode(paddock.base().resolve("paddock.hprof")))
                 .isEqualTo("rw-------");
+    }
+
+    @Test
+    void aServerThatFailsAtEveryStartLeavesOneHeapDumpAndOneCrashReport() throws IOException {
+        Map<String, String> crashing = Map.of(
+                "SERVER_JVMFLAGS",
+                "-javaagent:" + agent() + " -XX:+CrashOnOutOfMemoryError -XX:-CreateCoredumpOnCrash");
+        // The printed command also shows that no script has to clean up. Its kill would come before the crash.
+        String command = paddock.zkServer(crashing, "print-cmd", server.file().toString())
+                .out()
+                .replace("=kill", "=true");
+        paddock.run(Map.of(), Path.of("/usr/bin/env"), "bash", "-c", command.repeat(3));
+        try (Stream<Path> files = Files.walk(paddock.base())) {
+            assertThat(files.filter(file -> file.toString().matches(".*(hprof|hs_err.*)")))
+                    .containsExactlyInAnyOrder(
+                            paddock.base().resolve("paddock.hprof"),
+                            paddock.home().resolve("logs/hs_err.log"));
+        }
+    }
+
+    @Test
+    void theOperatorsChoiceOfCrashFilesWins() throws IOException {
+        String flags = "-XX:HeapDumpPath=/dumps -XX:ErrorFile=/dumps/%p -XX:+DumpReplayDataOnError";
+        for (String chosen : List.of(flags, "@options")) {
+            assertThat(paddock.zkServer(
+                                    Map.of("JDK_JAVA_OPTIONS", chosen),
+                                    "print-cmd",
+                                    server.file().toString())
+                            .out())
+                    .contains("QuorumPeerMain")
+                    .doesNotContain("HeapDumpPath", "ErrorFile", "Replay");
+        }
     }
 
     private Outcome shell(Map<String, String> variables, String command) throws IOException {
