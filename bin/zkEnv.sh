@@ -65,12 +65,34 @@ if [ -z "$ZOOCFGDIR" ]; then
   # The server writes this path into zoo.cfg, so it must not lead through a release that an upgrade replaces.
   [ ! -L "$ZOOCFGDIR" ] || ZOOCFGDIR=$(cd "$ZOOCFGDIR" 2>/dev/null && pwd -P || echo "$ZOOCFGDIR")
 fi
-# The Debian package gives its configuration directory to the user paddock, and the scripts execute files from there.
-if [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ] && [ -d "$ZOOCFGDIR" ] && [ ! -O "$ZOOCFGDIR" ]; then
-  zk_env_owner=$(stat -Lc %U "$ZOOCFGDIR")
-  echo "Error: root must not run this command, because $zk_env_owner can change $ZOOCFGDIR. Prefix it with: sudo -u $zk_env_owner" >&2
-  exit 1
+
+# The Debian package gives conf, logs and the data to the user paddock. Root must not run code from there, or write there.
+is_package_root() {
+  [ "$EUID" = 0 ] && [ "$ZOOKEEPER_PREFIX" = /usr/share/paddock ]
+}
+
+default_conf_dir=$ZOOKEEPER_PREFIX/conf default_log_dir=$ZOOKEEPER_PREFIX/logs
+if is_package_root; then
+  # shellcheck source=bin/zkRoot.sh
+  . "$ZOOKEEPER_PREFIX/bin/zkRoot.sh" || exit 1
+  (require_root_only "$default_conf_dir" "$default_conf_dir/logback.xml" 2>/dev/null) || default_conf_dir=$ZOOKEEPER_PREFIX/defaults
+  (require_root_only "$default_log_dir" 2>/dev/null) || default_log_dir=$(readlink -f "$default_log_dir")-root
+else
+  require_root_only() { :; }
 fi
+
+# require_root_only_conf DIRECTORY: the directory is on the class path, and these files can run code.
+require_root_only_conf() {
+  require_root_only "$1" "$1/zookeeper-env.sh" "$1/java.env" "$1/logback.xml"
+}
+
+# require_root_only_data CONFIG: after read_config, for a script that writes to the server's directories.
+require_root_only_data() {
+  require_root_only "$1" "$ZOOPIDFILE" "$cfg_data_dir" "$cfg_data_log_dir" \
+    "${cfg_data_dir:+$cfg_data_dir/version-2}" "${cfg_data_log_dir:+$cfg_data_log_dir/version-2}"
+}
+
+require_root_only_conf "$ZOOCFGDIR"
 zk_env_config=$ZOOCFGDIR/zoo.cfg
 for zk_env_file in zookeeper-env.sh java.env; do
   zk_env_file=$ZOOCFGDIR/$zk_env_file
@@ -82,6 +104,7 @@ for zk_env_file in zookeeper-env.sh java.env; do
     # shellcheck source=/dev/null
     . "$zk_env_file"
   fi
+  [ "$ZOOCFGDIR" = "${zk_env_file%/*}" ] || require_root_only_conf "$ZOOCFGDIR"
   # The second file may use the path, and may name another file.
   ZOOCFG=${ZOOCFG:-zoo.cfg}
   case $ZOOCFG in */*) ;; *) ZOOCFG=$ZOOCFGDIR/$ZOOCFG ;; esac
@@ -93,7 +116,8 @@ zk_env_config=${TMPDIR:-/tmp}/paddock-conf/zoo.cfg
 if [ -n "$PADDOCK_CONTAINER" ] && [ "$ZOOCFG" = "$ZOO_CONF_DIR/zoo.cfg" ] && [ ! -e "$ZOOCFG" ] && [ -f "$zk_env_config" ]; then
   ZOOCFG=$zk_env_config
 fi
-ZOO_LOG_DIR=${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}
+ZOO_LOG_DIR=${ZOO_LOG_DIR:-$default_log_dir}
+require_root_only "$ZOO_LOG_DIR"
 
 # Where a server without a configuration keeps its data.
 ZOO_EMBEDDED_DATADIR=$ZOOKEEPER_PREFIX/data
@@ -213,7 +237,7 @@ find_class_path() {
   # The jars, in which no configuration is, come first: the archive of their classes is made without any folder, and Java
   # reads it where the class path begins with the one that it was made with.
   # A folder with only a zoo.cfg gets the logging of the installation. Logback warns if it finds two logback.xml.
-  [ "$ZOOCFGDIR" = "$ZOOKEEPER_PREFIX/conf" ] || [ -f "$ZOOCFGDIR/logback.xml" ] || folders=$folders:$ZOOKEEPER_PREFIX/conf
+  [ "$ZOOCFGDIR" = "$ZOOKEEPER_PREFIX/conf" ] || [ -f "$ZOOCFGDIR/logback.xml" ] || folders=$folders:$default_conf_dir
   CLASSPATH=$jars:$folders${CLASSPATH:+:$CLASSPATH}
 }
 
@@ -296,6 +320,7 @@ find_data() {
   config=$ZOOCFG
   if [ -r "$ZOOCFG" ]; then
     read_config "$ZOOCFG" || exit 1
+    require_root_only_data "$ZOOCFG"
     data_dir=$cfg_data_dir
     data_log_dir=$cfg_data_log_dir
     if [ -z "$data_dir" ]; then
@@ -487,7 +512,7 @@ make_class_archive() {
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
     echo 1000 >/proc/self/oom_score_adj # If memory runs out Linux ends this process, and not the server.
     exec nice -n "${2:-19}" "$JAVA" -Xmx64m "-XX:ArchiveClassesAtExit=$work/classes.jsa" $native_access \
-      "-Dlogback.configurationFile=$ZOOKEEPER_PREFIX/conf/logback.xml" "-Dzookeeper.log.dir=$work" -cp "$jars" \
+      "-Dlogback.configurationFile=$default_conf_dir/logback.xml" "-Dzookeeper.log.dir=$work" -cp "$jars" \
       "$1" "$work"
   ) && [ -s "$work/classes.jsa" ]; then
     # Java trusts the length of the file, so all of it must be on disk before it has its name.

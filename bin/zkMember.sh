@@ -20,6 +20,7 @@ use_jars
 running=false
 if [[ $1 =~ ^(begin|join|leave)$ ]]; then
   [ ! -r "$ZOOCFG" ] || read_config "$ZOOCFG" || exit 1
+  require_root_only_data "$ZOOCFG"
   pid=$(cat "${ZOOPIDFILE:-${cfg_pid_dir:-$ZOO_EMBEDDED_DATADIR}/zookeeper_server.pid}" 2>/dev/null)
   ! is_server_of "$pid" "${cfg_data_dir:-$ZOO_EMBEDDED_DATADIR}" "$ZOOCFG" || running=true
 fi

@@ -55,6 +55,7 @@ done
 case $myid in *[!0-9]*) fail "$myid is not a number: --myid takes one from 1 to 255" ;; esac
 [ -f "$config" ] && [ -r "$config" ] || fail "Unable to find config file at $config"
 read_config "$config" || exit 1
+require_root_only_data "$config"
 data_dir=$cfg_data_dir
 [ -n "$data_dir" ] || fail "Unable to determine dataDir from $config"
 data_log_dir=${cfg_data_log_dir:-$data_dir}

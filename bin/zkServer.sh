@@ -114,7 +114,7 @@ find_config() {
       say ERROR "Error: the configuration file $config does not exist or cannot be read."
       exit 1
     fi
-    if needs_config_values; then
+    if needs_config_values || is_package_root; then
       read_config "$config" || fail_action
     fi
     data_dir=$cfg_data_dir
@@ -503,6 +503,7 @@ esac
 action=$1
 find_jmx
 find_config "$2"
+case $action in start | start-foreground | restart | stop) require_root_only_data "$config" ;; esac
 case $action in
   start | start-foreground | restart | print-cmd)
     container_flags=()
@@ -533,7 +534,7 @@ case $action in
     "${command[@]}" "${main[@]}"
     ;;
   print-cmd)
-    offer_folders
+    (require_root_only_data "$config" 2>/dev/null && offer_folders)
     printf '%q ' "${command[@]}" "${main[@]}"
     printf '> %q 2>&1 < /dev/null\n' "$out_file"
     ;;

@@ -152,6 +152,12 @@
                   <dst>/etc/paddock/logback.xml</dst>
                 </data>
                 <data>
+                  <!-- For root, which must not load the copy that the user paddock can change. -->
+                  <type>file</type>
+                  <src>${project.basedir}/../conf/logback.xml</src>
+                  <dst>/usr/share/paddock/defaults/logback.xml</dst>
+                </data>
+                <data>
                   <type>file</type>
                   <src>${project.build.directory}/paddock.service</src>
                   <dst>/usr/lib/systemd/system/paddock.service</dst>

@@ -119,9 +119,10 @@ class HelpTest extends WithOneServer {
     void everyScriptIsCovered() throws IOException {
         try (Stream<Path> files = Files.list(Installation.repository().resolve("bin"))) {
             assertThat(files.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(
-                            Stream.concat(tools().map(Tool::script), Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh"))
-                                    .toList());
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                    tools().map(Tool::script),
+                                    Stream.of("paddock", "zkEnv.sh", "zkDefaults.sh", "zkRoot.sh"))
+                            .toList());
         }
     }
 
