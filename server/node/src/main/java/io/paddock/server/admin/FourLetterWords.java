@@ -108,10 +108,7 @@ public final class FourLetterWords {
             case CONF -> ConfigurationText.conf(config, server);
             case DIRS -> dirs(server.disk());
             case HASH -> hash(server.digests());
-            case MNTR ->
-                usesPrometheus
-                        ? MonitorText.prometheus(mode, server, metrics)
-                        : MonitorText.mntr(mode, server, metrics);
+            case MNTR -> mntr(mode);
             case WCHS -> WatchText.wchs(server.watchTotals());
             case DUMP, WCHC, WCHP -> throw new IllegalArgumentException(word + " is a listing");
             case PEER -> peer(mode);
@@ -141,9 +138,22 @@ public final class FourLetterWords {
 
     /** What {@code mntr} tells, by name without {@code zk_}: numbers and texts. For a server that serves. */
     public Map<String, Object> monitored() {
+        return monitored(server.mode());
+    }
+
+    private Map<String, Object> monitored(Mode mode) {
         return usesPrometheus
-                ? MonitorText.prometheusValues(server.mode(), server, metrics)
-                : MonitorText.values(server.mode(), server, metrics);
+                ? MonitorText.prometheusValues(mode, server, metrics)
+                : MonitorText.values(mode, server, metrics);
+    }
+
+    /** Exporters pass on every line that ZooKeeper lacks as a number, and Prometheus drops a scrape that has a text value. */
+    private String mntr(Mode mode) {
+        Map<String, Object> values = monitored(mode);
+        if (!config.metrics().versionInMntr()) {
+            values.remove(MonitorText.PADDOCK_VERSION);
+        }
+        return MonitorText.text(values, usesPrometheus ? Number::toString : MonitorText::number);
     }
 
     /** Adds the AdminServer to the response of {@code peer}. */

@@ -15,15 +15,9 @@ final class MonitorText {
     /** Whom an observer has that has just lost its leader. */
     private static final long NOBODY = -1;
 
+    static final String PADDOCK_VERSION = "paddock_version";
+
     private MonitorText() {}
-
-    static String mntr(Mode mode, ServerView server, Metrics metrics) {
-        return text(values(mode, server, metrics), MonitorText::number);
-    }
-
-    static String prometheus(Mode mode, ServerView server, Metrics metrics) {
-        return text(prometheusValues(mode, server, metrics), Number::toString);
-    }
 
     static Map<String, Object> values(Mode mode, ServerView server, Metrics metrics) {
         Map<String, Object> values = head(mode, server);
@@ -60,12 +54,11 @@ final class MonitorText {
             values.put("observer_master_id", ensemble == null ? NOBODY : ensemble.master());
         }
         values.put(
-                "paddock_version",
-                Version.paddock()); // The lines above keep the positions that they have in ZooKeeper.
+                PADDOCK_VERSION, Version.paddock()); // The lines above keep the positions that they have in ZooKeeper.
         return values;
     }
 
-    private static String text(Map<String, Object> values, Function<Number, String> numbers) {
+    static String text(Map<String, Object> values, Function<Number, String> numbers) {
         StringBuilder text = new StringBuilder();
         values.forEach((name, value) -> text.append("zk_")
                 .append(name)

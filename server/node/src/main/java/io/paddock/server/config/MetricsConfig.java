@@ -13,6 +13,7 @@ import io.paddock.server.config.parse.Settings;
  * @param https null without a usable {@code metricsProvider.httpsPort}
  * @param jvmInfo the endpoint also tells about the JVM and the process
  * @param totalNames the endpoint shows each counter a second time, with {@code _total} behind its name
+ * @param versionInMntr the four-letter command {@code mntr} has the line {@code zk_paddock_version}
  * @param address bind address of {@code metricsPort}, and {@code port} its number, or -1 if it is not set
  */
 public record MetricsConfig(
@@ -22,6 +23,7 @@ public record MetricsConfig(
         MetricsTlsConfig https,
         boolean jvmInfo,
         boolean totalNames,
+        boolean versionInMntr,
         String address,
         int port) {
 
@@ -87,6 +89,7 @@ public record MetricsConfig(
                 hasHttps ? MetricsTlsConfig.read(settings, checkedPort(settings, Keys.METRICS_HTTPS_PORT)) : null,
                 settings.flag(Keys.METRICS_JVM),
                 settings.flag(Keys.METRICS_TOTALS),
+                settings.flag(Keys.MNTR_VERSION),
                 settings.text(Keys.HEALTH_ADDRESS),
                 hasPort ? checkedPort(settings, Keys.HEALTH_PORT) : NO_PORT);
     }

@@ -22,7 +22,7 @@ public enum Metric {
     // server in another role.
     //
     // Paddock's release is in the labels {@code version} and {@code commit} of the Prometheus gauge {@code build_info},
-    // and in {@code zk_paddock_version} of {@code mntr}.
+    // and in {@code paddock_version} of the AdminServer's {@code monitor}.
 
     // ### Request and connection metrics
 

@@ -276,6 +276,27 @@ class FourLetterWordsTest {
         assertThat(values(words.answer(Word.MNTR, 0), "zk_observer_master_id")).isEqualTo(master == null ? null : "-1");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = "NOT_SERVING", mode = EnumSource.Mode.EXCLUDE)
+    void mntrHasTextOnlyWhereZooKeeperHas(Mode mode) {
+        server.mode = mode;
+        for (FourLetterWords each : List.of(words, prometheusWords())) {
+            assertThat(each.answer(Word.MNTR, 0).lines())
+                    .filteredOn(line -> !line.matches("zk_\\w+(\\{.*})?\t(-?[0-9.]+|NaN)"))
+                    .allMatch(line -> line.matches("zk_(version|server_state|peer_state)\t.*"));
+            assertThat(each.monitored()).containsEntry("paddock_version", Version.paddock());
+        }
+    }
+
+    @Test
+    void aSettingAddsThePaddockVersionToMntr() {
+        for (String provider : List.of("", "metricsProvider.className=" + PROMETHEUS)) {
+            String lines = "4lw.commands.whitelist=mntr\n4lw.mntr.paddockVersion=true\n" + provider;
+            assertThat(words(read(lines, new Properties())).answer(Word.MNTR, 0))
+                    .contains("\tstandalone\nzk_paddock_version\t" + Version.paddock() + "\n");
+        }
+    }
+
     private static String values(String text, String name) {
         return text.lines()
                 .filter(line -> line.startsWith(name + "\t"))

@@ -391,6 +391,8 @@ public final class Keys {
 
     /** Comma-separated <a href="#four-letter-commands">four-letter commands</a> to enable. {@code *} enables all. */
     public static final Key WORDS_WHITELIST = property(Form.TEXT, "4lw.commands.whitelist", "");
+    /** Adds {@code zk_paddock_version} to the four-letter command {@code mntr}. Its value is text, which breaks some exporters. */
+    public static final Key MNTR_VERSION = property(Form.FLAG, "4lw.mntr.paddockVersion", "false");
     /** Opens an HTTP port with only the <a href="docs/operations/monitoring.md#health-checks">health endpoints</a> and the Prometheus metrics. */
     public static final Key HEALTH_PORT = file(Form.INT, "metricsPort", null);
     /** Address of {@code metricsPort}. */

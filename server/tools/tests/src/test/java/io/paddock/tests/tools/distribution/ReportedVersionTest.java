@@ -43,7 +43,8 @@ class ReportedVersionTest extends WithOneServer {
                 .isEqualTo(summary + "\n");
 
         int metricsPort = FreePorts.one();
-        server = paddock.configured("two", "4lw.commands.whitelist=mntr", "metricsPort=" + metricsPort);
+        server = paddock.configured(
+                "two", "4lw.commands.whitelist=mntr", "4lw.mntr.paddockVersion=true", "metricsPort=" + metricsPort);
         assertThat(paddock.zkServer("start", server.file().toString()).exitCode())
                 .isZero();
         assertThat(Files.readAllLines(paddock.outFile(paddock.home().resolve("logs")))
