@@ -68,6 +68,9 @@ public final class Replica {
 
     private boolean stopping;
 
+    /** See {@link #hasEnsembleTree}. */
+    private boolean ensembleTree;
+
     /** Creates the replica of a server in an ensemble. Each server's {@link Beginning#random} needs its own seed. */
     public Replica(
             Tree tree,
@@ -82,6 +85,8 @@ public final class Replica {
         boolean standalone = world instanceof StandaloneWorld;
         this.world = world;
         this.history = self.history();
+        // The current epoch stays 0 until the first synchronization is complete.
+        this.ensembleTree = history.end() > 0 && history.currentEpoch() > 0;
         this.capacity = self.capacity();
         this.uncommittedBytesMax = prepareOptions.space().uncommittedBytes();
         capacity.set(new Capacity(prepareOptions.space().treeBytes(), DiskLevel.NORMAL));
@@ -135,6 +140,14 @@ public final class Replica {
     /** Whether clients may read the tree: with a quorum, or in read-only mode. */
     public boolean mayBeRead() {
         return serves() || clients.isReadOnly();
+    }
+
+    /**
+     * Whether the tree is the ensemble's, although it may be outdated. A server that has started without data, or has given up its
+     * history, has no such tree until it serves.
+     */
+    public boolean hasEnsembleTree() {
+        return ensembleTree;
     }
 
     /** Whether this server keeps its client connections open while it cannot forward their writes. */
@@ -272,6 +285,7 @@ public final class Replica {
 
     /** The log does not contain the zxid that it should end at, and is unchanged. */
     public void onTruncateRefused() {
+        ensembleTree = false;
         hold.abandon(CloseReason.SNAPSHOT);
         participation.onTruncateRefused();
     }
@@ -283,6 +297,7 @@ public final class Replica {
     public void releaseTree() {
         require(!history.atRest() && !mayBeRead(), "the tree is released while it is in use");
         requireNoHeldClients();
+        ensembleTree = false;
         world.runExclusive(state::releaseTree);
     }
 
@@ -436,6 +451,7 @@ public final class Replica {
             }
             world.transition(from, to);
             if (to.serves()) {
+                ensembleTree = true;
                 clients.locals().forgive();
                 state.results().onSynchronized(history.end());
                 clients.serving().begin();

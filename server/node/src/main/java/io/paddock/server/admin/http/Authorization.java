@@ -97,6 +97,12 @@ public final class Authorization {
         return switch (judgement) {
             case ALLOWED -> null;
             case NOT_AUTHORIZED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, "Not authorized");
+            case ACL_UNKNOWN ->
+                TextAnswer.failure(
+                        HttpResponseStatus.SERVICE_UNAVAILABLE,
+                        name,
+                        "Not authorized: this server does not have the ensemble's data yet, so it cannot check the ACL of /."
+                                + " Wait until it has synchronized, or authenticate as the super user");
             case NOT_AUTHENTICATED -> TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Not authenticated");
             case CERTIFICATE_REQUIRED -> TextAnswer.failure(HttpResponseStatus.FORBIDDEN, name, CERTIFICATE_REQUIRED);
             case SCHEME_REQUIRED ->

@@ -15,6 +15,8 @@ public interface DataAccess {
         ALLOWED,
         NOT_AUTHENTICATED,
         NOT_AUTHORIZED,
+        /** The server does not have the ensemble's tree, and the sender is not the super user. */
+        ACL_UNKNOWN,
         /** The client port would refuse the sender's connection, for lack of a trusted certificate. */
         CERTIFICATE_REQUIRED,
         /** The client port would refuse the sender's requests, because it enforces another authentication scheme. */

@@ -4,6 +4,7 @@ import io.paddock.common.Acl;
 import io.paddock.common.AuthId;
 import io.paddock.server.access.Identities;
 import io.paddock.server.admin.console.Permissions;
+import io.paddock.server.admin.http.DataAccess.Judgement;
 import io.paddock.server.runtime.settings.Access;
 import io.paddock.server.session.pipeline.Authenticator;
 import java.util.List;
@@ -55,6 +56,6 @@ record ConsolePermissions(Access access, ServerState state, String superDigest) 
                 : access.authenticator()
                         .authenticate(DIGEST, credential, identities)
                         .identities();
-        return WholeData.hasAllPermissions(access, state, who);
+        return WholeData.judgeByRoot(access, state, who) == Judgement.ALLOWED;
     }
 }

@@ -98,19 +98,25 @@ final class WholeData implements DataAccess {
         if (admitted.judgement() != Judgement.ALLOWED) {
             return admitted.judgement();
         }
-        return hasAllPermissions(access, state, admitted.identities()) ? Judgement.ALLOWED : Judgement.NOT_AUTHORIZED;
+        return judgeByRoot(access, state, admitted.identities());
     }
 
-    /** On the root. Waits for the replica. */
-    static boolean hasAllPermissions(Access access, ServerState state, List<AuthId> who) {
-        List<Acl> root =
-                state.replica(replica -> replica.tree().acl(replica.tree().find(Path.ROOT)));
+    /**
+     * Requires all permissions on the root. The root of an empty tree is open, but the server may still have the ensemble's session journal.
+     * So without the ensemble's tree, only a caller that passes every ACL is allowed. Waits for the replica.
+     */
+    static Judgement judgeByRoot(Access access, ServerState state, List<AuthId> who) {
+        List<Acl> root = state.replica(replica ->
+                replica.hasEnsembleTree() ? replica.tree().acl(replica.tree().find(Path.ROOT)) : null);
+        if (root == null) {
+            return access.rules().allows(Acl.READ_ONLY, Acl.ADMIN, who) ? Judgement.ALLOWED : Judgement.ACL_UNKNOWN;
+        }
         for (int permission = Acl.READ; permission <= Acl.ADMIN; permission <<= 1) {
             if (!access.rules().allows(root, permission, who)) {
-                return false;
+                return Judgement.NOT_AUTHORIZED;
             }
         }
-        return true;
+        return Judgement.ALLOWED;
     }
 
     @Override
