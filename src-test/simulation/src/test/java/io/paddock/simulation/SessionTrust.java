@@ -14,8 +14,8 @@ import java.util.TreeMap;
  */
 final class SessionTrust {
 
-    /** The interval of an event loop's reports, a late event loop and a late replica. */
-    private static final long REPORTING_MS = 400;
+    /** A late event loop and a late replica. */
+    private static final long LATE_MS = 350;
 
     private final Object client;
     private final SimWorld world;
@@ -58,7 +58,8 @@ final class SessionTrust {
     /** A server sends a frame on an established connection. */
     void onFrame(SimPeer server) {
         lastFrameMs = world.agenda().nowMs();
-        long noticedSinceMs = lastFrameMs - world.zabOptions().confirmationTimeoutMs() - REPORTING_MS;
+        long reportingMs = server.process().clientPort().loop(0).touchIntervalMs() + LATE_MS;
+        long noticedSinceMs = lastFrameMs - world.zabOptions().confirmationTimeoutMs() - reportingMs;
         while (!requestsMs.isEmpty() && requestsMs.peek() <= noticedSinceMs) {
             reportedRequestMs = requestsMs.remove();
         }

@@ -158,6 +158,10 @@ final class SimEventLoop {
         }
     }
 
+    long touchIntervalMs() {
+        return touchIntervalMs;
+    }
+
     private void reportTouched() {
         if (shard != null) {
             execute(() -> call(SessionShard::reportHeartbeats));
