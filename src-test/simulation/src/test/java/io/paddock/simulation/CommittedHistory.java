@@ -90,13 +90,13 @@ final class CommittedHistory {
                     && (RefusalChecker.needsDiskSpace(body) || followsManyFailures());
         }
 
-        /** A full disk refuses deletes only on a connection with 100 failed writes. */
+        /** A full disk refuses deletes only on a connection with 2,000 failed writes. */
         private boolean followsManyFailures() {
             int failures = 0;
             for (Write write = previous; write != null; write = write.previous) {
                 failures += write.committed != null && errorOf(write.committed.txn()) != 0 ? 1 : 0;
             }
-            return failures >= 100;
+            return failures >= 2_000;
         }
 
         void onRefusedWithoutTxn() {

@@ -309,11 +309,13 @@ class DiskPolicyScenarioTest {
         ClientSession client = clients.connect(1);
         List<Integer> errors = new ArrayList<>();
         long zxid = server.tree().lastZxid();
-        for (int i = 0; i < 150; i++) {
+        for (int i = 1; i <= 2_100; i++) {
             client.send(new Delete(Path.of("/missing"), -1), response -> errors.add(response.err()));
-            clients.settle();
+            if (i % 50 == 0) {
+                clients.settle();
+            }
         }
-        assertThat(server.tree().lastZxid() - zxid).isLessThan(110);
+        assertThat(server.tree().lastZxid() - zxid).isBetween(2_000L, 2_010L);
 
         client.send(new Delete(ClientStage.A, -1), response -> errors.add(response.err()));
         clients.settle();

@@ -23,8 +23,8 @@ import java.util.function.BooleanSupplier;
  */
 public record FullDiskWrites(BooleanSupplier deletesOnly, Tree tree, AclRules acls) {
 
-    /** Clients that race to delete the same znodes need the real errors. */
-    private static final int FUTILE_WRITES_MAX = 100;
+    /** About 100 KB of log. A cleanup needs the real errors, and may try many znodes whose creates were refused. */
+    private static final int FUTILE_WRITES_MAX = 2_000;
 
     /** Whether the write is refused whatever the tree shows. */
     boolean excludes(Request write) {
@@ -67,10 +67,14 @@ public record FullDiskWrites(BooleanSupplier deletesOnly, Tree tree, AclRules ac
         return version == -1 || version == tree.version(node);
     }
 
-    /** Each write that deletes something makes up for one that does not. */
-    void onCommitted(RequestQueue queue, Outcome outcome) {
-        queue.setFutileWrites(
-                deletesOnly.getAsBoolean() ? Math.max(0, queue.futileWrites() + (hasDeleted(outcome) ? -1 : 1)) : 0);
+    /** Each write that deletes something makes up for one that does not. Other writes that were in flight when the level changed do not count. */
+    void onCommitted(Request write, Outcome outcome) {
+        RequestQueue queue = write.connection().requests();
+        if (!deletesOnly.getAsBoolean()) {
+            queue.setFutileWrites(0);
+        } else if (!Deletes.excludes(write.body())) {
+            queue.setFutileWrites(Math.max(0, queue.futileWrites() + (hasDeleted(outcome) ? -1 : 1)));
+        }
     }
 
     private static boolean hasDeleted(Outcome outcome) {

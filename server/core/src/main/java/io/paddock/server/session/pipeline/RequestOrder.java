@@ -423,7 +423,7 @@ public final class RequestOrder {
             completeSyncs(connection, answer.zxid());
         }
         if (committed) {
-            fullDisk.onCommitted(connection.requests(), answer.outcome());
+            fullDisk.onCommitted(write, answer.outcome());
         }
         write.setAnswer(answer);
         respondToWrites(connection);
