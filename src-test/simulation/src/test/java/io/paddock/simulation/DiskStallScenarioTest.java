@@ -4,6 +4,11 @@ import static io.paddock.simulation.ClientStage.A;
 import static io.paddock.simulation.ClientStage.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.common.Acl;
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.protocol.Create;
+import io.paddock.server.replica.context.SessionScope;
 import io.paddock.server.zab.peer.ZabOptions;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -109,6 +114,24 @@ class DiskStallScenarioTest {
         clients.reconnect(client, 4);
         client.send(set(A));
         clients.requireKept(client);
+    }
+
+    /** The leader already counts the timeout of such a session, which is in no tree yet. */
+    @Test
+    void aLocalSessionStaysAliveWhileItsUpgradeWaitsForTheDisks() {
+        stage = Stage.of(Members.majority(3, 1), 0, Variant.OBSERVER_MASTERS, ZabOptions.of(2_000, 10, 5));
+        Workload workload = stage.simulation().world().workload();
+        workload.useSessionScope(SessionScope.LOCAL_UNTIL_EPHEMERAL);
+        clients = new ClientStage(stage);
+        ClientSession[] upgrading = LongStream.of(ALL)
+                .mapToObj(sid -> clients.pinging(clients.connect(sid, TIMEOUT_MS)))
+                .toArray(ClientSession[]::new);
+        clients.hangDisks(STALL_MS, ALL);
+        for (ClientSession client : upgrading) {
+            client.send(new Create(OpCode.CREATE, Path.of("/e" + client.id()), new byte[1], Acl.OPEN, 1, 0));
+        }
+        stage.pass(STALL_MS + 500);
+        clients.requireKept(upgrading);
     }
 
     private void start(Variant variant, long... olderReleases) {

@@ -3,6 +3,7 @@ package io.paddock.server.replica.requests;
 import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.Sync;
+import io.paddock.server.replica.connection.Attachment;
 import io.paddock.server.replica.connection.ClientConnection;
 import io.paddock.server.replica.connection.CloseReason;
 import io.paddock.server.replica.connection.Resumption;
@@ -87,7 +88,13 @@ public final class ServingAsLearner implements Serving {
 
     @Override
     public void touched(long id, long heardMs) {
-        heard.heard(id, sessions.get(id));
+        Attachment attachment = attachments.of(id);
+        report(id, attachment == null ? 0 : attachment.timeoutMs());
+    }
+
+    /** A local session is not in the tree until its upgrade commits, but the leader can expire it before that. */
+    private void report(long id, int connectionTimeoutMs) {
+        heard.heard(id, sessions.getOrDefault(id, connectionTimeoutMs > 0 ? connectionTimeoutMs : null));
     }
 
     @Override
@@ -148,9 +155,7 @@ public final class ServingAsLearner implements Serving {
     @Override
     public void onRequested(long link, QuorumPacket packet) {
         switch (packet.type()) {
-            case PING ->
-                Touch.readAll(packet.data())
-                        .forEach(touch -> heard.heard(touch.sessionId(), sessions.get(touch.sessionId())));
+            case PING -> Touch.readAll(packet.data()).forEach(touch -> report(touch.sessionId(), touch.timeoutMs()));
             case REVALIDATE -> relayRevalidation(link, packet);
             default -> relayRequest(link, packet);
         }
