@@ -114,7 +114,8 @@ STEPS = [
     ),
     *suite(17),
     *suite(25),
-    maven("seeds", "src-test/simulation", "SimulationTest", "-Dseconds=600"),
+    maven("seeds", "src-test/simulation", "SimulationTest", "-Dprofile=full -Dseconds=600"),
+    maven("directed-seeds", "src-test/simulation", "SimulationTest", "-Dprofile=directed -Dseconds=600"),
     maven(
         "fuzzers",
         "src-test/faults",

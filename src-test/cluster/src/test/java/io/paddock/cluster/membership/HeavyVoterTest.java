@@ -1,5 +1,7 @@
 package io.paddock.cluster.membership;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
@@ -99,6 +101,32 @@ class HeavyVoterTest {
         ensemble.server(1).begin();
         ensemble.awaitServing(LIMIT);
         assertThat(read(1, "/from2")).isEqualTo("kept");
+    }
+
+    @Test
+    void aServerThatReturnsAfterAForcedStartKeepsItsNewerWritesAside() throws Exception {
+        long behind = ensemble.server(2).ask("srvr").contains("Mode: leader") ? 3 : 2;
+        long newest = 5 - behind;
+        ensemble.server(behind).kill();
+        try (Client client = Client.open(ensemble.server(newest).connectString())) {
+            client.blocking().create(NewNode.persistent("/given-up"));
+        }
+        ensemble.server(newest).stop();
+        loseDisk(1);
+        Files.createDirectory(data(1));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(data(behind))) {
+            for (Path file : files) {
+                Files.copy(file, data(1).resolve(file.getFileName()));
+            }
+        }
+        ensemble.server(1).begin();
+        ensemble.awaitServing(1, LIMIT);
+
+        ensemble.server(newest).begin();
+        ensemble.awaitServing(newest, LIMIT);
+
+        assertThat(ensemble.server(newest).log()).containsPattern("WARN .*The leader lacks this server's transactions");
+        assertThat(data(newest).resolve("paddock.diverged-1-log")).content(StandardCharsets.ISO_8859_1).contains("/given-up");
     }
 
     private void loseDisk(long sid) throws IOException {
