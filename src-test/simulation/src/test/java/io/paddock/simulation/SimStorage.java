@@ -424,7 +424,7 @@ final class SimStorage {
     }
 
     void saveDiverged(long afterZxid) {
-        add(() -> keeper.saveDiverged(afterZxid));
+        add(() -> keeper.saveDiverged(afterZxid, () -> {}));
     }
 
     void truncate(long zxid, GhostNode node, boolean reload) {

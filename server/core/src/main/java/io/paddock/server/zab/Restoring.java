@@ -93,6 +93,14 @@ public final class Restoring implements EnsembleRole {
         return this;
     }
 
+    @Override
+    public EnsembleRole onPartMoved(long from, long nowMs) {
+        if (from == link) {
+            lastHeardMs = nowMs;
+        }
+        return this;
+    }
+
     /** A hole ends the link now: later, when the snapshot is being written, there is no way back. */
     private void receive(Proposal proposal) {
         full |= hasInitialHistory && receivedBytes > history.lag().roomBytes() / PARTS_OF_WAITING_HEAP;

@@ -105,6 +105,7 @@ public final class Synchronizing implements EnsembleRole {
     /** An attempt that has brought a part of the log has not failed. During a pause before the next one, this server would fall behind again. */
     private boolean tookLogPart;
 
+    private boolean receivesSnapshot;
     private long lastHeardMs;
     /** Whether our disk has got on since the last PING was answered. */
     private boolean diskMoved;
@@ -124,9 +125,11 @@ public final class Synchronizing implements EnsembleRole {
 
     @Override
     public void onLookingHeard(long sid, HistoryEnd vote, Set<Long> absent, long nowMs) {
-        // ZooKeeper sends no PINGs during synchronization, and no leader does while this server writes a part of the
-        // log.
-        if (leader.ours() && progress != Progress.WRITING_PART) {
+        // ZooKeeper sends no PINGs yet. A snapshot or a part of the log may wait for this server's own disk.
+        boolean mayBeSilent = !leader.ours()
+                || progress == Progress.WRITING_PART
+                || (progress == Progress.EXPECTING && receivesSnapshot);
+        if (!mayBeSilent || sid == master.leader()) {
             abandoned.onLookingHeard(sid, vote, absent, lastHeardMs, nowMs);
         }
     }
@@ -204,6 +207,7 @@ public final class Synchronizing implements EnsembleRole {
     public EnsembleRole onPartMoved(long from, long nowMs) {
         if (from == link) {
             lastHeardMs = nowMs;
+            receivesSnapshot = progress == Progress.EXPECTING;
         }
         return this;
     }

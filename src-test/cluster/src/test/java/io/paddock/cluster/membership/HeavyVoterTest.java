@@ -1,7 +1,5 @@
 package io.paddock.cluster.membership;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.Client;
@@ -10,6 +8,8 @@ import io.paddock.testsupport.Eventually;
 import io.paddock.testsupport.Installation;
 import io.paddock.testsupport.TestEnsemble;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +126,9 @@ class HeavyVoterTest {
         ensemble.awaitServing(newest, LIMIT);
 
         assertThat(ensemble.server(newest).log()).containsPattern("WARN .*The leader lacks this server's transactions");
-        assertThat(data(newest).resolve("paddock.diverged-1-log")).content(StandardCharsets.ISO_8859_1).contains("/given-up");
+        assertThat(data(newest).resolve("paddock.diverged-1-log"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("/given-up");
     }
 
     private void loseDisk(long sid) throws IOException {

@@ -128,7 +128,7 @@ final class MemberStorage {
     }
 
     void saveDiverged(long afterZxid) {
-        files.saveDiverged(afterZxid);
+        files.saveDiverged(afterZxid, this::onProgress);
     }
 
     /** Replaces the history with the replica's own tree. */

@@ -1,5 +1,6 @@
 package io.paddock.server.storage.recovery;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.io.DamagedData;
 import io.paddock.server.storage.log.ForcedMark;
@@ -34,12 +35,14 @@ public final class HistoryFiles {
     /** Begins the names of folders with files that a leader has replaced. */
     private static final String REPLACED = "replaced-";
 
+    private static final int FREE_SPACE_DIVISOR = 8;
+
     private final Disk disk;
     private final Path snapDirectory;
     private final Path logDirectory;
     private final boolean keepReplaced;
 
-    /** @param keepReplaced {@link #replace} moves the former files into a folder beside them, instead of removing them */
+    /** @param keepReplaced {@link #replace} always moves the former files into a folder beside them, instead of removing them */
     public HistoryFiles(Disk disk, Path snapDirectory, Path logDirectory, boolean keepReplaced) {
         this.disk = disk;
         this.keepReplaced = keepReplaced;
@@ -112,13 +115,28 @@ public final class HistoryFiles {
                 }
             }
         }
-        clear(snapDirectory, newer);
+        boolean keep = keepReplaced || shouldKeepLogs(received.zxid());
+        clear(snapDirectory, newer, keepReplaced);
         List<Path> logs = new ArrayList<>();
         for (LogFile log : LogFile.list(disk, logDirectory)) {
             logs.add(0, log.path());
         }
-        clear(logDirectory, logs);
+        clear(logDirectory, logs, keep);
         ForcedMark.remove(disk, logDirectory);
+    }
+
+    /**
+     * A leader of a later epoch may come from a forced start, and not every leader can tell which transactions it lacks. So the logs stay until a
+     * purge, unless the disk needs their space.
+     */
+    private boolean shouldKeepLogs(long receivedZxid) throws IOException {
+        List<LogFile> logs = LogFile.list(disk, logDirectory);
+        long bytes = 0;
+        for (LogFile log : logs) {
+            bytes += disk.size(log.path());
+        }
+        return logs.stream().allMatch(log -> Zxid.epoch(log.zxid()) < Zxid.epoch(receivedZxid))
+                && bytes <= disk.freeBytes(logDirectory) / FREE_SPACE_DIVISOR;
     }
 
     /** Recovery passes over them, so they bring nothing back. */
@@ -136,9 +154,9 @@ public final class HistoryFiles {
     }
 
     /** In this order. Nobody reads what is in the folder. */
-    private void clear(Path directory, List<Path> files) throws IOException {
+    private void clear(Path directory, List<Path> files, boolean keep) throws IOException {
         Path folder = null;
-        if (keepReplaced && !files.isEmpty()) {
+        if (keep && !files.isEmpty()) {
             folder = Quarantine.newFolder(disk, directory, REPLACED);
             LOG.info("The leader sent a full snapshot. The replaced files are kept in {}", folder);
         }

@@ -17,6 +17,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +32,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DivergedHistory {
 
-    static final int COPIES_MAX = 10;
+    /** Most copies are tiny and from ordinary failovers. They must not soon displace the one that matters. */
+    static final int COPIES_MAX = 100;
 
     private static final Logger LOG = LoggerFactory.getLogger(DivergedHistory.class);
 
@@ -42,14 +44,18 @@ final class DivergedHistory {
     /** The synchronization needs the rest of the free space. */
     private static final int FREE_SPACE_DIVISOR = 8;
 
+    private static final int PROGRESS_BYTES = 4 << 20;
+
     private final Disk disk;
     private final DataDirs directories;
     private final long afterZxid;
+    private final Runnable onProgress;
     private final List<Path> copies = new ArrayList<>();
     private long bytesLeft;
     private boolean isComplete = true;
 
-    DivergedHistory(Disk disk, DataDirs directories, long afterZxid) {
+    DivergedHistory(Disk disk, DataDirs directories, long afterZxid, Runnable onProgress) {
+        this.onProgress = onProgress;
         this.disk = disk;
         this.directories = directories;
         this.afterZxid = afterZxid;
@@ -59,10 +65,12 @@ final class DivergedHistory {
     void save() {
         String problem;
         try {
-            String name = PREFIX + rotate() + "-";
+            NavigableMap<Long, List<Path>> earlier = listCopies();
+            String name = PREFIX + (earlier.isEmpty() ? 1 : earlier.lastKey() + 1) + "-";
             bytesLeft = disk.freeBytes(directories.logs()) / FREE_SPACE_DIVISOR;
             copySnapshot(name);
             copyLog(directories.logs().resolve(name + "log"));
+            removeOldest(earlier);
             problem = isComplete ? "" : " The copy is incomplete, because the disk has too little space.";
         } catch (IOException e) {
             problem = " The copy is incomplete: " + e.getMessage() + ".";
@@ -76,22 +84,32 @@ final class DivergedHistory {
                 problem);
     }
 
-    /** Removes the oldest copies, and returns the number of the new one. */
-    private long rotate() throws IOException {
-        TreeMap<Long, List<String>> names = new TreeMap<>();
+    private NavigableMap<Long, List<Path>> listCopies() throws IOException {
+        NavigableMap<Long, List<Path>> byNumber = new TreeMap<>();
         for (String name : disk.list(directories.logs())) {
             Matcher matcher = NAME.matcher(name);
             if (matcher.matches()) {
-                names.computeIfAbsent(Long.parseLong(matcher.group(1)), number -> new ArrayList<>())
-                        .add(name);
+                byNumber.computeIfAbsent(Long.parseLong(matcher.group(1)), number -> new ArrayList<>())
+                        .add(directories.logs().resolve(name));
             }
         }
-        while (names.size() >= COPIES_MAX) {
-            for (String name : names.pollFirstEntry().getValue()) {
-                disk.delete(directories.logs().resolve(name));
+        return byNumber;
+    }
+
+    /** Together, the earlier copies may take twice the space of a new one. */
+    private void removeOldest(NavigableMap<Long, List<Path>> earlier) throws IOException {
+        long allowedBytes = 2 * (disk.freeBytes(directories.logs()) / FREE_SPACE_DIVISOR);
+        int count = 1;
+        for (List<Path> files : earlier.descendingMap().values()) {
+            count++;
+            for (Path file : files) {
+                allowedBytes -= disk.size(file);
+                if (count > COPIES_MAX || allowedBytes < 0) {
+                    LOG.info("Removing the old copy {}", file);
+                    disk.delete(file);
+                }
             }
         }
-        return names.isEmpty() ? 1 : names.lastKey() + 1;
     }
 
     /** The log before the newest snapshot may have been purged. */
@@ -104,7 +122,7 @@ final class DivergedHistory {
         if (tryReserve(disk.size(newest))) {
             Path target = directories.logs().resolve(name + newest.getFileName());
             try (InputStream in = new DiskInputStream(disk.read(newest));
-                    OutputStream out = new DiskOutputStream(disk.create(target), () -> {})) {
+                    OutputStream out = new DiskOutputStream(disk.create(target), onProgress)) {
                 in.transferTo(out);
             }
             copies.add(target);
@@ -127,7 +145,12 @@ final class DivergedHistory {
 
     private boolean tryAppend(LogFile log, LogCopy copy) throws IOException {
         try (LogFileReader reader = new LogFileReader(disk, log, Long.MAX_VALUE)) {
+            long reportAt = 0;
             while (reader.next()) {
+                if (reader.offset() >= reportAt) {
+                    reportAt = reader.offset() + PROGRESS_BYTES;
+                    onProgress.run();
+                }
                 if (reader.zxid() > afterZxid) {
                     if (!tryReserve((long) reader.payloadBytes() + LogFormat.FRAME_BYTES)) {
                         return false;

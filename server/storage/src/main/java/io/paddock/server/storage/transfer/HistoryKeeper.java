@@ -168,10 +168,10 @@ public final class HistoryKeeper {
     }
 
     /** Copies the history after that zxid aside. The log must be at rest. */
-    public void saveDiverged(long afterZxid) {
+    public void saveDiverged(long afterZxid, Runnable moved) {
         logThread.accept(log -> {
             synchronized (lock) {
-                new DivergedHistory(disk, directories, afterZxid).save();
+                new DivergedHistory(disk, directories, afterZxid, moved).save();
             }
             return log;
         });

@@ -39,6 +39,18 @@ class HistoryFilesTest {
     }
 
     @Test
+    void aSnapshotOfALaterEpochLeavesTheLogsForThePurge() throws Exception {
+        Records.write(disk, Records.small(), 1, 2, 3);
+        Tree tree = new Tree(1);
+        tree.lastZxid(1L << 32);
+        try (TreeCapture capture = tree.capture()) {
+            files.replace(capture, null, SnapshotOptions.DEFAULTS, () -> {});
+        }
+        assertThat(disk.list(Records.LOGS)).containsExactly("replaced-1", "snapshot.100000000");
+        assertThat(disk.list(Records.LOGS.resolve("replaced-1"))).containsExactly("log.1");
+    }
+
+    @Test
     void theLogGoesOnBehindACut() throws Exception {
         snapshot(0);
         Records.write(disk, Records.small(), 1, 2, 3);

@@ -52,13 +52,13 @@ class DivergedHistoryTest {
 
     @Test
     void onlyTheNewestCopiesStay() throws IOException {
-        for (int i = 0; i < 12; i++) {
+        for (int i = 0; i < 102; i++) {
             save(4);
         }
         assertThat(disk.list(Records.LOGS))
                 .filteredOn(name -> name.contains("diverged"))
                 .hasSize(DivergedHistory.COPIES_MAX)
-                .contains("paddock.diverged-3-log", "paddock.diverged-12-log");
+                .contains("paddock.diverged-3-log", "paddock.diverged-102-log");
     }
 
     @Test
@@ -69,6 +69,6 @@ class DivergedHistoryTest {
     }
 
     private void save(long afterZxid) {
-        new DivergedHistory(disk, new DataDirs(Records.LOGS, Records.LOGS), afterZxid).save();
+        new DivergedHistory(disk, new DataDirs(Records.LOGS, Records.LOGS), afterZxid, () -> {}).save();
     }
 }
