@@ -39,6 +39,24 @@ class BareQuorumScenarioTest {
         requireServiceWithServer1(3);
     }
 
+    @Test
+    void votersThatAllWaitForAHungLeaderElectAnother() {
+        stage.boot(1);
+        elect3With2();
+        stage.peer(3).pause(60_000);
+        requireServiceWithServer1(2);
+    }
+
+    @Test
+    void aLeaderIsEstablishedAlthoughEveryEpochWriteTakesSeconds() {
+        stage.boot(1, 2, 3);
+        for (int i = 0; i < 8 && !stage.peer(1).serves(); i++) {
+            stage.simulation().peers().values().forEach(peer -> peer.storage().hangUntil(stage.nowMs() + 6_000));
+            stage.pass(6_021);
+        }
+        assertThat(stage.peer(1).serves()).isTrue();
+    }
+
     /** Server 1 keeps looking, because it cannot reach the leader. */
     @Test
     void aSlowSynchronizationContinuesWhileAnotherVoterLooks() {

@@ -28,6 +28,7 @@ import io.paddock.server.zab.wire.HistoryEnd;
 import io.paddock.server.zab.wire.ProtocolViolation;
 import io.paddock.server.zab.wire.QuorumPacket;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -365,13 +366,18 @@ public final class Participation {
             become(establishing.begin(nowMs, world));
         } else {
             become(new Discovering(
-                    self,
-                    masters.next(leader, nowMs),
-                    failures >= FAILURES_OFTEN,
-                    leader == silentLeader,
-                    nowMs,
-                    world));
+                    self, masters.next(leader, nowMs), failures >= FAILURES_OFTEN, waitFor(leader), nowMs, world));
         }
+    }
+
+    /** Only the first silent leader is left early, because all disks may be equally slow. */
+    private Discovering.Wait waitFor(long leader) {
+        Set<Long> absent = election.absent();
+        if (silentLeader == Looking.NOBODY
+                && self.quorums().isQuorum(voter -> voter != leader && !absent.contains(voter))) {
+            return Discovering.Wait.BRIEFLY;
+        }
+        return leader == silentLeader ? Discovering.Wait.PATIENTLY : Discovering.Wait.UNTIL_ABANDONED;
     }
 
     private final class ElectionView implements Promises.Election {

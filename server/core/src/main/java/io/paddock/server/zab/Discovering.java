@@ -23,6 +23,16 @@ import java.util.Set;
  */
 public final class Discovering implements EnsembleRole {
 
+    /** How long a voter waits for a silent leader, at most {@code initLimit}. */
+    public enum Wait {
+        /** The other voters could elect another leader, so LEADERINFO is due soon. No synchronization has begun before it. */
+        BRIEFLY,
+        /** See {@link AbandonedLeader}. */
+        UNTIL_ABANDONED,
+        /** This voter has left that leader for its silence, and the leader has turned out to be alive. */
+        PATIENTLY
+    }
+
     private static final long REDIAL_MS = 100;
     private static final int DIALS_MAX = 10;
     /** On a long line a refusal takes its time too: after so long these many are enough. */
@@ -39,6 +49,7 @@ public final class Discovering implements EnsembleRole {
 
     private final Self self;
     private final Master master;
+    private final Wait wait;
     private final long begunMs;
     private final long giveUpMs;
     private final LookingVoters lookingVoters;
@@ -60,17 +71,16 @@ public final class Discovering implements EnsembleRole {
      *
      * @param failedOften this peer could not follow several times in a row: who does not let it in will hardly do so in a
      *     moment, and the pause between two attempts is long by now
-     * @param isSlow this peer has left that leader for its silence, and the leader has turned out to be alive
      */
-    public Discovering(
-            Self self, Master master, boolean failedOften, boolean isSlow, long nowMs, EnsembleEffects effects) {
+    public Discovering(Self self, Master master, boolean failedOften, Wait wait, long nowMs, EnsembleEffects effects) {
         this.self = self;
         this.master = master;
+        this.wait = wait;
         this.muteLinksMax = failedOften ? 0 : MUTE_LINKS_MAX;
         this.begunMs = nowMs;
         this.giveUpMs = nowMs + self.options().initLimitMs();
         this.lookingVoters = new LookingVoters(self.quorums(), nowMs);
-        this.abandoned = new AbandonedLeader(self, master.leader(), isSlow, nowMs);
+        this.abandoned = new AbandonedLeader(self, master.leader(), wait == Wait.PATIENTLY, nowMs);
         dial(effects);
     }
 
@@ -93,6 +103,9 @@ public final class Discovering implements EnsembleRole {
         link = newLink;
         if (!master.leads()) {
             answerByMs = nowMs + self.options().tickMs();
+        } else if (wait == Wait.BRIEFLY && counts()) {
+            // A leader first waits for a quorum, and then writes the epoch.
+            answerByMs = nowMs + 2 * self.options().joinSilenceMs();
         }
         LearnerInfo info = new LearnerInfo(
                 self.sid(),
@@ -182,7 +195,8 @@ public final class Discovering implements EnsembleRole {
     @Override
     public EnsembleRole onTick(long nowMs, EnsembleEffects effects) {
         if (nowMs >= giveUpMs || (epoch == -1 && nowMs >= answerByMs)) {
-            return giveUp("discovery with " + master + " timed out", effects);
+            long silent = master.leads() && epoch == -1 ? master.sid() : Looking.NOBODY;
+            return leave(new Looking("discovery with " + master + " timed out", true, silent), effects);
         }
         // Before LEADERINFO it mostly has no quorum. A voter that leaves it may be what those who look need for one.
         if (epoch == -1 && counts() && lookingVoters.leaveNoQuorum(sid -> sid == self.sid())) {
