@@ -5,6 +5,8 @@ import io.paddock.server.storage.io.FileName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.Adler32;
 import java.util.zip.CRC32;
 
 /**
@@ -39,8 +41,15 @@ public record ForcedMark(long bytes, boolean perBatch) {
             return start == null ? ABSENT : new FirstRecord(start.getLong(0), start.getLong(timeAt));
         }
 
+        static FirstRecord of(byte[] payload, int length) {
+            Adler32 adler = new Adler32();
+            adler.update(payload, 0, length);
+            ByteBuffer header = ByteBuffer.wrap(Arrays.copyOf(payload, LogFormat.TXN_HEADER_BYTES));
+            return new FirstRecord(adler.getValue(), header.getLong(LogFormat.ZXID_OFFSET + Long.BYTES));
+        }
+
         boolean matches(FirstRecord other) {
-            return checksum == other.checksum || timeMs == other.timeMs || equals(ABSENT) || other.equals(ABSENT);
+            return checksum == other.checksum || timeMs == other.timeMs || other.equals(ABSENT);
         }
     }
 
@@ -54,11 +63,19 @@ public record ForcedMark(long bytes, boolean perBatch) {
             }
             long bytes = found.getLong(8);
             FirstRecord first = new FirstRecord(found.getLong(16), found.getLong(24));
-            boolean applies =
-                    found.flip().equals(encode(zxid, bytes, first)) && first.matches(FirstRecord.of(disk, log));
+            boolean applies = found.flip().equals(encode(zxid, bytes, first))
+                    && (first.matches(FirstRecord.of(disk, log)) || (bytes == 0 && !startsWithRecord(disk, log)));
             return applies ? new ForcedMark(bytes, true) : NONE;
         } catch (IOException unreadable) {
             return NONE;
+        }
+    }
+
+    /** Before the first fsync, a power failure can leave anything in place of the first record. */
+    private static boolean startsWithRecord(Disk disk, Path log) throws IOException {
+        try (LogFileReader reader = new LogFileReader(
+                disk.read(log), LogFile.in(log.toAbsolutePath().getParent(), zxidOf(log)), Long.MAX_VALUE)) {
+            return reader.next();
         }
     }
 

@@ -25,21 +25,18 @@ final class ForcedMarkWriter implements Closeable {
     private static final long NEVER = Long.MAX_VALUE;
     private static final Logger LOG = LoggerFactory.getLogger(ForcedMarkWriter.class);
 
-    private final Disk disk;
-    private final Path log;
+    private final FirstRecord first;
     private final long zxid;
 
     private final DiskFile file;
 
-    private FirstRecord first = FirstRecord.ABSENT;
     private long markedBytes;
     private long syncAtMs = NEVER;
     private long latestSyncAtMs = NEVER;
 
     /** Durably replaces any earlier mark. The log need not exist if {@code forcedBytes} is 0. */
-    ForcedMarkWriter(Disk disk, Path log, long forcedBytes) throws IOException {
-        this.disk = disk;
-        this.log = log;
+    ForcedMarkWriter(Disk disk, Path log, long forcedBytes, FirstRecord first) throws IOException {
+        this.first = first;
         this.zxid = ForcedMark.zxidOf(log);
         Path path = log.resolveSibling(ForcedMark.NAME);
         file = disk.exists(path) ? disk.edit(path) : disk.create(path);
@@ -59,7 +56,7 @@ final class ForcedMarkWriter implements Closeable {
     /** Durably marks a log that nobody appends to. If that fails, it removes the mark, so that a server can start on a full disk. */
     static void set(Disk disk, Path log, long forcedBytes) throws IOException {
         try {
-            new ForcedMarkWriter(disk, log, forcedBytes).close();
+            new ForcedMarkWriter(disk, log, forcedBytes, FirstRecord.of(disk, log)).close();
         } catch (IOException e) {
             ForcedMark.remove(disk, log.getParent());
             LOG.warn(
@@ -101,9 +98,6 @@ final class ForcedMarkWriter implements Closeable {
     }
 
     private void write(long forcedBytes) throws IOException {
-        if (markedBytes == 0 && forcedBytes > 0) {
-            first = FirstRecord.of(disk, log);
-        }
         file.write(0, ForcedMark.encode(zxid, forcedBytes, first));
         markedBytes = forcedBytes;
     }

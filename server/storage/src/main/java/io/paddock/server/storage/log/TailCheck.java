@@ -110,16 +110,21 @@ public final class TailCheck {
     }
 
     /** Whether a sector of the bad record still has the zeros that were there before the record was written. */
-    private static boolean lacksSector(LogFileReader reader, LogFileEnd end, LogFileReader.Found next)
-            throws IOException {
+    private boolean lacksSector(LogFileReader reader, LogFileEnd end, LogFileReader.Found next) throws IOException {
         if (end.kind() != Kind.TORN && end.kind() != Kind.CHECKSUM) {
             return false;
         }
-        long limit = Math.min(reader.claimedEnd(end.offset()), next == null ? Long.MAX_VALUE : next.offset());
+        // A value can contain zeros. Where valid records may be durable, the zeros must explain a wrong length or end
+        // mark.
+        boolean anySector = next == null || mark.perBatch();
+        long claimedEnd = reader.claimedEnd(end.offset());
+        long limit = Math.min(claimedEnd, next == null ? Long.MAX_VALUE : next.offset());
         for (long from = end.offset(); from < limit; ) {
             long to = sectorEnd(from);
+            boolean breaksFrame =
+                    end.kind() == Kind.TORN && (from < end.offset() + LogFormat.PREFIX_BYTES || to >= claimedEnd);
             // Every record starts with four zeros.
-            if (to - end.offset() > Integer.BYTES && reader.zerosBetween(from, to)) {
+            if ((anySector || breaksFrame) && to - end.offset() > Integer.BYTES && reader.zerosBetween(from, to)) {
                 return true;
             }
             from = to;

@@ -94,7 +94,7 @@ public final class TxnLog implements Closeable {
         try {
             if (!writer.isOpen() || (rollPending && zxid > lastZxid)) {
                 force(); // A record that repeats the last zxid can follow the roll.
-                startFile(zxid);
+                startFile(zxid, ForcedMark.FirstRecord.of(payload, length));
             }
             writer.append(payload, length);
         } catch (IOException e) {
@@ -200,7 +200,7 @@ public final class TxnLog implements Closeable {
         }
     }
 
-    private void startFile(long zxid) throws IOException {
+    private void startFile(long zxid, ForcedMark.FirstRecord first) throws IOException {
         LogFile log = LogFile.in(directory, zxid);
         bytesOffset += writer.fileBytes();
         closeFile();
@@ -209,7 +209,7 @@ public final class TxnLog implements Closeable {
         forcedBytes = 0;
         if (options.forceSync()) {
             listener.extending(ForcedMark.BYTES);
-            mark = new ForcedMarkWriter(disk, path, 0);
+            mark = new ForcedMarkWriter(disk, path, 0, first);
         } else {
             ForcedMark.remove(disk, directory);
         }

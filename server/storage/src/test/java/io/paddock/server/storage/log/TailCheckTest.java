@@ -76,6 +76,36 @@ class TailCheckTest {
         }
     }
 
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({"22, checksum", "100, value", "2060, end mark"})
+    void zerosInAValueDoNotExcuseAFlippedBit(int position, String field) throws IOException {
+        writeAsZooKeeper(Arrays.copyOf(Records.of(1, 0), 2032));
+        ForcedMark.remove(disk, LOGS);
+        disk.flip(LOG, position, 1);
+        assertThatThrownBy(this::repair, field).isInstanceOf(DamagedData.class);
+    }
+
+    @Test
+    void theMarkOfAnUnwrittenLogDoesNotApplyToZooKeepersLog() throws IOException {
+        disk.delete(LOG);
+        new TxnLog(disk, LOGS, 0, Records.small(), TxnLogListener.NONE).append(1, Records.of(1, 40));
+        disk.kill();
+        byte[] later = Records.of(1, 40);
+        later[LogFormat.TYPE_OFFSET - 1]++;
+        writeAsZooKeeper(later);
+        fill(1024, 1536, (byte) -7);
+        assertThatThrownBy(this::repair).isInstanceOf(DamagedData.class);
+    }
+
+    private void writeAsZooKeeper(byte[] first) throws IOException {
+        try (DiskFile file = disk.edit(LOG)) {
+            file.truncate(LogFormat.HEADER_BYTES);
+            for (int zxid = 1; zxid <= 30; zxid++) {
+                file.write(file.size(), Records.frame(zxid == 1 ? first : Records.of(zxid, 40)));
+            }
+        }
+    }
+
     @Test
     void aLogThatAnotherProgramHasTruncatedIsIntact() throws IOException {
         disk.edit(LOG).truncate(951);
