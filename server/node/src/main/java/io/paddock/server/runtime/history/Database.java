@@ -183,7 +183,10 @@ public final class Database {
     }
 
     private PurgeRule purgeRule() {
-        return PurgeRule.forVolume(disk.totalBytes(directories.logs()));
+        long logVolumeBytes = disk.totalBytes(directories.logs());
+        return disk.isSameFileSystem(directories.snapshots(), directories.logs())
+                ? PurgeRule.forVolume(logVolumeBytes)
+                : PurgeRule.forVolumes(disk.totalBytes(directories.snapshots()), logVolumeBytes);
     }
 
     /** The replica thread calls this after it has applied transactions. */

@@ -99,7 +99,7 @@ public final class SnapshotThread {
     @SuppressWarnings("FutureReturnValueIgnored") // It does not fail, and ends with the thread.
     public void startPurging(Duration interval) {
         purges = true;
-        executor.scheduleWithFixedDelay(this::purge, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        executor.scheduleWithFixedDelay(() -> purge(true), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Purges by this rule, and also after each snapshot. Call before {@link #startPurging}. */
@@ -212,7 +212,7 @@ public final class SnapshotThread {
             }
             counters.record(Metric.SNAPSHOTTIME, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
             if (rule != null) {
-                runLater(0, this::purge);
+                runLater(0, () -> purge(false));
             }
             return new DataAccess.Taken(file, image.zxid());
         } catch (HistoryChanged e) {
@@ -251,9 +251,12 @@ public final class SnapshotThread {
     }
 
     /** The snapshots that stay are read without the lock: a leader's snapshot would wait for it, and the leader not for that. */
-    private void purge() {
+    private void purge(boolean periodic) {
         long history = changes.current();
         try {
+            if (periodic) {
+                retention.distrustNewest();
+            }
             List<Path> removable = history == HistoryChanges.CHANGING
                     ? List.of()
                     : rule != null
@@ -268,7 +271,7 @@ public final class SnapshotThread {
                 return;
             }
         }
-        runLater(PURGE_AGAIN_MS, this::purge); // The history was truncated or replaced meanwhile.
+        runLater(PURGE_AGAIN_MS, () -> purge(periodic)); // The history was truncated or replaced meanwhile.
     }
 
     /** Purges as {@link Retention#removableForSpace} says, on this thread. If {@code snapshots} is 0 it only lists the files, on any thread. */

@@ -7,29 +7,46 @@ import java.time.Duration;
  *
  * @param budgetBytes the most that snapshots and logs should take together
  */
-public record PurgeRule(long budgetBytes) {
+public record PurgeRule(long budgetBytes, long snapshotBytesMax, long logBytesMax) {
 
     public static final Duration HISTORY = Duration.ofDays(1);
 
     public static final long BUDGET_BYTES_MAX = 1L << 30;
 
-    /** Takes the size of the log's file system, or 0 if that is unknown. */
+    public PurgeRule(long budgetBytes) {
+        this(budgetBytes, budgetBytes, budgetBytes);
+    }
+
+    /** For snapshots and logs on separate file systems. Takes their sizes. */
+    public static PurgeRule forVolumes(long snapshotVolumeBytes, long logVolumeBytes) {
+        long snapshots = forVolume(snapshotVolumeBytes).budgetBytes;
+        long logs = forVolume(logVolumeBytes).budgetBytes;
+        return new PurgeRule(Math.min(BUDGET_BYTES_MAX, snapshots + logs), snapshots, logs);
+    }
+
+    /** Takes the size of the file system that holds both, or 0 if that is unknown. */
     public static PurgeRule forVolume(long totalBytes) {
         return new PurgeRule(totalBytes == 0 ? BUDGET_BYTES_MAX : Math.min(BUDGET_BYTES_MAX, totalBytes / 2));
     }
 
     /** The longest log file. The three snapshots that always stay need four such files. */
     public long logFileBytes() {
-        return budgetBytes / 8;
+        return logBytesMax / 8;
     }
 
-    /** A purge begins above this size, because another log file is written before the next purge. */
-    long triggerBytes() {
-        return budgetBytes - logFileBytes();
+    /** A purge begins above 7/8 of a limit, because another log file is written before the next purge. */
+    boolean triggers(long snapshotBytes, long logBytes) {
+        return fullness(snapshotBytes, logBytes) > 0.875;
     }
 
-    /** A purge goes down to this size, so that small snapshots do not cause one each. */
-    long targetBytes() {
-        return budgetBytes / 4 * 3;
+    /** A purge goes down to 3/4, so that small snapshots do not cause one each. */
+    boolean meetsTarget(long snapshotBytes, long logBytes) {
+        return fullness(snapshotBytes, logBytes) <= 0.75;
+    }
+
+    private double fullness(long snapshotBytes, long logBytes) {
+        return Math.max(
+                (snapshotBytes + logBytes) / (double) budgetBytes,
+                Math.max(snapshotBytes / (double) snapshotBytesMax, logBytes / (double) logBytesMax));
     }
 }

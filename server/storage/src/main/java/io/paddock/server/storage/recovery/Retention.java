@@ -77,6 +77,13 @@ public final class Retention {
         }
     }
 
+    /** Makes the next purge that removes anything read the newest three snapshots again. */
+    public void distrustNewest() throws IOException {
+        SnapshotFile.list(disk, snapDirectory).stream()
+                .limit(KEEP_MIN)
+                .forEach(snapshot -> known.remove(snapshot.path()));
+    }
+
     /**
      * The files that {@link #purge} would remove: snapshots, then logs. Reads the newest three of the snapshots that are to stay, and the others if they
      * are not known to be whole; none if nothing would go even then.
@@ -96,16 +103,17 @@ public final class Retention {
         long oldZxid = newestLogBefore(logs, wallMs - PurgeRule.HISTORY.toMillis());
         int needed = 0;
         int fitting = 0;
-        long bytes = 0;
+        long snapshotBytes = 0;
+        long logBytes = 0;
         for (SnapshotFile snapshot : snapshots) {
-            bytes += sizeIfPresent(snapshot.path());
+            snapshotBytes += sizeIfPresent(snapshot.path());
             while (log > 0 && (log == logs.size() || logs.get(log).zxid() > snapshot.zxid())) {
-                bytes += sizeIfPresent(logs.get(--log).path());
+                logBytes += sizeIfPresent(logs.get(--log).path());
             }
-            if (bytes > rule.triggerBytes()) {
+            if (rule.triggers(snapshotBytes, logBytes)) {
                 return removableByAutopurge(Math.max(keep, fitting), 1);
             }
-            fitting += bytes <= rule.targetBytes() ? 1 : 0;
+            fitting += rule.meetsTarget(snapshotBytes, logBytes) ? 1 : 0;
             needed++;
             if (snapshot.zxid() <= oldZxid) {
                 return removableByAutopurge(Math.max(keep, needed), 1);

@@ -216,6 +216,27 @@ class RetentionTest {
     }
 
     @Test
+    void snapshotsCountAgainstTheirOwnVolume() throws IOException {
+        Retention retention = new Retention(disk, SNAPSHOTS, LOGS);
+        snapshots(1, 2, 3, 4, 5, 6, 7, 8);
+        long each = disk.size(SNAPSHOTS.resolve("snapshot.1"));
+        assertThat(retention.removableBeyond(3, PurgeRule.forVolumes(100 * each, each), 0))
+                .isEmpty();
+        assertThat(retention.removableBeyond(3, PurgeRule.forVolumes(each, 100 * each), 0))
+                .hasSize(5);
+    }
+
+    @Test
+    void theDailyPurgeFindsCorruptionInAVerifiedSnapshot() throws IOException {
+        Retention retention = new Retention(disk, SNAPSHOTS, LOGS);
+        snapshots(1, 2, 3, 4);
+        assertThat(retention.removableBeyond(3, new PurgeRule(1), 0)).hasSize(1);
+        disk.flip(SNAPSHOTS.resolve("snapshot.2"), 30, 1);
+        retention.distrustNewest();
+        assertThat(retention.removableBeyond(3, new PurgeRule(1), 0)).isEmpty();
+    }
+
+    @Test
     void onlyAPurgeForSpaceRemovesTheLogThatALearnerNeeds() throws IOException {
         Retention retention = new Retention(disk, SNAPSHOTS, LOGS);
         retention.keepLogFrom(() -> 0x12);
