@@ -302,20 +302,45 @@ class DiskPolicyScenarioTest {
         return new Multi(Collections.nCopies(count, new Delete(Path.of("/missing"), -1)));
     }
 
+    private void useUpTheSlack() {
+        ClientSession client = clients.connect(1);
+        for (int i = 0; i < 200 && !server.process().space().isLogScarce(); i++) {
+            client.send(failingDeletes(500));
+            stage.pass(1_100); // Only a measurement shows which records went into preallocated space.
+        }
+        assertThat(server.process().space().isLogScarce()).isTrue();
+    }
+
+    @Test
+    void sessionsAreNotLimitedWhileTheFloorHasSlack() {
+        startOneServer(0);
+        reachTheFloor();
+        for (int i = 0; i < 250; i++) {
+            ClientSession client = clients.newClient(30_000, List.of(new AuthId("ip", "127.0.0.2")));
+            client.connect(server, 0);
+            stage.await("the session is open", client::isEstablished);
+            client.disconnect();
+        }
+        assertThat(server.tree().sessions()).hasSizeGreaterThan(250);
+    }
+
     @Test
     void deletesThatKeepFailingAreRefusedWithoutATransaction() {
         startOneServer(0);
         reachTheFloor();
         ClientSession client = clients.connect(1);
         List<Integer> errors = new ArrayList<>();
-        long zxid = server.tree().lastZxid();
-        for (int i = 1; i <= 2_100; i++) {
+        for (int i = 1; i <= 2_000; i++) {
             client.send(new Delete(Path.of("/missing"), -1), response -> errors.add(response.err()));
             if (i % 50 == 0) {
                 clients.settle();
             }
         }
-        assertThat(server.tree().lastZxid() - zxid).isBetween(2_000L, 2_010L);
+        useUpTheSlack();
+        long zxid = server.tree().lastZxid();
+        client.send(new Delete(Path.of("/missing"), -1), response -> errors.add(response.err()));
+        clients.settle();
+        assertThat(server.tree().lastZxid()).isEqualTo(zxid);
 
         client.send(new Delete(ClientStage.A, -1), response -> errors.add(response.err()));
         clients.settle();
@@ -326,6 +351,7 @@ class DiskPolicyScenarioTest {
     void aClientThatOpensSessionsInALoopLeavesTheFloorToTheOperator() {
         startOneServer(0);
         reachTheFloor();
+        useUpTheSlack();
         for (int i = 0; i < 400; i++) {
             ClientSession client = clients.newClient(30_000, List.of(new AuthId("ip", "127.0.0.2")));
             client.connect(server, 0);

@@ -130,6 +130,7 @@ final class SimClientPort implements ServingPeriods.Host {
                 /* batchesWrites= */ luck.chance(0.5),
                 /* eagerAclCheck= */ false,
                 () -> peer.process().space().allowsOnlyDeletes(),
+                () -> peer.process().space().isLogScarce(),
                 ErrorCode.QUOTA_EXCEEDED,
                 resumes -> maintenance.drainState().refusesSessions() ? Admission.DRAINED : 0,
                 new RequestThrottleOptions(budgets.throttle(), dropsStale, false, true, 0),

@@ -174,7 +174,11 @@ public final class Replica {
     }
 
     public SpaceUsage space() {
-        return new SpaceUsage(tree().heapBytes(), capacity.get(), role().capacity());
+        return new SpaceUsage(
+                tree().heapBytes(),
+                capacity.get(),
+                role().capacity(),
+                capacity.log().hasSlack());
     }
 
     /** Returns the approximate size of a snapshot of the tree. */

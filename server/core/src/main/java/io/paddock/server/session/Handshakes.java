@@ -17,6 +17,7 @@ import io.paddock.server.session.connection.Connection;
 import io.paddock.server.session.connection.DisconnectCause;
 import io.paddock.server.session.connection.Outbox;
 import io.paddock.server.session.connection.Replies;
+import io.paddock.server.session.pipeline.FullDiskConnects;
 import io.paddock.server.session.pipeline.ServingMode;
 import io.paddock.server.session.pipeline.ShardServices;
 import io.paddock.server.session.pipeline.Submissions;
@@ -38,7 +39,7 @@ final class Handshakes {
     private final ShardServices services;
     private final Map<ClientConnection, Handshake> unfinished = new LinkedHashMap<>();
     private final Map<Long, Connection> bySession = new HashMap<>();
-    private final FullDiskConnects fullDisk = new FullDiskConnects();
+    private final FullDiskConnects fullDisk;
     private final boolean readOnly;
     private ShardOptions options;
 
@@ -48,7 +49,9 @@ final class Handshakes {
             Outbox outbox,
             Submissions submissions,
             WakeFilter wakeFilter,
+            FullDiskConnects fullDisk,
             ShardServices services) {
+        this.fullDisk = fullDisk;
         this.tree = tree;
         this.options = options;
         this.readOnly = options.mode() == ServingMode.READ_ONLY;
@@ -97,7 +100,7 @@ final class Handshakes {
 
     private boolean lacksDiskSpace(Connection connection, ConnectRequest request) {
         long id = request.sessionId();
-        return options.deletesOnly().getAsBoolean()
+        return options.logIsScarce().getAsBoolean()
                 && (id == 0 ? !options.localSessions() : SessionPassword.matches(id, request.password()))
                 && !fullDisk.tryAdmit(
                         connection.identities(), id, services.clock().nowMs());

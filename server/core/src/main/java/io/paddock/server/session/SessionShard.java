@@ -32,6 +32,7 @@ import io.paddock.server.session.notify.WatchRequests;
 import io.paddock.server.session.pipeline.Authenticator;
 import io.paddock.server.session.pipeline.DeferredReads;
 import io.paddock.server.session.pipeline.EagerAclCheck;
+import io.paddock.server.session.pipeline.FullDiskConnects;
 import io.paddock.server.session.pipeline.FullDiskWrites;
 import io.paddock.server.session.pipeline.ReadyQueue;
 import io.paddock.server.session.pipeline.RequestDecoder;
@@ -126,6 +127,7 @@ public final class SessionShard {
         cursor = new StreamCursor(term.start(), term.gate(), clock, events);
         ready = new ReadyQueue(flow);
         submissions = new Submissions(term.replica(), flow, clock, wakeFilter, lookup, options.batchesWrites());
+        FullDiskConnects connects = new FullDiskConnects();
         RequestOrder.Parts parts = new RequestOrder.Parts(
                 ready,
                 cursor,
@@ -141,13 +143,13 @@ public final class SessionShard {
                         limits,
                         term.start().results()),
                 options.eagerAclCheck() ? new EagerAclCheck(tree, services.acls()) : null,
-                new FullDiskWrites(options.deletesOnly(), tree, services.acls()),
+                new FullDiskWrites(options.deletesOnly(), options.logIsScarce(), connects, tree, services.acls()),
                 options.spaceError());
         order = new RequestOrder(parts, flow, work, listener, options.localSessions(), this::close);
         throttle = new RequestThrottle(options.throttle(), flow, outbox, listener, order::onAdmitted);
         decoder = new RequestDecoder(
                 services.authenticator(), options.mode(), options.keeper(), clock, listener, this::onRequest);
-        handshakes = new Handshakes(tree, options, outbox, submissions, wakeFilter, services);
+        handshakes = new Handshakes(tree, options, outbox, submissions, wakeFilter, connects, services);
         heartbeats = new Heartbeats(clock, flow, ready);
         scheduler =
                 new Scheduler(term.gate(), cursor, new StreamListener(), ready, order, handshakes, work, wakeFilter);

@@ -16,7 +16,8 @@ import java.util.function.BooleanSupplier;
  * @param batchesWrites writes may wait briefly for those of other clients
  * @param eagerAclCheck the shard refuses a write that the tree's ACLs forbid, without a transaction
  * @param deletesOnly whether the ensemble's disks allow only deletes; the shard then refuses other writes without a transaction
- * @param spaceError what those writes fail with
+ * @param logIsScarce whether the deletes also need all the remaining space; the shard then limits connects and failing deletes
+ * @param spaceError what refused writes fail with
  */
 public record ShardOptions(
         int sessionTimeoutMsMin,
@@ -26,6 +27,7 @@ public record ShardOptions(
         boolean batchesWrites,
         boolean eagerAclCheck,
         BooleanSupplier deletesOnly,
+        BooleanSupplier logIsScarce,
         ErrorCode spaceError,
         Admission admission,
         RequestThrottleOptions throttle,

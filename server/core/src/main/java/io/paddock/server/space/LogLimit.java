@@ -20,4 +20,9 @@ public interface LogLimit {
 
     /** Whether so much is queued for the log that the disk level may be out of date. Followers can commit faster than the leader logs. */
     boolean awaitsMeasurement();
+
+    /** Whether this disk is near its floor, but has more than the deletes need. A disk with much more space says nothing about the full ones. */
+    default boolean hasSlack() {
+        return false;
+    }
 }

@@ -6,8 +6,13 @@ package io.paddock.server.space;
  * @param treeBytes the tree's estimated heap
  * @param own this server's capacity
  * @param enforced what the leader enforces; null without a leader, and under a leader that has no space limit (ZooKeeper or an older release)
+ * @param logHasSlack see {@link LogLimit#hasSlack}
  */
-public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced) {
+public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced, boolean logHasSlack) {
+
+    public SpaceUsage(long treeBytes, Capacity own, Capacity enforced) {
+        this(treeBytes, own, enforced, false);
+    }
 
     /** The limit to show beside {@link #treeBytes}. */
     public long treeLimitBytes() {
@@ -22,6 +27,11 @@ public record SpaceUsage(long treeBytes, Capacity own, Capacity enforced) {
     /** The tree counts as full from 99 % on, because the last request that fits leaves a gap. */
     public boolean refusesGrowth() {
         return enforced != null && (enforced.disk() != DiskLevel.NORMAL || treeBytes >= enforced.treeBytes() * 0.99);
+    }
+
+    /** Whether sessions and failed deletes may be taking the space of the deletes. */
+    public boolean isLogScarce() {
+        return allowsOnlyDeletes() && !logHasSlack;
     }
 
     public boolean allowsOnlyDeletes() {

@@ -79,6 +79,20 @@ class DeletesOnlyTest {
     }
 
     @Test
+    void aScriptMayOpenASessionForEachDelete() {
+        for (int i = 0; i < 100; i++) {
+            client.ok(Client.create("/" + i));
+        }
+        deletesOnly = true;
+        for (int i = 0; i < 100; i++) {
+            Client script = server.connected();
+            script.ok(Client.delete("/" + i));
+            script.ok(new CloseSession());
+        }
+        assertThat(client.error(Client.getData("/99"))).isEqualTo(NO_NODE);
+    }
+
+    @Test
     void aRefusalKeepsItsPlaceInAPipeline() {
         client.ok(Client.create("/a"));
         client.ok(Client.create("/b"));

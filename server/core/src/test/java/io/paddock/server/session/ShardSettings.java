@@ -183,6 +183,7 @@ public final class ShardSettings {
                 batchesWrites,
                 eagerAclCheck,
                 deletesOnly,
+                /* logIsScarce= */ deletesOnly,
                 spaceError,
                 admission,
                 throttle,

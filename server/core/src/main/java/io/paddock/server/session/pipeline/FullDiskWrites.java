@@ -15,13 +15,14 @@ import io.paddock.server.txn.Outcome;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which writes a server refuses without a transaction while the disks allow only deletes. A delete that fails is logged too. So when a
+ * Decides which writes a server refuses without a transaction while the disks allow only deletes. A delete that fails is logged too. So when space is scarce and a
  * connection's writes keep deleting nothing, it may send only the deletes that this server's tree shows to be possible. That tree may be behind, so
  * the others get the error of a full disk instead of NoNode or the like.
  *
  * <p>Owned by the event loop.
  */
-public record FullDiskWrites(BooleanSupplier deletesOnly, Tree tree, AclRules acls) {
+public record FullDiskWrites(
+        BooleanSupplier deletesOnly, BooleanSupplier logIsScarce, FullDiskConnects connects, Tree tree, AclRules acls) {
 
     /** About 100 KB of log. A cleanup needs the real errors, and may try many znodes whose creates were refused. */
     private static final int FUTILE_WRITES_MAX = 2_000;
@@ -36,6 +37,7 @@ public record FullDiskWrites(BooleanSupplier deletesOnly, Tree tree, AclRules ac
         return deletesOnly.getAsBoolean()
                 && (Deletes.excludes(write.body())
                         || (write.connection().requests().futileWrites() >= FUTILE_WRITES_MAX
+                                && logIsScarce.getAsBoolean()
                                 && write.type() != OpCode.SYNC
                                 && write.type() != OpCode.CLOSE_SESSION));
     }
@@ -73,7 +75,11 @@ public record FullDiskWrites(BooleanSupplier deletesOnly, Tree tree, AclRules ac
         if (!deletesOnly.getAsBoolean()) {
             queue.setFutileWrites(0);
         } else if (!Deletes.excludes(write.body())) {
-            queue.setFutileWrites(Math.max(0, queue.futileWrites() + (hasDeleted(outcome) ? -1 : 1)));
+            boolean deleted = hasDeleted(outcome);
+            queue.setFutileWrites(Math.max(0, queue.futileWrites() + (deleted ? -1 : 1)));
+            if (deleted) {
+                connects.onDeleted(write.connection().identities());
+            }
         }
     }
 

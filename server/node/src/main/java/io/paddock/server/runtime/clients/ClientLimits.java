@@ -174,6 +174,7 @@ final class ClientLimits {
                     mode == ServingMode.ENSEMBLE,
                     config.access().eagerAclCheck(),
                     () -> space.get().allowsOnlyDeletes(),
+                    () -> space.get().isLogScarce(),
                     config.limits().space().error(),
                     resumes -> drainState.refusesSessions() ? Admission.DRAINED : connectionThrottle.admit(resumes),
                     throttle(now),

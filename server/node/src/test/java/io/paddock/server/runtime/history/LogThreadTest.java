@@ -16,6 +16,7 @@ import io.paddock.server.storage.log.TxnLogListener;
 import io.paddock.server.storage.log.TxnLogOptions;
 import io.paddock.server.storage.log.TxnLogReader;
 import io.paddock.server.storage.snapshot.SnapshotSchedule;
+import io.paddock.server.storage.space.LogBudget;
 import io.paddock.server.txn.LoggedTxn;
 import io.paddock.server.txn.Txn;
 import io.paddock.server.txn.TxnDigest;
@@ -23,6 +24,7 @@ import io.paddock.server.txn.TxnHeader;
 import io.paddock.server.zab.wire.Proposal;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,6 +187,35 @@ class LogThreadTest {
                 assertThat(reader.payload()).isEqualTo(proposal.txn().encode()).hasSize(proposal.bytes());
             }
         }
+    }
+
+    @Test
+    void sessionChurnLeavesNothingQueuedInTheBudget() throws Exception {
+        LogBudget budget = new LogBudget();
+        List<Proposal> proposals = new ArrayList<>();
+        io.paddock.common.Path path = io.paddock.common.Path.of("/ephemeral");
+        for (int i = 0; i < 100; i++) {
+            for (Txn txn : List.of(
+                    new Txn.CreateSession(4_000),
+                    new Txn.Create(OpCode.CREATE, path, new byte[i], Acl.OPEN, true, 1, 0),
+                    new Txn.CloseSession(Collections.nCopies(i, path)))) {
+                TxnHeader header = new TxnHeader(1, 2, proposals.size() + 1L, 3, txn.type());
+                proposals.add(Proposal.forLogOnly(new LoggedTxn(header, txn, null)));
+            }
+        }
+        proposals.forEach(proposal -> budget.onAccepted(proposal.bytes()));
+        CompletableFuture<Long> logged = new CompletableFuture<>();
+        LogThread thread = thread(Integer.MAX_VALUE);
+        thread.watchBy((log, bytes, afterTask) -> {
+            logged.complete(bytes);
+            return Long.MAX_VALUE;
+        });
+        thread.append(proposals);
+        thread.start();
+        long loggedBytes = logged.get();
+        thread.stop();
+
+        assertThat(budget.queuedBytes() - loggedBytes).isZero();
     }
 
     @Test

@@ -197,6 +197,7 @@ public final class DiskPolicy {
         nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
         long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - limits.floorBytes());
         space.budget().limit(usedBytes + availableBytes, nextCheckBytes + Math.max(0, spareBytes / 4));
+        space.budget().onMeasured(freeBytes, limits);
         if (space.budget().takeExhausted() && nowMs >= nextRefusalWarningMs) {
             nextRefusalWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;
             LOG.warn(

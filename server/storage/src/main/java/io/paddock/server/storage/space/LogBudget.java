@@ -25,6 +25,9 @@ public final class LogBudget implements LogLimit {
     private volatile long waitAtBytes = Long.MAX_VALUE;
     private volatile boolean exhausted;
 
+    /** Any remaining space beyond this is slack. */
+    private volatile long neededBytes = Long.MAX_VALUE;
+
     /** Call for every transaction that goes to the log, in any role. */
     public void onAccepted(int payloadBytes) {
         acceptedBytes.addAndGet(payloadBytes + LogFormat.FRAME_BYTES);
@@ -46,6 +49,17 @@ public final class LogBudget implements LogLimit {
     void limit(long newFullAtBytes, long newWaitAtBytes) {
         fullAtBytes = newFullAtBytes;
         waitAtBytes = newWaitAtBytes;
+    }
+
+    void onMeasured(long freeBytes, DiskLimits limits) {
+        boolean nearFloor = freeBytes < limits.floorBytes() + limits.marginBytes();
+        neededBytes =
+                nearFloor ? limits.floorBytes() - limits.marginBytes() / 2 + DiskSpace.RESTART_BYTES : Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean hasSlack() {
+        return remainingBytes() > neededBytes;
     }
 
     /** Accepted and not yet written. */
