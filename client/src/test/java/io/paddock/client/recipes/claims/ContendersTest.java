@@ -77,7 +77,8 @@ class ContendersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lock-", "other-", "entry-"})
-    void aPersistentChildHidesNoOlderHolder(String prefix) {
+    void aPersistentChildHidesNoHolder(String prefix) {
+        client.create(NewNode.persistent("/p/entry-").sequential()).join();
         String holder = client.create(NewNode.ephemeral("/p/" + prefix).sequential())
                 .join()
                 .path();

@@ -389,19 +389,20 @@ class RecipePromisesTest extends ClientSuite {
     }
 
     @Test
-    void aLockPassesDataZnodesWithOneRequestForEachPrefix() throws Exception {
+    void anUnreadableContenderKeepsTheLock() throws Exception {
         Transaction entries = new Transaction();
         for (int i = 0; i < 100; i++) {
             entries.create(NewNode.persistent(path + "/entry-").sequential());
-            entries.create(NewNode.persistent(path + "/unreadable-")
-                    .sequential()
-                    .acl(List.of(new Acl(Acl.WRITE, AuthId.ANYONE))));
         }
         steady.blocking().commit(entries);
-        Client client = opened(Client.builder(proxy.connectString()));
-        int before = proxy.requests();
-        get(new Lock(client, path).acquireAsync()).close();
-        assertThat(proxy.requests() - before).isLessThan(20);
+        String holder = get(steady.create(NewNode.ephemeral(path + "/unreadable-")
+                        .sequential()
+                        .acl(List.of(new Acl(Acl.WRITE, AuthId.ANYONE)))))
+                .path();
+        Lock lock = new Lock(opened(Client.builder(proxy.connectString())), path);
+        assertThat(lock.tryAcquire(Duration.ZERO)).isEmpty();
+        get(steady.delete(holder, Client.ANY_VERSION));
+        get(lock.acquireAsync()).close();
     }
 
     @Test
