@@ -27,7 +27,7 @@ public final class Create2Advice {
                     "This setting is safe with every server's version. Without it, a ZooKeeper follower of a Paddock leader returns no Stat"
                             + " for a create in a multi, and some clients fail.",
                     "Add -D" + KEY
-                            + "=true to SERVER_JVMFLAGS on all servers, unless you may roll back to an older ZooKeeper."
+                            + "=true to SERVER_JVMFLAGS on all servers that lack it, unless you may roll back to an older ZooKeeper."
                             + " See docs/start/migrate.md#creates-in-a-multi.");
         }
     }

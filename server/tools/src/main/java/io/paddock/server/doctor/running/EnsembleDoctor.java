@@ -124,8 +124,7 @@ public final class EnsembleDoctor {
                 + ".");
         report.figure("servers", serving.size());
         MembershipCheck.run(serving, members, report);
-        // Only before a migration, because a running Paddock server may already have the setting.
-        if (members != null && serving.stream().noneMatch(RunningServer::isPaddock)) {
+        if (members != null) {
             Create2Advice.report(
                     serving.stream().map(RunningServer::status).toList(),
                     members.peers().size(),

@@ -135,6 +135,7 @@ class EnsembleDoctorTest {
                             "warning config-mismatch initLimit: .*11 on "
                                     + ensemble.server(1).connectString(),
                             "warning config-mismatch server.N",
+                            "note version paddock.keepCreate2InMulti",
                             "warning voters ensemble: .*2 voters",
                             "warning lag " + ensemble.server(3).connectString()));
         }

@@ -36,7 +36,7 @@ class RunningDataTest {
     }
 
     @Test
-    void aMixedEnsembleHasNoFindingsUnderLoadOrIdle() throws Exception {
+    void aMixedEnsembleHasNoWarningsUnderLoadOrIdle() throws Exception {
         List<Installation> products = List.of(Installation.paddock(), Installation.apache(), Installation.paddock());
         try (TestEnsemble ensemble =
                 TestEnsemble.of(directory, products, 0, setup -> setup.config("forceSync", "no"))) {
@@ -64,7 +64,7 @@ class RunningDataTest {
             }
             eventually(() -> {
                 Diagnosis diagnosis = Diagnosis.of(ensemble.connectString());
-                diagnosis.assertHealthy();
+                diagnosis.assertFinds("note version paddock.keepCreate2InMulti");
                 assertThat(diagnosis.entries("notChecked")).noneMatch(entry -> entry.startsWith("data "));
             });
         }
