@@ -58,6 +58,17 @@ number_or() {
   [[ $1 =~ ^[1-9][0-9]*$ ]] && echo "$1" || echo "$2"
 }
 
+# check_destination ARGUMENT...: root creates and deletes files there. The values of take's options are numbers.
+check_destination() {
+  local argument previous=
+  for argument; do
+    if [[ $argument != -* && ! ($previous == -* && $argument =~ ^[0-9]+$) ]]; then
+      service_only=true reserve_for_root directory "$argument"
+    fi
+    case $argument in *=* | *-json | *-full) previous= ;; *) previous=$argument ;; esac
+  done
+}
+
 data_dir=
 data_log_dir=
 applied=
@@ -65,11 +76,15 @@ applied_at=
 case $1 in
   take)
     find_data
+    check_destination "${@:2}"
     find_applied
     # It has time; the server has not.
     renice -n 10 -p $$ >/dev/null 2>&1
     ionice -c 3 -p $$ 2>/dev/null
     ;;
-  restore) find_data ;;
+  restore)
+    find_data
+    require_root_only_data "$config"
+    ;;
 esac
 run_tool io.paddock.server.backup.BackupMain "$data_dir" "$data_log_dir" "$applied${applied_at:+@$applied_at}" "$@"

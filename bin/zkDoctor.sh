@@ -15,7 +15,7 @@ self=$ZOOBINDIR/../libexec/zkEnv.sh
 
 # DoctorMain parses the arguments. This loop only finds out which environment files may run.
 arguments=("$@")
-live=false source_env=false env_dir='' target_dir='' target_file=''
+live=false source_env=false env_dir='' target_dir=''
 while [ $# -gt 0 ]; do
   case $1 in
     -config | --config) env_dir=$2 && shift ;;
@@ -26,9 +26,9 @@ while [ $# -gt 0 ]; do
     -*) ;;
     *)
       if [ -d "$1" ]; then
-        target_dir=$1 target_file=$1/zoo.cfg
+        target_dir=$1
       elif [[ -e $1 || $1 == /* || $1 != *:* ]]; then
-        target_dir=$(dirname "$1") target_file=$1
+        target_dir=$(dirname "$1")
       else
         live=true
       fi
@@ -49,11 +49,6 @@ fi
 caller_flags=$SERVER_JVMFLAGS caller_log_dir=$ZOO_LOG_DIR
 # shellcheck source=bin/zkEnv.sh
 . "$self" >&2
-if ! $live && [ -n "$env_dir$target_dir" ]; then
-  # The check runs the Java, and loads the classes, that these files name.
-  require_root_only_conf "${env_dir:-$target_dir}"
-  require_root_only "${target_file:-$env_dir/zoo.cfg}"
-fi
 use_jars
 # zkEnv.sh has set the default heap and log directory. They must not override the files that Java reads.
 if $source_env; then

@@ -20,7 +20,7 @@ done
 # In a subshell and without environment files, because the servers inherit this script's environment.
 # shellcheck source=/dev/null
 # shellcheck disable=SC2034,SC2154 # zkEnv.sh reads ZOOCFGDIR, and sets jars.
-found=$(ZOOCFGDIR=$ZOOBINDIR && . "$self" && require_root_only "$directory" && use_jars && printf '%s\n' "$JAVA" "$jars") || exit 1
+found=$(ZOOCFGDIR=$ZOOBINDIR && . "$self" && reserve_for_root directory "$directory" && use_jars && printf '%s\n' "$JAVA" "$jars") || exit 1
 terminal=false
 [ ! -t 1 ] || terminal=true
 exec "${found%%$'\n'*}" -XX:TieredStopAtLevel=1 -XX:-UsePerfData "-Dpaddock.demo.terminal=$terminal" \

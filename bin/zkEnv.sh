@@ -79,6 +79,7 @@ if is_package_root; then
   (require_root_only "$default_log_dir" 2>/dev/null) || default_log_dir=$(readlink -f "$default_log_dir")-root
 else
   require_root_only() { :; }
+  reserve_for_root() { :; }
 fi
 
 # require_root_only_conf DIRECTORY: the directory is on the class path, and these files can run code.
@@ -86,9 +87,10 @@ require_root_only_conf() {
   require_root_only "$1" "$1/zookeeper-env.sh" "$1/java.env" "$1/logback.xml"
 }
 
-# require_root_only_data CONFIG: after read_config, for a script that writes to the server's directories.
+# require_root_only_data CONFIG: after read_config, for a script that creates files in the server's directories.
 require_root_only_data() {
-  require_root_only "$1" "$ZOOPIDFILE" "$cfg_data_dir" "$cfg_data_log_dir" \
+  require_root_only "$1"
+  reserve_for_root directory "$cfg_data_dir" "$cfg_data_log_dir" \
     "${cfg_data_dir:+$cfg_data_dir/version-2}" "${cfg_data_log_dir:+$cfg_data_log_dir/version-2}"
 }
 
@@ -117,7 +119,7 @@ if [ -n "$PADDOCK_CONTAINER" ] && [ "$ZOOCFG" = "$ZOO_CONF_DIR/zoo.cfg" ] && [ !
   ZOOCFG=$zk_env_config
 fi
 ZOO_LOG_DIR=${ZOO_LOG_DIR:-$default_log_dir}
-require_root_only "$ZOO_LOG_DIR"
+reserve_for_root directory "$ZOO_LOG_DIR"
 
 # Where a server without a configuration keeps its data.
 ZOO_EMBEDDED_DATADIR=$ZOOKEEPER_PREFIX/data
@@ -130,6 +132,7 @@ else
   echo "Error: JAVA_HOME is not set and java could not be found in PATH." >&2
   exit 1
 fi
+service_only=true require_root_only "$JAVA"
 
 # What Java this is stands in a file beside it; asking Java itself would take a start.
 find_java_version() {
@@ -320,7 +323,7 @@ find_data() {
   config=$ZOOCFG
   if [ -r "$ZOOCFG" ]; then
     read_config "$ZOOCFG" || exit 1
-    require_root_only_data "$ZOOCFG"
+    require_root_only "$ZOOCFG"
     data_dir=$cfg_data_dir
     data_log_dir=$cfg_data_log_dir
     if [ -z "$data_dir" ]; then

@@ -2,33 +2,46 @@
 # Finds out whether a user other than root can change a path. zkEnv.sh sources this file when root runs a script of the Debian
 # package, whose user paddock owns the configuration, the data and the logs.
 
+service_uid=$(id -u paddock 2>/dev/null)
 service_groups=" $(id -G paddock 2>/dev/null) "
 
-# other_writer PATH [IS_PARENT [LINKS]]: prints a user who can change the path, a directory above it or a link on the way, and
+# A caller sets this to true for a path that often belongs to a third user, such as an unpacked JDK or a mounted backup directory.
+service_only=false
+
+# is_trusted UID: the user who called sudo is already root.
+is_trusted() {
+  [ "$1" = 0 ] || { [ "$1" != "$service_uid" ] && { $service_only || [ "$1" = "$SUDO_UID" ]; }; }
+}
+
+# other_writer PATH [HAS_CHILD [LINKS]]: prints a user who can change the path, a directory above it or a link on the way, and
 # then that part. Fails if there is no such user. The path need not exist.
 other_writer() {
-  local path=$1 is_parent=${2:-false} links=${3:-0} fields='^([0-9]+) ([0-9]+) ([0-9]+) (.*)' facts target
+  local path=$1 has_child=${2:-false} links=${3:-0} fields='^([0-9]+) ([0-9]+) ([0-9]+) (.*)' facts target
   [[ $path == /* ]] || path=$(pwd -P)/$path
   while [ -n "$path" ] && ((links <= 40)); do # Linux follows at most 40 links.
     if facts=$(stat -c '%u %g 0%a %U' "$path" 2>/dev/null) && [[ $facts =~ $fields ]]; then
-      if [ "${BASH_REMATCH[1]}" != 0 ]; then
+      if ! is_trusted "${BASH_REMATCH[1]}"; then
         printf '%s\n' "${BASH_REMATCH[4]} $path"
         return 0
       elif [ -L "$path" ]; then
         target=$(readlink "$path")
         [[ $target == /* ]] || target=${path%/*}/$target
-        ! other_writer "$target" "$is_parent" $((links + 1)) || return 0
-      elif [ ! -c "$path" ] && service_may_write "${BASH_REMATCH[2]}" "${BASH_REMATCH[3]}" "$is_parent"; then
+        ! other_writer "$target" "$has_child" $((links + 1)) || return 0
+      elif [ ! -c "$path" ] && service_may_write "${BASH_REMATCH[2]}" "${BASH_REMATCH[3]}" "$has_child"; then
         printf '%s\n' "paddock $path"
         return 0
       fi
+      has_child=true
+    else
+      has_child=false
     fi
-    path=${path%/*} is_parent=true
+    path=${path%/*}
   done
   return 1
 }
 
-# service_may_write GROUP MODE IS_PARENT: in a sticky parent such as /tmp, nobody can replace root's entries.
+# service_may_write GROUP MODE HAS_CHILD: in a sticky directory such as /tmp, nobody can replace root's entries, but anybody can
+# create a missing one.
 service_may_write() {
   if $3 && (($2 & 01000)); then
     return 1
@@ -44,5 +57,25 @@ require_root_only() {
       echo "Error: root must not run this command, because ${found%% *} can change ${found#* }. Prefix it with: sudo -u ${found%% *}" >&2
       exit 1
     fi
+  done
+}
+
+# reserve_for_root {directory|file} PATH...: the same for paths that root will create. It first creates a part that is missing in a
+# sticky directory, so that no other user can do so after the check.
+reserve_for_root() {
+  local kind=$1 path part parent
+  shift
+  for path; do
+    [ -n "$path" ] || continue
+    part=$path
+    while parent=$(dirname -- "$part") && [ ! -e "$parent" ] && [ "$parent" != "$part" ]; do part=$parent; done
+    if [ ! -e "$part" ] && [ -k "$parent" ] && ! other_writer "$parent" true >/dev/null; then
+      if [ "$kind" = file ] && [ "$part" = "$path" ]; then
+        dd if=/dev/null of="$part" conv=excl 2>/dev/null # Follows no link.
+      else
+        mkdir -m 700 -- "$part" 2>/dev/null
+      fi
+    fi
+    require_root_only "$path"
   done
 }

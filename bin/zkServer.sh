@@ -286,6 +286,7 @@ start() {
       exit 1
     fi
   fi
+  reserve_for_root file "$pid_file"
   make_folders
   # The output of the start before this one may be what somebody is looking for.
   [ ! -s "$out_file" ] || mv -f "$out_file" "$out_file.1"
@@ -503,7 +504,10 @@ esac
 action=$1
 find_jmx
 find_config "$2"
-case $action in start | start-foreground | restart | stop) require_root_only_data "$config" ;; esac
+case $action in
+  start | start-foreground | restart) require_root_only_data "$config" ;;
+  stop) require_root_only "$config" ;;
+esac
 case $action in
   start | start-foreground | restart | print-cmd)
     container_flags=()
@@ -542,6 +546,7 @@ case $action in
     stop
     ;;
   restart)
+    [ ! -e "$pid_file" ] || require_root_only "$pid_file" # Refuse before the server stops.
     stop
     say_where_data_is
     start

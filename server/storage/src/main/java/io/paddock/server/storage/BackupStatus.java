@@ -3,14 +3,22 @@ package io.paddock.server.storage;
 import io.paddock.common.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -45,18 +53,65 @@ public record BackupStatus(long timeMs, long count) {
     /** Replaces the note atomically. What root creates gets the given owner, because the server must be able to read it. */
     public static void recordBackup(Path dataDir, long timeMs, UserPrincipal owner) throws IOException {
         Path file = file(dataDir);
+        BackupStatus before = Files.isRegularFile(file) ? read(dataDir) : null;
+        String text = "time_ms=" + timeMs + "\ncount=" + (before == null ? 1 : before.count + 1) + "\n";
+        if (System.getProperty("user.name").equals("root")) {
+            try (DirectoryStream<Path> opened = Files.newDirectoryStream(dataDir)) {
+                if (opened instanceof SecureDirectoryStream<Path> data) {
+                    writeAsRoot(data, file, text, owner);
+                    return;
+                }
+            }
+        }
         if (!Files.isDirectory(file.getParent())) {
             give(PrivateFiles.createDirectories(file.getParent()), owner);
         }
-        BackupStatus before = read(dataDir);
         // Backups into different folders may end at the same time. A temporary file has mode 600.
         Path next = Files.createTempFile(file.getParent(), "last", ".tmp");
         try {
-            Files.writeString(next, "time_ms=" + timeMs + "\ncount=" + (before == null ? 1 : before.count + 1) + "\n");
+            Files.writeString(next, text);
             give(next, owner);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(next);
+        }
+    }
+
+    /** The server's user can replace any name by a link at any time. So root works in open directories, and follows no link. */
+    private static void writeAsRoot(SecureDirectoryStream<Path> data, Path file, String text, UserPrincipal owner)
+            throws IOException {
+        if (!data.getFileAttributeView(PosixFileAttributeView.class).getOwner().equals(owner)) {
+            // Fails if a link has led to a directory that is not a server's.
+            data.newDirectoryStream(Path.of("version-2")).close();
+        }
+        boolean missing = Files.notExists(file.getParent(), LinkOption.NOFOLLOW_LINKS);
+        if (missing) {
+            PrivateFiles.createDirectories(file.getParent());
+        }
+        try (SecureDirectoryStream<Path> directory =
+                data.newDirectoryStream(file.getParent().getFileName(), LinkOption.NOFOLLOW_LINKS)) {
+            if (missing) {
+                directory.getFileAttributeView(PosixFileAttributeView.class).setOwner(owner);
+            }
+            Path next = Path.of("last" + UUID.randomUUID() + ".tmp");
+            OutputStream out = Channels.newOutputStream(directory.newByteChannel(
+                    next,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PrivateFiles.fileAttributes(file)));
+            try {
+                try (out) {
+                    out.write(text.getBytes(StandardCharsets.UTF_8));
+                }
+                PosixFileAttributeView view =
+                        directory.getFileAttributeView(next, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+                if (!view.getOwner().equals(owner)) {
+                    view.setOwner(owner);
+                }
+                directory.move(next, directory, file.getFileName());
+            } catch (IOException e) {
+                directory.deleteFile(next);
+                throw e;
+            }
         }
     }
 

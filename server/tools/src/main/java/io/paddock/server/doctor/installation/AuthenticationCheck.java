@@ -21,12 +21,12 @@ import javax.security.auth.login.LoginException;
 /** Checks authentication providers and the JAAS file. It runs no provider and no login module, so it contacts no KDC. */
 record AuthenticationCheck(ServerConfig config, ClassLoader loader, Report report) {
 
-    /** The properties and the loader are those that the server would have. */
-    static void run(ServerConfig config, Properties properties, ClassLoader loader, Report report) {
+    /** The properties and the loader are those that the server would have. Only trusted properties may apply to this process. */
+    static void run(ServerConfig config, Properties properties, boolean trusted, ClassLoader loader, Report report) {
         AuthenticationCheck check = new AuthenticationCheck(config, loader, report);
         check.providers();
         SaslConfig sasl = config.sasl();
-        if (!sasl.configured() && !sasl.schemeOn() && !sasl.required() && sasl.peers() == null) {
+        if (!trusted || (!sasl.configured() && !sasl.schemeOn() && !sasl.required() && sasl.peers() == null)) {
             return;
         }
         // The JDK takes the name of the JAAS file, and the values of ${...} in it, only from system properties.

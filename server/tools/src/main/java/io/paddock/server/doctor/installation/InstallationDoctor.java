@@ -32,7 +32,8 @@ public final class InstallationDoctor {
         Properties properties = jvm.properties();
         ConfigResult result = ServerConfigReader.read(file, properties);
         result.problems().forEach(problem -> ConfigProblems.report(problem, file, report));
-        JvmCheck.run(jvm, report);
+        boolean trusted = RootTrust.allows(jvm, report);
+        JvmCheck.run(jvm, trusted, report);
         UnreadFiles.report(directory, jvm, report);
         LoggingCheck.run(directory, jvm, report);
         if (!(result instanceof ConfigResult.Accepted accepted)) {
@@ -50,7 +51,7 @@ public final class InstallationDoctor {
                         : "Server " + config.serverId() + " of an ensemble with "
                                 + config.ensemble().ensemble().voters().size() + " voters.");
         try (URLClassLoader loader = jvm.classLoader()) {
-            AuthenticationCheck.run(config, properties, loader, report);
+            AuthenticationCheck.run(config, properties, trusted, loader, report);
         }
         StoreCheck.run(config, report);
         // Without groups, the parser has warned of too few voters.

@@ -56,9 +56,9 @@ final class JvmArguments {
         return words;
     }
 
-    /** Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An unreadable file stays. */
-    static List<String> expandFiles(List<String> arguments) {
-        return expand(expand(arguments, "@"), OPTIONS_FILE);
+    /** Replaces each {@code @FILE} and then each {@code -XX:VMOptionsFile=FILE} with the file's arguments. An unreadable file stays. Adds the files that it has read to the sources. */
+    static List<String> expandFiles(List<String> arguments, List<Path> sources) {
+        return expand(expand(arguments, "@", sources), OPTIONS_FILE, sources);
     }
 
     /** Whether the JVM would read more arguments from a file. */
@@ -66,10 +66,13 @@ final class JvmArguments {
         return argument.startsWith("@") || argument.startsWith(OPTIONS_FILE);
     }
 
-    private static List<String> expand(List<String> arguments, String prefix) {
+    private static List<String> expand(List<String> arguments, String prefix, List<Path> sources) {
         List<String> expanded = new ArrayList<>();
         for (String argument : arguments) {
             String text = argument.startsWith(prefix) ? tryRead(argument.substring(prefix.length())) : null;
+            if (text != null) {
+                sources.add(Path.of(argument.substring(prefix.length())));
+            }
             expanded.addAll(text == null ? List.of(argument) : splitQuoted(text, prefix.equals("@")));
         }
         return expanded;

@@ -56,10 +56,13 @@ record JvmCheck(ServerJvm jvm, Path scratch, Report report) {
             "Picked up .*|Error: Could not create the Java.*|Error: A fatal exception.*|Error occurred during init.*"
                     + "|Caused by: .*|.* VM warning: .*|\\[.*\\[(warning|info) *].*|");
 
-    static void run(ServerJvm jvm, Report report) throws InterruptedException {
+    static void run(ServerJvm jvm, boolean trusted, Report report) throws InterruptedException {
         // For an old Java, the Java of this process tells which flags an upgrade would break.
         Path home =
                 isTooOld(jvm.variable("JAVA_HOME"), report) ? Path.of(System.getProperty("java.home")) : jvm.javaHome();
+        if (!trusted) {
+            return;
+        }
         try {
             Path scratch = Files.createTempDirectory("paddock-doctor");
             try {

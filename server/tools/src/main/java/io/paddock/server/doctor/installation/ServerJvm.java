@@ -32,6 +32,7 @@ final class ServerJvm {
 
     private final Map<String, String> variables;
     private final List<String> flags = new ArrayList<>();
+    private final List<Path> sources = new ArrayList<>();
     private final StringBuilder scripts = new StringBuilder();
     private boolean complete = true;
 
@@ -70,7 +71,7 @@ final class ServerJvm {
             given.add("-D" + JMX + "authenticate=" + variable("JMXAUTH", "false"));
         }
         given.addAll(JvmArguments.splitQuoted(variable("_JAVA_OPTIONS")));
-        flags.addAll(JvmArguments.expandFiles(given));
+        flags.addAll(JvmArguments.expandFiles(given, sources));
     }
 
     private void read(Path file, boolean sourced, Report report) {
@@ -79,6 +80,7 @@ final class ServerJvm {
         }
         try {
             String text = text(file);
+            sources.add(file);
             scripts.append(text).append('\n');
             Set<Integer> skipped = sourced ? Set.of() : EnvFile.apply(text, variables);
             if (!skipped.isEmpty()) {
@@ -107,6 +109,11 @@ final class ServerJvm {
     /** All flags, with the contents of argument files in place of their names. */
     List<String> flags() {
         return List.copyOf(flags);
+    }
+
+    /** The environment files and options files that were read. */
+    List<Path> sources() {
+        return List.copyOf(sources);
     }
 
     /** Whether a line of the environment files, other than a comment, names this file. */

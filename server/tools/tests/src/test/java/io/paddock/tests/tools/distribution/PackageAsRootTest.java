@@ -26,7 +26,7 @@ class PackageAsRootTest extends WithOneServer {
     void layOutThePackage() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         assertThat(shell("""
-                sed -i "s|= /usr/share/paddock|= '$0'|; s|id -G paddock|id -G nobody|" "$0"/bin/*
+                sed -i "s|= /usr/share/paddock|= '$0'|; s|id -G paddock|id -G nobody|; s|id -u paddock|id -u nobody|" "$0"/bin/*
                 rm -rf "$0/logs"
                 cp -r "$0/conf" "$0/defaults"
                 mv "$0/conf" etc
@@ -45,12 +45,11 @@ class PackageAsRootTest extends WithOneServer {
     @ValueSource(
             strings = {
                 "paddock status",
-                "paddock doctor etc",
-                "zkDoctor.sh \"$0/conf/zoo.cfg\"",
-                "zkDoctor.sh --config etc one",
-                "zkDoctor.sh -config=etc one",
-                "zkDoctor.sh --source-env --config one etc/zoo.cfg",
-                "ln -s ../etc/java.env one; zkDoctor.sh one",
+                "zkDoctor.sh --source-env -config=etc one",
+                "cp etc/java.env one; zkDoctor.sh --source-env one",
+                "mkdir -m 1777 tmp; paddock --config tmp/missing --version",
+                "SUDO_UID=$(id -u nobody) paddock demo --directory lib/demo status",
+                "zkBackup.sh --config one take --keep 3 lib/backup",
                 "chown root etc; paddock --version",
                 "cp -r one lib; ln -s lib/one link; paddock --config link --version",
                 "chgrp $(id -g nobody) one; chmod g+w one; paddock --config one --version",
@@ -60,9 +59,8 @@ class PackageAsRootTest extends WithOneServer {
                 "ZOOPIDFILE=lib/server.pid zkServer.sh --config one start",
                 "ln -s ../lib one/data; timeout 60 zkServer.sh --config one start-foreground",
                 "ln -s ../lib one/data; zkServer-initialize.sh --config one",
-                "ln -s ../lib one/data; zkBackup.sh --config one take backup",
+                "ln -s ../lib one/data; zkBackup.sh --config one restore backup",
                 "ln -s ../lib one/data; zkMember.sh --config one leave",
-                "echo dataLogDir=lib >>one/zoo.cfg; zkCleanup.sh --config one -n 3",
                 "paddock demo --directory lib/demo status"
             })
     void rootIsRefused(String command) throws IOException {
@@ -80,6 +78,61 @@ class PackageAsRootTest extends WithOneServer {
                 .doesNotContain("here/conf", "here/logs");
         assertThat(shell("zkServer-initialize.sh --config one").exitCode()).isZero();
         assertThat(shell("zkDoctor.sh one").exitCode()).isIn(0, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "paddock doctor etc",
+                "ln -s ../etc/java.env one; zkDoctor.sh one",
+                "cp etc/java.env one; zkDoctor.sh one",
+                "touch etc/options; echo JVMFLAGS=@etc/options >one/java.env; zkDoctor.sh one",
+                "echo JVMFLAGS=-Xbootclasspath/a:etc/a.jar >one/java.env; zkDoctor.sh one",
+                // An installation from the archive.
+                "sed -i 's/^if is_package_root/if false/' \"$0/bin/zkEnv.sh\"; zkDoctor.sh etc"
+            })
+    void theDoctorSkipsAJvmThatAnotherUserControls(String command) throws IOException {
+        assertThat(shell(command + " --json").out())
+                .contains("did not run the server's Java", "another user can change");
+        assertThat(paddock.base().resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    void rootReservesMissingPathsInAStickyDirectory() throws IOException {
+        Outcome outcome = shell("""
+                mkdir -m 1777 tmp
+                ZOO_LOG_DIR=tmp/new/logs paddock --config one --version >/dev/null
+                bash -c '. "$0/bin/zkRoot.sh"; reserve_for_root file tmp/pid' "$0"
+                test -d tmp/new
+                test -f tmp/pid
+                """);
+        assertThat(outcome).isEqualTo(new Outcome(0, "", ""));
+    }
+
+    @Test
+    void theCallerOfSudoIsTrusted() throws IOException {
+        Outcome outcome = shell("mkdir alice; chown 4321 alice; cd alice; SUDO_UID=4321 paddock demo status 2>&1");
+        assertThat(outcome.out()).contains("there is no ensemble");
+    }
+
+    @Test
+    void rootBacksUpAndPurgesTheDataOfTheServiceButFollowsNoLinkToWrite() throws IOException {
+        Outcome outcome = shell("""
+                zkServer.sh --config one start
+                chown -R nobody one/data
+                zkServer.sh --config one stop
+                zkCleanup.sh --config one -n 3
+                zkBackup.sh --config one take backup
+                stat -c 'owner %U %a' one/data/backup-status one/data/backup-status/last
+                rm -r one/data/backup-status
+                mkdir private
+                ln -s ../../private one/data/backup-status
+                zkBackup.sh --config one take backup
+                """);
+        assertThat(outcome.exitCode()).as(outcome.toString()).isZero();
+        assertThat(outcome.out()).contains("owner nobody 700", "owner nobody 600");
+        assertThat(outcome.err()).containsOnlyOnce("cannot record the backup");
+        assertThat(paddock.base().resolve("private")).isEmptyDirectory();
     }
 
     /** {@code $0} is the installation. */
