@@ -3,6 +3,7 @@ package io.paddock.tests.server.admin;
 import static io.paddock.testsupport.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.testsupport.FreePorts;
 import io.paddock.testsupport.Installation;
@@ -10,6 +11,7 @@ import io.paddock.testsupport.RawClient;
 import io.paddock.testsupport.ServerProcess;
 import io.paddock.testsupport.ServerSetup;
 import io.paddock.testsupport.TestEnsemble;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -102,6 +104,16 @@ class MemberWithoutDataTest {
             assertThat(response.statusCode()).as("%s %s", command, state).isEqualTo(503);
             assertThat(response.body()).contains("does not have the ensemble's data");
         }
+        // The console's reports need a session, and the member ends the stream that would open one.
+        assertThatThrownBy(() -> console(member, "live")).as(state).hasRootCauseInstanceOf(EOFException.class);
+        assertThat(console(member, "story?id=0x1").body()).as(state).contains("This page has no session");
+    }
+
+    private static HttpResponse<String> console(ServerProcess member, String request) throws IOException {
+        return AdminHttp.send(
+                HttpRequest.newBuilder(URI.create(AdminHttp.urlOf(member)).resolve("/console/api/" + request))
+                        .header("x-paddock-console", "none")
+                        .build());
     }
 
     private static void awaitJournal(ServerProcess member, String authorization, String state) {
