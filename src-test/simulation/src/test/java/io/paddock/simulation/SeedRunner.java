@@ -36,9 +36,12 @@ final class SeedRunner {
     /** Takes the name of a {@link Profile}, or "directed" for a mix of the directed ones. */
     SeedRunner(long firstSeed, String profile) {
         this.first = firstSeed;
-        this.profiles = profile.equals("directed")
-                ? Profile::directed
-                : seed -> Profile.valueOf(profile.toUpperCase(Locale.ROOT));
+        if (profile.equals("directed")) {
+            this.profiles = Profile::directed;
+        } else {
+            Profile named = Profile.valueOf(profile.toUpperCase(Locale.ROOT));
+            this.profiles = seed -> named;
+        }
     }
 
     /** Runs seeds until the time is up or that many have run. */
