@@ -30,7 +30,7 @@ class ReleaseVersionTest {
             deploy/helm/paddock/Chart.yaml; (?m)^version: "?
             deploy/helm/paddock/Chart.yaml; (?m)^appVersion: "?
             deploy/container/Containerfile; ARG VERSION=
-            CHANGELOG.md;                   \\A[^#]*#[^#]*##\\s
+            CHANGELOG.md;                   (?s)\\A.*?\\n##\\s
             docs/start/install.md;          paddock[-_]
             """)
     void theFileHasTheVersionOfTheProject(String file, String before) throws IOException {
