@@ -42,9 +42,6 @@ public final class DiskPolicy {
 
     private volatile DiskUsage usage = DiskUsage.UNKNOWN;
 
-    /** {@link LogBudget#usedBytes} at the last measurement. */
-    private long usedBytes;
-
     private long checkedMs;
     private long nextCheckBytes;
 
@@ -150,9 +147,14 @@ public final class DiskPolicy {
         return Math.min(holdsLog() ? holdEndMs : checkedMs + IDLE_MS, reclaimer.nextStepMs());
     }
 
+    /** The budget follows every measurement, also while the level is withheld: a learner accepts transactions during a hold. */
     private DiskUsage measure() {
-        usedBytes = space.budget().usedBytes();
+        long usedBytes = space.budget().usedBytes();
         Volume log = measure(space.log(), usage.log());
+        long availableBytes = log.freeBytes()
+                - space.promisedBytes(space.log())
+                + space.log().reserveFile().bytes();
+        space.budget().fullAt(space.isEnforced() && log.totalBytes() > 0 ? usedBytes + availableBytes : Long.MAX_VALUE);
         return new DiskUsage(space.isShared() ? log : measure(space.data(), usage.data()), log);
     }
 
@@ -184,7 +186,7 @@ public final class DiskPolicy {
         checkedMs = nowMs;
         if (!space.isEnforced() || measured.log().totalBytes() == 0) {
             nextCheckBytes = Long.MAX_VALUE;
-            space.budget().limit(Long.MAX_VALUE, Long.MAX_VALUE);
+            space.budget().waitAt(Long.MAX_VALUE);
             effects.publish(measured.level(), Long.MAX_VALUE);
             return;
         }
@@ -196,7 +198,7 @@ public final class DiskPolicy {
                 measured.data().freeBytes() - measured.data().reserveBytes());
         nextCheckBytes = appendedBytes + Math.max(STRIDE_BYTES_MIN, Math.min(STRIDE_BYTES_MAX, aboveReserve / 16));
         long spareBytes = Math.max(Math.min(limits.marginBytes(), availableBytes), freeBytes - limits.floorBytes());
-        space.budget().limit(usedBytes + availableBytes, nextCheckBytes + Math.max(0, spareBytes / 4));
+        space.budget().waitAt(nextCheckBytes + Math.max(0, spareBytes / 4));
         space.budget().onMeasured(freeBytes, limits);
         if (space.budget().takeExhausted() && nowMs >= nextRefusalWarningMs) {
             nextRefusalWarningMs = nowMs + REFUSAL_WARNING_INTERVAL_MS;

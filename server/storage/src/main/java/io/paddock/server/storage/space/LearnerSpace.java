@@ -28,6 +28,9 @@ public final class LearnerSpace {
     /** The file of a received snapshot, while it may still have to be written to the log's file system. */
     private volatile long snapshotBytes;
 
+    /** A draft of that file may be unfinished or have failed. So its space is certain to be measured only when the history has been replaced. */
+    private volatile boolean hasDraft;
+
     /** Received and not yet given to the log, as during a truncation. */
     private long heldBytes;
 
@@ -44,7 +47,8 @@ public final class LearnerSpace {
             return true;
         }
         heldBytes += payloadBytes + LogFormat.FRAME_BYTES;
-        long keptBytes = Math.max(space.rejoinBytes(), serves ? 0 : snapshotBytes + DiskSpace.RESTART_BYTES);
+        long unwrittenBytes = hasDraft && !history.isBeingRewritten() ? 0 : snapshotBytes;
+        long keptBytes = Math.max(space.rejoinBytes(), serves ? 0 : unwrittenBytes + DiskSpace.RESTART_BYTES);
         if (heldBytes + keptBytes <= space.budget().remainingBytes()) {
             return true;
         } else if (!serves) {
@@ -88,7 +92,8 @@ public final class LearnerSpace {
                     (skipsDraft ? SnapshotIntake.IN_MEMORY : intake).read(limited, hashSeed, zxid, recordBytesMax);
             // The file may still have to be written.
             space.data().reserveFile().releaseFor(space.fileBytesOf(limited.bytes));
-            snapshotBytes = skipsDraft && space.isShared() ? space.fileBytesOf(limited.bytes) : 0;
+            hasDraft = !skipsDraft;
+            snapshotBytes = space.isShared() ? space.fileBytesOf(limited.bytes) : 0;
             return received;
         };
     }

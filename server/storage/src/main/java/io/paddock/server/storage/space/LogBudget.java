@@ -46,8 +46,11 @@ public final class LogBudget implements LogLimit {
         return loggedBytes + otherBytes.get();
     }
 
-    void limit(long newFullAtBytes, long newWaitAtBytes) {
+    void fullAt(long newFullAtBytes) {
         fullAtBytes = newFullAtBytes;
+    }
+
+    void waitAt(long newWaitAtBytes) {
         waitAtBytes = newWaitAtBytes;
     }
 
