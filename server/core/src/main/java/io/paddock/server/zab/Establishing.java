@@ -204,6 +204,7 @@ public final class Establishing implements EnsembleRole {
             tryEndDiscovery(nowMs, effects);
         } else if (step == Step.WRITING) {
             next(Step.WAITING, nowMs);
+            synchronizePromised(nowMs, effects);
         }
         return tryEstablish(nowMs, effects);
     }
@@ -240,7 +241,7 @@ public final class Establishing implements EnsembleRole {
             if (tookLogPart) {
                 moved(learner, nowMs);
             }
-            learners.synchronize(learner, epoch, false, nowMs, effects);
+            synchronizePromised(nowMs, effects);
         }
         return this;
     }
@@ -273,8 +274,15 @@ public final class Establishing implements EnsembleRole {
         while (history.oldestOutstanding() != null) {
             history.commitOldest();
         }
+        synchronizePromised(nowMs, effects);
+    }
+
+    /** A voter without weight cannot lead. If only that voter had this epoch after a crash, no leader could get the promises of all voters. */
+    private void synchronizePromised(long nowMs, EnsembleEffects effects) {
         for (Learner learner : learners.all()) {
-            if (learner.phase() == Learner.Phase.PROMISED) {
+            boolean isWeightless =
+                    self.quorums().isVoter(learner.sid()) && self.quorums().weight(learner.sid()) == 0;
+            if (learner.phase() == Learner.Phase.PROMISED && (step == Step.WAITING || !isWeightless)) {
                 learners.synchronize(learner, epoch, false, nowMs, effects);
             }
         }
