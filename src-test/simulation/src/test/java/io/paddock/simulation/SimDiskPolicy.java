@@ -6,6 +6,7 @@ import static io.paddock.simulation.SimStorage.DIRECTORY;
 import io.paddock.common.Zxid;
 import io.paddock.server.replica.Replica;
 import io.paddock.server.space.DiskLevel;
+import io.paddock.server.space.LogLimit;
 import io.paddock.server.storage.SimDisk;
 import io.paddock.server.storage.io.StorageProblem;
 import io.paddock.server.storage.recovery.HistoryChanges;
@@ -197,6 +198,28 @@ final class SimDiskPolicy implements DiskEffects {
         }
     }
 
+    /** Tells the process when its leader holds a proposal that it has already judged. */
+    private final class ObservedBudget implements LogLimit {
+        @Override
+        public boolean fits(long payloadBytes) {
+            boolean fits = space.budget().fits(payloadBytes);
+            if (!fits) {
+                peer.process().onProposalHeld();
+            }
+            return fits;
+        }
+
+        @Override
+        public boolean hasSlack() {
+            return space.budget().hasSlack();
+        }
+
+        @Override
+        public boolean awaitsMeasurement() {
+            return space.budget().awaitsMeasurement();
+        }
+    }
+
     private void onReplica(Consumer<Replica> action) {
         peer.afterwards(0, () -> peer.deliver(() -> action.accept(peer.replica())));
     }
@@ -206,7 +229,7 @@ final class SimDiskPolicy implements DiskEffects {
         peer.space().onMeasured(level);
         machine.onMeasured(space.budget().queuedBytes());
         onReplica(replica -> {
-            replica.limitLog(space.budget());
+            replica.limitLog(new ObservedBudget());
             replica.limitUncommitted(uncommittedBytes);
             if (replica.space().own().disk() != peer.space().capacity().disk()) {
                 replica.onDiskLevel(peer.space().capacity().disk());

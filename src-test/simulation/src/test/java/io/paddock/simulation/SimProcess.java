@@ -116,6 +116,9 @@ final class SimProcess implements PeerWorld {
     /** As of the last tick, as in {@code ReplicaThread}. */
     private SpaceUsage space;
 
+    /** The limits under which the leader judged the proposal that waits for disk space; null without one. */
+    private SpaceChecker.Limits heldUnder;
+
     private boolean memoryRots;
     /** A step is scheduled, and inputs gather until then. */
     private boolean late;
@@ -554,10 +557,8 @@ final class SimProcess implements PeerWorld {
         }
         world.witness().carriesOut(world.workload().committed().onProposed(proposal.txn(), leads()));
         if (leads() && clientPort != null) {
-            SpaceChecker.Limits limits = new SpaceChecker.Limits(
-                    replica.role().capacity(),
-                    peer.space().options(),
-                    replica.tree().lastZxid());
+            SpaceChecker.Limits limits = limitsOfNextProposal();
+            heldUnder = null;
             world.workload().committed().space().onProposed(header.zxid(), limits);
         }
         if (header.type() == OpCode.RECONFIG) {
@@ -572,6 +573,19 @@ final class SimProcess implements PeerWorld {
         ghosts.appended(node);
         unlogged.add(node);
         driver.append(proposal);
+    }
+
+    void onProposalHeld() {
+        heldUnder = limitsOfNextProposal();
+    }
+
+    private SpaceChecker.Limits limitsOfNextProposal() {
+        return heldUnder != null
+                ? heldUnder
+                : new SpaceChecker.Limits(
+                        replica.role().capacity(),
+                        peer.space().options(),
+                        replica.tree().lastZxid());
     }
 
     @Override
@@ -677,6 +691,7 @@ final class SimProcess implements PeerWorld {
             clientPort.periods().onTransition(replica, from, to, clock.localMs());
         }
         touchedMs.clear();
+        heldUnder = null;
         leadsSinceMs = clock.localMs();
         if (to instanceof Establishing && !(from instanceof Establishing) && luck.chance(peer.eagerSnapshot())) {
             driver.flushAppends();
