@@ -303,6 +303,22 @@ public final class LogFileReader implements Closeable {
                 zerosFrom(at + LogFormat.FRAME_BYTES + length));
     }
 
+    /** Whether the checksum at that offset fits all bytes up to the file's last non-zero byte. Only the length or the end mark is wrong then. */
+    boolean hasIntactLastPayload(long at) throws IOException {
+        long last = -1;
+        for (long position = at; position < size; position++) {
+            need(position, 1);
+            last = buffer[(int) (position - bufferStart)] == 0 ? last : position;
+        }
+        long length = last - at - LogFormat.PREFIX_BYTES;
+        if (length < LogFormat.TXN_HEADER_BYTES || length > Math.min(recordBytesMax, Integer.MAX_VALUE)) {
+            return false;
+        }
+        sum(at, (int) length);
+        need(at, LogFormat.PREFIX_BYTES);
+        return summed == BigEndian.int64(buffer, (int) (at - bufferStart));
+    }
+
     private static LogFileEnd torn(long at, String detail) {
         return new LogFileEnd(LogFileEnd.Kind.TORN, at, detail, false);
     }

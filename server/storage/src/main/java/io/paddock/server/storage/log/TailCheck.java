@@ -1,5 +1,6 @@
 package io.paddock.server.storage.log;
 
+import io.paddock.common.Zxid;
 import io.paddock.server.storage.Disk;
 import io.paddock.server.storage.log.LogFileEnd.Kind;
 import java.io.IOException;
@@ -84,7 +85,9 @@ public final class TailCheck {
         }
         boolean lastIsUnwritten = end.kind() == Kind.CHECKSUM && end.zerosBehind() && nextLogZxid == NEWEST;
         if (next == null && (end.kind() == Kind.TORN || lastIsUnwritten)) {
-            return Verdict.TORN;
+            // No gap shows that the last transaction of an epoch is missing.
+            boolean endsEpoch = nextLogZxid != NEWEST && Zxid.epoch(nextLogZxid) > Zxid.epoch(lastZxid);
+            return endsEpoch && reader.hasIntactLastPayload(end.offset()) ? Verdict.CORRUPT : Verdict.TORN;
         }
         // ZooKeeper leaves a torn batch in place and continues in a new file. It does not move the mark.
         boolean wasNewest = nextLogZxid == NEWEST || nextLogZxid == reader.firstUnreadZxid() || mark.perBatch();

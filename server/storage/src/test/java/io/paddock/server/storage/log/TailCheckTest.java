@@ -29,6 +29,19 @@ class TailCheckTest {
         Records.write(disk, Records.small(), LongStream.rangeClosed(1, 30).toArray());
     }
 
+    /** No gap in the zxids would show that the last transaction of an epoch is missing. */
+    @Test
+    void noFlippedBitHidesTheLastRecordOfAnEpoch() throws IOException {
+        Records.write(disk, Records.small(), (1L << 32) + 1);
+        for (int bit = 8 * (2566 - 85); bit < 8 * 2566; bit++) {
+            disk.flip(LOG, bit / 8, 1 << (bit % 8));
+            assertThatThrownBy(this::follow, "bit %d", bit).isInstanceOf(DamagedData.class);
+            disk.flip(LOG, bit / 8, 1 << (bit % 8));
+        }
+        fill(2560, 2566, (byte) 0);
+        assertThat(follow()).as("a torn record").isEqualTo((1L << 32) + 1);
+    }
+
     @ParameterizedTest(name = "mark {0}, bytes {1} to {2} are {3}: last zxid {4}")
     @CsvSource(delimiter = '|', textBlock = """
             # After the mark, a sector may hold anything. A single wrong byte is corruption.
