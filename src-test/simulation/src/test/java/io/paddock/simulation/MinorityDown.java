@@ -76,8 +76,7 @@ final class MinorityDown {
     private boolean suffice(List<SimPeer> running) {
         List<Long> sids = running.stream().map(SimPeer::sid).toList();
         return servers.stream()
-                .allMatch(server -> server.quorums().isQuorum(sids::contains)
-                        && (server.currentEpochOnDisk() > 0 || server.ensemble().decidesWithout(server.sid())));
+                .allMatch(server -> server.quorums().isQuorum(sids::contains) && !server.needsAllVoters());
     }
 
     private boolean leads(SimPeer leader, List<SimPeer> running) {

@@ -158,7 +158,8 @@ final class Rollout {
     private List<SimPeer> quorumOf(Ensemble list) {
         List<SimPeer> chosen = new ArrayList<>(servers);
         chosen.removeIf(server -> server.isBlank() || !has(server, list));
-        if (!list.isQuorum(sid -> chosen.contains(simulation.peer(sid)))) {
+        if (chosen.stream().anyMatch(SimPeer::needsAllVoters)
+                || !list.isQuorum(sid -> chosen.contains(simulation.peer(sid)))) {
             return List.of();
         }
         long offset = luck.below(servers.size());

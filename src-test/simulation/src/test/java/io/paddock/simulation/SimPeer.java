@@ -190,6 +190,11 @@ final class SimPeer implements Party {
         return proposed;
     }
 
+    /** Whether every quorum needs this voter and it has no epoch yet, so that a bare quorum must wait (H19). */
+    boolean needsAllVoters() {
+        return currentEpochOnDisk() == 0 && !ensemble.decidesWithout(sid);
+    }
+
     boolean knowsOfChange() {
         return proposed.version() > ensemble.version();
     }
