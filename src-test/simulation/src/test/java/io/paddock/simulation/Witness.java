@@ -61,6 +61,9 @@ final class Witness {
         }
     }
 
+    /** The last current epoch that each server wrote. Its acknowledgement may still be in flight when its disk is lost. */
+    private final TreeMap<Long, Long> writtenEpochs = new TreeMap<>();
+
     private final TreeMap<Long, Long> leaders = new TreeMap<>();
     private final TreeMap<Long, Ensemble> listsByEpoch = new TreeMap<>();
     /** The configurations that ever had an established leader. */
@@ -242,6 +245,7 @@ final class Witness {
                             + currentBefore);
         }
         if (current > currentBefore) {
+            writtenEpochs.put(peer.sid(), current);
             GhostNode history = initial.get(current);
             if (history != null && !history.isPrefixOf(peer.durable())) {
                 throw new Broken(
@@ -284,7 +288,8 @@ final class Witness {
         GhostNode begun = initial.getOrDefault(role.epoch(), root);
         boolean ready = peer.quorums().isQuorum(sid -> {
             Party voter = parties.get(sid);
-            return voter.currentEpochOnDisk() >= role.epoch() && begun.isPrefixOf(voter.durable());
+            boolean lostSince = voter.isBlank() && writtenEpochs.getOrDefault(sid, 0L) == role.epoch();
+            return lostSince || (voter.currentEpochOnDisk() >= role.epoch() && begun.isPrefixOf(voter.durable()));
         });
         if (!ready) {
             throw new Broken("S7", peer + " leads epoch " + role.epoch() + " before a quorum has it on disk");
