@@ -248,14 +248,15 @@ class HeavyVoterScenarioTest {
     }
 
     @Test
-    void aVoterWithoutWeightDoesNotGetAnEpochBeforeItsLeader() {
+    void aVoterWithoutWeightIsNotAheadByItsEpochAlone() {
         Stage stage =
                 Stage.of(Members.weighted(Members.majority(2, 0), new TreeMap<>(Map.of(2L, 0L))), 0, Variant.USUAL);
         stage.boot(1, 2);
         stage.await("server 1 has accepted its epoch", () -> stage.peer(1).acceptedEpochOnDisk() > 0);
         stage.peer(1).storage().hangUntil(stage.nowMs() + 5_000);
         stage.pass(1_500);
-        assertThat(stage.peer(1).replicaRole().hasQuorumOfPromises()).isTrue();
+        assertThat(stage.peer(2).currentEpochOnDisk())
+                .isGreaterThan(stage.peer(1).currentEpochOnDisk());
         stage.peer(1).kill("test");
         stage.boot(1);
         stage.leaderOf(1, 2);

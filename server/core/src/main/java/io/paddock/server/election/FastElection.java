@@ -604,7 +604,10 @@ public final class FastElection {
         if (message == null) {
             return false;
         } else if (vote.leader() == sid) {
-            return !message.vote().isAheadOf(candidacy.vote(sid));
+            Vote theirs = message.vote();
+            boolean hasOurTransactions = message.state() == PeerState.LOOKING && theirs.zxid() == candidacy.zxid();
+            return !theirs.isAheadOf(candidacy.vote(sid))
+                    || (hasOurTransactions && current.isVoterWithoutWeight(theirs.leader()));
         }
         // A report has the zxid of its leader's election, and the voter may have logged more since.
         return message.vote().leader() == vote.leader()

@@ -230,6 +230,10 @@ public final class Ensemble implements Quorums {
         return groups.stream().map(group -> Set.copyOf(group.sids())).collect(Collectors.toSet());
     }
 
+    public boolean isVoterWithoutWeight(long sid) {
+        return isVoter(sid) && weight(sid) == 0;
+    }
+
     /** Whether the other voters are a quorum without that peer. */
     public boolean decidesWithout(long sid) {
         return isQuorum(other -> other != sid);

@@ -204,7 +204,6 @@ public final class Establishing implements EnsembleRole {
             tryEndDiscovery(nowMs, effects);
         } else if (step == Step.WRITING) {
             next(Step.WAITING, nowMs);
-            synchronizePromised(nowMs, effects);
         }
         return tryEstablish(nowMs, effects);
     }
@@ -229,7 +228,7 @@ public final class Establishing implements EnsembleRole {
             return resign(Promises.newDiscoveryReason(learner), effects);
         }
         if (step == Step.ASKING) {
-            if (theirs != -1 && decides(learner) && isAhead(new HistoryEnd(theirs, packet.zxid()))) {
+            if (theirs != -1 && decides(learner) && isAhead(learner, theirs, packet.zxid())) {
                 learners.drop(
                         learner, learner + " has a later zxid than this server: " + Zxid.toHex(packet.zxid()), effects);
                 promises.onRefused(learner.sid());
@@ -241,7 +240,7 @@ public final class Establishing implements EnsembleRole {
             if (tookLogPart) {
                 moved(learner, nowMs);
             }
-            synchronizePromised(nowMs, effects);
+            learners.synchronize(learner, epoch, false, nowMs, effects);
         }
         return this;
     }
@@ -255,8 +254,12 @@ public final class Establishing implements EnsembleRole {
                 || self.configuration().current().isVoter(learner.sid());
     }
 
-    private boolean isAhead(HistoryEnd theirs) {
-        return theirs.isAheadOf(new HistoryEnd(history.currentEpoch(), history.end()));
+    /** A voter without weight cannot lead. If it has exactly our transactions, its later epoch must not block every other leader. */
+    private boolean isAhead(Learner learner, long currentEpoch, long zxid) {
+        if (zxid == history.end() && self.configuration().current().isVoterWithoutWeight(learner.sid())) {
+            return false;
+        }
+        return new HistoryEnd(currentEpoch, zxid).isAheadOf(new HistoryEnd(history.currentEpoch(), history.end()));
     }
 
     private void tryEndDiscovery(long nowMs, EnsembleEffects effects) {
@@ -274,15 +277,8 @@ public final class Establishing implements EnsembleRole {
         while (history.oldestOutstanding() != null) {
             history.commitOldest();
         }
-        synchronizePromised(nowMs, effects);
-    }
-
-    /** A voter without weight cannot lead. If only that voter had this epoch after a crash, no leader could get the promises of all voters. */
-    private void synchronizePromised(long nowMs, EnsembleEffects effects) {
         for (Learner learner : learners.all()) {
-            boolean isWeightless =
-                    self.quorums().isVoter(learner.sid()) && self.quorums().weight(learner.sid()) == 0;
-            if (learner.phase() == Learner.Phase.PROMISED && (step == Step.WAITING || !isWeightless)) {
+            if (learner.phase() == Learner.Phase.PROMISED) {
                 learners.synchronize(learner, epoch, false, nowMs, effects);
             }
         }
