@@ -1,11 +1,10 @@
 package io.paddock.server.backup;
 
+import io.paddock.common.TimeText;
 import io.paddock.common.Zxid;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 
 /**
  * Up to where a history is wanted: everything with no later zxid, and no later time. Immutable.
@@ -27,23 +26,10 @@ record Moment(long zxid, long timeMs) {
 
     /** @param zone of a time that names none */
     static Moment ofTime(String text, ZoneId zone) throws BackupProblem {
-        String iso = text.strip().replace(' ', 'T');
         try {
-            return new Moment(
-                    Long.MAX_VALUE, OffsetDateTime.parse(iso).toInstant().toEpochMilli());
-        } catch (DateTimeException noOffset) {
-            try {
-                LocalDateTime local = LocalDateTime.parse(iso);
-                if (zone.getRules().getValidOffsets(local).size() != 1) {
-                    throw new BackupProblem("--time is '" + text + "', which a clock change in " + zone
-                            + " skips or repeats. Add the UTC offset, as in 2026-12-21T14:30:00+01:00.");
-                }
-                return new Moment(Long.MAX_VALUE, local.atZone(zone).toInstant().toEpochMilli());
-            } catch (DateTimeException e) {
-                throw new BackupProblem(
-                        "--time is '" + text
-                                + "'. Write it as 2026-12-21T14:30:00, in the zone of this machine, or as 2026-12-21T14:30:00Z.");
-            }
+            return new Moment(Long.MAX_VALUE, TimeText.parse("--time", text, ZonedDateTime.now(zone), true));
+        } catch (IllegalArgumentException invalid) {
+            throw new BackupProblem(invalid.getMessage());
         }
     }
 

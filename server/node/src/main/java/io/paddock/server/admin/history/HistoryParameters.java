@@ -1,9 +1,13 @@
 package io.paddock.server.admin.history;
 
 import io.paddock.common.Path;
+import io.paddock.common.TimeText;
 import io.paddock.server.storage.history.HistoryQuery;
 import io.paddock.server.storage.history.Operation;
 import io.paddock.server.storage.history.Position;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,9 +22,8 @@ public final class HistoryParameters {
     public static final int DEFAULT_LIMIT = 100;
 
     private static final List<String> NAMES =
-            List.of("path", "recursive", "since", "until", "session", "op", "limit", "before");
+            List.of("path", "recursive", "since", "until", "zone", "session", "op", "limit", "before");
 
-    private static final String TIME = "milliseconds since 1970";
     private static final String ZXID = "a zxid, such as 0x100000007";
 
     private HistoryParameters() {}
@@ -37,8 +40,8 @@ public final class HistoryParameters {
         return new HistoryQuery(
                 path(parameters),
                 read(parameters, "recursive", false, HistoryParameters::bool, "true or false"),
-                read(parameters, "since", Long.MIN_VALUE, Long::valueOf, TIME),
-                read(parameters, "until", Long.MAX_VALUE, Long::valueOf, TIME),
+                time(parameters, "since", Long.MIN_VALUE),
+                time(parameters, "until", Long.MAX_VALUE),
                 read(parameters, "session", null, HistoryParameters::id, "a session id, such as 0x1000a2b3c0001"),
                 read(parameters, "op", EnumSet.allOf(Operation.class), HistoryParameters::operations, operations),
                 read(parameters, "before", Position.END, HistoryParameters::position, ZXID),
@@ -74,9 +77,19 @@ public final class HistoryParameters {
         }
         try {
             return values.isEmpty() ? absent : parser.apply(values.get(0));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException | DateTimeException invalid) {
             throw new IllegalArgumentException(name + " is '" + values.get(0) + "'; expected " + expected, invalid);
         }
+    }
+
+    /** Without a zone, every number counts ms since 1970. */
+    private static long time(Map<String, List<String>> parameters, String name, long absent) {
+        String text = read(parameters, name, null, String::strip, "a time");
+        if (text == null || (text.matches("[-+]?[0-9]+") && !parameters.containsKey("zone"))) {
+            return read(parameters, name, absent, Long::valueOf, "milliseconds since 1970");
+        }
+        ZoneId zone = read(parameters, "zone", ZoneId.systemDefault(), ZoneId::of, "a zone, such as Europe/Berlin");
+        return TimeText.parse(name, text, ZonedDateTime.now(zone), false);
     }
 
     private static boolean bool(String text) {

@@ -1,5 +1,6 @@
 package io.paddock.server.command.history;
 
+import io.paddock.common.TimeText;
 import io.paddock.server.admin.history.HistoryClients;
 import io.paddock.server.admin.history.HistoryParameters;
 import io.paddock.server.command.servers.ServerOptions;
@@ -97,11 +98,11 @@ public final class HistoryCommand implements Subcommand {
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("path", path);
         parameters.put("recursive", Boolean.toString(!exact));
-        parameters.put("since", since == null ? null : Long.toString(TimeOption.parse("--since", since, now)));
-        parameters.put("until", until == null ? null : Long.toString(TimeOption.parse("--until", until, now)));
         parameters.put("before", before);
         parameters.put("op", operations);
         try {
+            parameters.put("since", since == null ? null : Long.toString(TimeText.parse("--since", since, now, false)));
+            parameters.put("until", until == null ? null : Long.toString(TimeText.parse("--until", until, now, false)));
             parameters.put("session", session == null ? null : SessionId.text(SessionId.parse(session)));
             parameters.values().removeIf(value -> value == null);
             HistoryParameters.parse(Source.asRequest(parameters));
