@@ -461,13 +461,13 @@ status() {
   echo "Client port found: $port. Client address: $address. Client SSL: $ssl."
   use_jars
   make_log_folder "$CLIENT_JVMFLAGS $JVMFLAGS"
-  if output=$(run_client io.paddock.client.cli.ServerStatus "$address" "$port" "$ssl" 2>&1); then
+  if output=$(run_client io.paddock.server.command.status.ScriptStatus "$address" "$port" "$ssl" 2>&1); then
     take_values status "$output"
   else
     status_failure=java status_details=$output$'\n'
   fi
   # A server that requires a client certificate may just close the connection.
-  if $ssl && [[ $status_failure == tls || $status_details == *" broke: "* ]] && ! has_client_stores; then
+  if $ssl && [[ $status_failure == tls || $status_failure == broken ]] && ! has_client_stores; then
     printf '%s\n' "The client port is a TLS port." \
       "To connect, this command needs the trust store, and the key store if" \
       "the server requires client certificates. Set them in CLIENT_JVMFLAGS, for example" \

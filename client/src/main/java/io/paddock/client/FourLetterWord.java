@@ -1,6 +1,7 @@
 package io.paddock.client;
 
 import io.paddock.common.tls.TlsFailure;
+import io.paddock.common.tls.TlsRequired;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -103,7 +104,7 @@ public final class FourLetterWord {
             }
             answer.append(new String(part, 0, length, StandardCharsets.ISO_8859_1));
             if (answer.length() > 1 && TlsFailure.isAlert(answer.charAt(0), answer.charAt(1))) {
-                throw new SSLException(
+                throw new TlsRequired(
                         "this port requires TLS, and the command was sent in plaintext. Pass true as the argument"
                                 + " \"secure\", and set the zookeeper.ssl.* stores");
             }

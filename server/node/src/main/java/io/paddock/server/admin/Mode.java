@@ -19,4 +19,13 @@ public enum Mode {
     public String text() {
         return text;
     }
+
+    public boolean isLearner() {
+        return this == FOLLOWER || this == OBSERVER;
+    }
+
+    /** Whether the server is part of an ensemble that has a quorum. */
+    public boolean hasQuorum() {
+        return this == LEADER || isLearner();
+    }
 }

@@ -1,7 +1,7 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileDisk implements Disk {
 
-    /** Windows opens no directory as a file, and has nothing that would force one. */
-    private static final boolean CAN_OPEN_DIRECTORIES = File.separatorChar == '/';
-
     private static final AtomicBoolean TOLD = new AtomicBoolean();
 
     /** How the system is asked to put the names in a directory on stable storage. */
@@ -39,7 +36,7 @@ public final class FileDisk implements Disk {
     private final boolean ownerOnly;
 
     public FileDisk() {
-        this(FileDisk::force);
+        this(DurableFiles::syncDirectory);
     }
 
     FileDisk(DirectoryForce directoryForce) {
@@ -53,7 +50,7 @@ public final class FileDisk implements Disk {
 
     /** Returns a disk that creates files with mode 600, whatever the umask is. */
     public static FileDisk ownerOnly() {
-        return new FileDisk(FileDisk::force, true);
+        return new FileDisk(DurableFiles::syncDirectory, true);
     }
 
     // File asks the kernel directly. FileStore would parse the mount table, which fails in some containers.
@@ -157,7 +154,7 @@ public final class FileDisk implements Disk {
         try {
             directoryForce.force(directory);
         } catch (IOException e) {
-            if (!Unsupported.is(e)) {
+            if (!DurableFiles.isUnsupported(e)) {
                 throw e;
             }
             if (TOLD.compareAndSet(false, true)) {
@@ -169,15 +166,6 @@ public final class FileDisk implements Disk {
                         directory,
                         e.getMessage());
             }
-        }
-    }
-
-    private static void force(Path directory) throws IOException {
-        if (!CAN_OPEN_DIRECTORIES) {
-            return;
-        }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.server.storage;
 
+import io.paddock.common.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ final class OwnCopy {
 
     private OwnCopy() {}
 
-    /** Whenever the machine stops, the name has all the bytes that it had. The directory is yet to be forced. */
+    /** Whenever the machine stops, the name has all the bytes that it had. */
     static synchronized void replace(Path file) throws IOException {
         Path draft = file.resolveSibling(DRAFT);
         try {
@@ -33,7 +34,7 @@ final class OwnCopy {
             try (FileChannel copy = FileChannel.open(draft, StandardOpenOption.WRITE)) {
                 copy.force(true);
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(draft, file);
         } finally {
             Files.deleteIfExists(draft);
         }

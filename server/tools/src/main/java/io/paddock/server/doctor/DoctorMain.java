@@ -1,10 +1,10 @@
 package io.paddock.server.doctor;
 
+import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.doctor.installation.InstallationDoctor;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.doctor.report.ReportJson;
 import io.paddock.server.doctor.report.ReportText;
-import io.paddock.server.doctor.running.ClientSettings;
 import io.paddock.server.doctor.running.EnsembleDoctor;
 import java.io.File;
 import java.io.FileDescriptor;

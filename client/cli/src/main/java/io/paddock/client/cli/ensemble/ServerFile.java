@@ -1,5 +1,6 @@
 package io.paddock.client.cli.ensemble;
 
+import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import io.paddock.common.TextFile;
 import java.io.IOException;
@@ -244,16 +245,16 @@ final class ServerFile {
         all.add("dynamicConfigFile=" + TextFile.propertyValue(dynamic.toString()));
         Path written = file.resolveSibling(file.getFileName() + ".bak");
         if (Files.exists(file) && !Files.exists(written)) {
-            Files.copy(file, written);
+            DurableFiles.copy(file, written);
         }
         if (superUser.containsKey(MemberCredentials.SUPER_DIGEST)) {
             makePrivate();
         }
         PrivateFiles.createDirectories(data());
-        Files.writeString(data().resolve("myid"), id + "\n");
-        Files.writeString(dynamic, String.join("\n", members) + "\n");
+        DurableFiles.replace(data().resolve("myid"), (id + "\n").getBytes(StandardCharsets.UTF_8));
+        DurableFiles.replace(dynamic, (String.join("\n", members) + "\n").getBytes(StandardCharsets.UTF_8));
         String text = TextFile.forProperties(String.join("\n", all) + "\n");
-        Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+        DurableFiles.replace(file, text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** A file that is already hidden from other users keeps its mode: its group may be the server's. */

@@ -1,17 +1,16 @@
 package io.paddock.client.cli.subtree;
 
 import io.paddock.client.cli.command.CommandFailure;
+import io.paddock.common.DurableFiles;
 import io.paddock.common.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The file that an export goes to. It has its name only when it is complete and on the disk; before, {@code .part} stands behind it.
@@ -96,22 +95,11 @@ final class ExportFile implements AutoCloseable {
         out.flush();
         bytes.getFD().sync();
         out.close();
-        Files.move(target, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        complete = true;
-        forceFolder();
+        complete = true; // After a failed rename or fsync, close() must not append to it.
+        DurableFiles.rename(target, file);
         if (earlier != null) {
             earlier.close();
             Files.deleteIfExists(part);
-        }
-    }
-
-    /** So that the name is on the disk too, where folders can be opened. */
-    private void forceFolder() {
-        Path folder = file.toAbsolutePath().getParent();
-        try (FileChannel entries = FileChannel.open(folder, StandardOpenOption.READ)) {
-            entries.force(true);
-        } catch (IOException e) {
-            // It will be there in a while.
         }
     }
 

@@ -1,6 +1,6 @@
 package io.paddock.server.config.members;
 
-import io.paddock.common.PrivateFiles;
+import io.paddock.common.DurableFiles;
 import io.paddock.common.TextFile;
 import io.paddock.common.wire.MalformedRecord;
 import io.paddock.server.config.keys.Key;
@@ -10,15 +10,9 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -37,7 +31,6 @@ public final class MemberFiles {
 
     private static final String VERSION = "version=";
     private static final String EVERYWHERE = "0.0.0.0";
-    private static final String UNFINISHED = ".tmp";
 
     private final Path file;
     private final long sid;
@@ -72,7 +65,7 @@ public final class MemberFiles {
             Files.deleteIfExists(beside(".dynamic.next"));
         } else {
             String lines = members(members) + "\n" + VERSION + Long.toHexString(members.version());
-            replace(beside(".dynamic.next"), lines, StandardCharsets.UTF_8);
+            DurableFiles.replace(beside(".dynamic.next"), lines.getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -84,10 +77,10 @@ public final class MemberFiles {
     public void activate(Ensemble members, Ensemble before) throws IOException {
         keys = null;
         Path dynamic = beside(".dynamic." + Long.toHexString(members.version()));
-        replace(dynamic, members(members), StandardCharsets.UTF_8);
+        DurableFiles.replace(dynamic, members(members).getBytes(StandardCharsets.UTF_8));
         String text = TextFile.read(file, StandardCharsets.ISO_8859_1);
         if (!Files.exists(beside(".bak"))) {
-            Files.copy(file, beside(".bak"));
+            DurableFiles.copy(file, beside(".bak"));
         }
         Peer self = members.peer(sid);
         Peer former = before.peer(sid);
@@ -107,7 +100,7 @@ public final class MemberFiles {
                 + (self == null ? clients(former, kept) : "")
                 + (losesWildcard ? listenOnAll + "=true\n" : "")
                 + Keys.DYNAMIC_CONFIG_FILE.name() + "=" + path + "\n";
-        replace(file, TextFile.forProperties(all), StandardCharsets.ISO_8859_1);
+        DurableFiles.replace(file, TextFile.forProperties(all).getBytes(StandardCharsets.ISO_8859_1));
         keys = kept;
     }
 
@@ -162,42 +155,5 @@ public final class MemberFiles {
 
     private Path beside(String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
-    }
-
-    private static void replace(Path target, String text, Charset charset) throws IOException {
-        Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
-        Files.deleteIfExists(unfinished); // What a crash has left may be read-only.
-        if (Files.exists(target)) {
-            PrivateFiles.createFile(unfinished); // Nobody can open it before it has the permissions of the target.
-        }
-        try (FileChannel out = FileChannel.open(
-                unfinished,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.TRUNCATE_EXISTING)) {
-            keepPermissions(target, unfinished);
-            ByteBuffer bytes = charset.encode(text);
-            while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
-            out.force(true);
-        }
-        Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel folder = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
-            folder.force(true);
-        } catch (IOException notHere) {
-            // Not every file system forces a folder: then the new name is as safe as it gets.
-        }
-    }
-
-    /** A configuration may hold passwords. */
-    private static void keepPermissions(Path old, Path next) throws IOException {
-        if (Files.exists(old)
-                && old.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(old);
-            if (!permissions.equals(Files.getPosixFilePermissions(next))) { // Some mounts have one mode for all.
-                Files.setPosixFilePermissions(next, permissions);
-            }
-        }
     }
 }

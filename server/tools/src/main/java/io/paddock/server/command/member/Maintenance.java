@@ -1,11 +1,11 @@
 package io.paddock.server.command.member;
 
 import io.paddock.server.command.servers.AdminClient;
+import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Key;
 import io.paddock.server.config.keys.Keys;
-import io.paddock.server.doctor.running.ClientSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.paddock.server.command.member;
 
 import io.paddock.client.ClientException;
 import io.paddock.server.command.servers.AdminClient;
+import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.FourLetterMain;
 import io.paddock.server.command.servers.LocalConfig;
 import io.paddock.server.command.servers.ServerOptions;
 import io.paddock.server.command.terminal.Terminal;
-import io.paddock.server.doctor.running.ClientSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

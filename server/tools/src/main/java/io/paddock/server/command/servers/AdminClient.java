@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.paddock.common.tls.TlsContext;
 import io.paddock.common.tls.TlsFailure;
 import io.paddock.common.tls.TlsSettings;
-import io.paddock.server.doctor.running.ClientSettings;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,6 @@
 package io.paddock.server.command.servers;
 
 import io.paddock.client.FourLetterWord;
-import io.paddock.server.doctor.running.ClientSettings;
 import java.io.IOException;
 import java.util.Properties;
 

@@ -3,6 +3,7 @@ package io.paddock.server.command.servers;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.TextFile;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.runtime.scripts.ConfigQuery;
@@ -60,7 +61,7 @@ public record LocalConfig(Path file, ConfigQuery values) {
     }
 
     /** Returns the number in {@code myid}, or {@link Member#UNKNOWN_ID}. */
-    long id() {
-        return values.myid().matches("\\+?[0-9]{1,18}") ? Long.parseLong(values.myid()) : Member.UNKNOWN_ID;
+    public long id() {
+        return ServerStatus.number(values.myid());
     }
 }

@@ -1,7 +1,7 @@
 package io.paddock.server.command.servers;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.admin.FourLetterWords;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.doctor.probe.Status;
 import java.net.URI;
 
@@ -15,11 +15,15 @@ import java.net.URI;
  */
 public record Member(long id, Server address, Status status, String peer, URI url) {
 
-    public static final long UNKNOWN_ID = -1;
+    public static final long UNKNOWN_ID = ServerStatus.UNKNOWN;
 
     /** Returns a name for messages, such as {@code server 2}. */
     public String name() {
         return id != UNKNOWN_ID ? "server " + id : address != null ? address.toString() : url.toString();
+    }
+
+    public ServerStatus report() {
+        return new ServerStatus(status == null ? "" : status.response(), peer);
     }
 
     public boolean isServing() {
@@ -28,11 +32,11 @@ public record Member(long id, Server address, Status status, String peer, URI ur
 
     /** Whether a server has responded, even if it is not serving. */
     public boolean isRunning() {
-        return isServing() || (status != null && status.isRunningButNotServing());
+        return report().isRunning();
     }
 
     public boolean isDrained() {
-        return peer.lines().anyMatch(FourLetterWords.DRAINED::equals);
+        return report().facts().drained();
     }
 
     public Member withStatus(Status other) {

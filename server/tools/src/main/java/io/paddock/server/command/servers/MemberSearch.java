@@ -1,12 +1,17 @@
 package io.paddock.server.command.servers;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.servers.MemberProbe.Reply;
 import io.paddock.server.doctor.probe.ClientAddresses;
-import io.paddock.server.doctor.running.ClientSettings;
+import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Finds all servers of an ensemble from the addresses of some. Used by one thread.
@@ -34,36 +40,59 @@ public final class MemberSearch {
     private final ClientSettings settings;
     private final MemberProbe probe;
 
-    /** The IDs of servers that do not state their own. */
-    private final Map<Server, Long> ids = new HashMap<>();
+    /** The lowest byte of the ID, for servers that do not state their ID. */
+    private final Map<Server, Long> idBytes = new HashMap<>();
 
+    private long localId = Member.UNKNOWN_ID;
     private Ensemble ensemble;
     private boolean isFromFile;
     private long nextSessionNanos = System.nanoTime();
 
     /** @param local null unless the only address is that of the local server */
-    MemberSearch(List<Server> addresses, List<URI> urls, LocalConfig local, ClientSettings settings)
+    public MemberSearch(List<Server> addresses, List<URI> urls, LocalConfig local, ClientSettings settings)
             throws IOException {
-        this.addresses = addresses.stream().distinct().toList();
-        this.urls = urls.stream().distinct().toList();
-        this.settings = settings;
-        this.probe = new MemberProbe(settings.probe(), settings);
+        this(addresses, urls, new MemberProbe(settings.probe(), settings));
         if (local != null && local.values().isMember()) {
-            ids.put(addresses.get(0), local.id());
-            ensemble = MemberProbe.membership(local.values().memberLines());
+            localId = local.id();
+            ensemble = ServerStatus.membership(local.values().memberLines());
             isFromFile = true;
         }
+    }
+
+    private MemberSearch(List<Server> addresses, List<URI> urls, MemberProbe probe) {
+        this.addresses = addresses.stream().distinct().toList();
+        this.urls = urls.stream().distinct().toList();
+        this.settings = probe.settings();
+        this.probe = probe;
+    }
+
+    /** Asks a server, and then the other members of its configuration, which may be null. Opens no session. */
+    public static List<Member> askConfigured(long id, Server address, Ensemble configured, Probe probe)
+            throws InterruptedException {
+        MemberSearch search = new MemberSearch(List.of(address), List.of(), new MemberProbe(probe, null));
+        Map<Long, Member> byId = new LinkedHashMap<>();
+        byId.put(id, new Member(id, address, probe.statusOf(address), "", null));
+        if (configured != null) {
+            search.ensemble = configured;
+            search.askUnnamed(byId);
+            search.addUnasked(byId);
+        }
+        return List.copyOf(byId.values());
     }
 
     /** Asks every server again. */
     public Members findAll() throws InterruptedException {
         List<Reply> named = new ArrayList<>(probe.askByUrl(urls));
-        named.addAll(probe.ask(addresses));
+        // Two names of one address count once.
+        List<InetSocketAddress> resolved = addresses.size() > 1 ? MemberProbe.resolve(addresses) : List.of();
+        named.addAll(probe.ask(IntStream.range(0, addresses.size())
+                .filter(i -> i == 0 || resolved.indexOf(resolved.get(i)) == i)
+                .mapToObj(addresses::get)
+                .toList()));
         boolean isStated = learnMembership(named);
         askBySession(named, isStated);
         if (ensemble == null || named.stream().allMatch(reply -> isStandalone(reply.member()))) {
-            return new Members(
-                    named.stream().map(reply -> identify(reply.member())).toList(), null, settings);
+            return new Members(named.stream().map(Reply::member).toList(), null, settings);
         }
         Map<Long, Member> byId = new TreeMap<>();
         List<Member> others = new ArrayList<>();
@@ -80,9 +109,15 @@ public final class MemberSearch {
             askUnnamed(byId);
             byId.keySet().removeIf(id -> ensemble.peer(id) == null && !isNamed(byId.get(id)));
         }
-        for (Peer peer : ensemble.peers()) {
-            byId.putIfAbsent(peer.sid(), new Member(peer.sid(), null, null, "", null));
-        }
+        addUnasked(byId);
+        // If several IDs have the same lowest byte, a named server may have been found again under its own address.
+        others.removeIf(other -> other.id() == Member.UNKNOWN_ID
+                && other.isServing()
+                && idBytes.containsKey(other.address())
+                && byId.values().stream()
+                        .anyMatch(found -> !isNamed(found)
+                                && mayBe(found.id(), other)
+                                && found.report().mode() == other.report().mode()));
         List<Member> members = new ArrayList<>(byId.values());
         members.addAll(others);
         return new Members(List.copyOf(members), ensemble, settings);
@@ -138,12 +173,16 @@ public final class MemberSearch {
         }
         nextSessionNanos = System.nanoTime() + SESSION_INTERVAL.toNanos();
         List<Reply> replies = probe.askBySession(serving.stream()
-                .filter(member -> identify(member).id() == Member.UNKNOWN_ID
+                .filter(member -> (member.id() == Member.UNKNOWN_ID
+                                && localId == Member.UNKNOWN_ID
+                                && !idBytes.containsKey(member.address()))
                         || (!isMembershipStated && member.equals(serving.get(0))))
                 .toList());
         learnMembership(replies);
         for (Reply reply : replies) {
-            ids.merge(reply.member().address(), reply.member().id(), (known, found) -> known < 0 ? found : known);
+            if (reply.member().id() != Member.UNKNOWN_ID) {
+                idBytes.put(reply.member().address(), reply.member().id());
+            }
         }
     }
 
@@ -172,18 +211,41 @@ public final class MemberSearch {
         return accepted;
     }
 
-    private Member identify(Member member) {
+    private void addUnasked(Map<Long, Member> byId) {
+        ensemble.peers().forEach(peer -> byId.putIfAbsent(peer.sid(), new Member(peer.sid(), null, null, "", null)));
+    }
+
+    private Member identify(Member member) throws InterruptedException {
         if (member.id() != Member.UNKNOWN_ID || member.address() == null || isStandalone(member)) {
             return member;
+        } else if (localId != Member.UNKNOWN_ID) {
+            return member.withId(localId);
         }
-        long id = ids.getOrDefault(member.address(), Member.UNKNOWN_ID);
-        if (id == Member.UNKNOWN_ID && ensemble != null) {
-            List<Peer> matching = ensemble.peers().stream()
-                    .filter(peer -> isSame(addressOf(peer), member.address()))
-                    .toList();
-            id = matching.size() == 1 ? matching.get(0).sid() : id;
+        List<Peer> peers = ensemble.peers().stream()
+                .filter(peer -> mayBe(peer.sid(), member))
+                .toList();
+        if (peers.size() == 1 && idBytes.containsKey(member.address())) {
+            return member.withId(peers.get(0).sid());
         }
-        return member.withId(id);
+        peers = peers.stream().filter(peer -> addressOf(peer) != null).toList();
+        List<InetSocketAddress> configured =
+                MemberProbe.resolve(peers.stream().map(this::addressOf).toList());
+        InetSocketAddress named = MemberProbe.resolve(List.of(member.address())).get(0);
+        // On a server's own host, its name may resolve to 127.0.1.1 while the user names localhost or its real address.
+        List<InetSocketAddress> matching = configured.stream()
+                .filter(at -> configured.contains(named)
+                        ? at.equals(named)
+                        : at.getPort() == named.getPort()
+                                && isThisMachine(at.getAddress())
+                                && isThisMachine(named.getAddress()))
+                .toList();
+        return matching.size() == 1
+                ? member.withId(peers.get(configured.indexOf(matching.get(0))).sid())
+                : member;
+    }
+
+    private boolean mayBe(long id, Member member) {
+        return idBytes.getOrDefault(member.address(), id & 0xff) == (id & 0xff);
     }
 
     /** Returns null if the address is unknown. */
@@ -196,16 +258,19 @@ public final class MemberSearch {
         return member.url() != null || (member.address() != null && addresses.contains(member.address()));
     }
 
-    private static boolean isSame(Server configured, Server named) {
-        return configured != null
-                && configured.port() == named.port()
-                && configured
-                        .host()
-                        .replace("localhost", "127.0.0.1")
-                        .equalsIgnoreCase(named.host().replace("localhost", "127.0.0.1"));
+    /** The address is null if it is unresolved. */
+    static boolean isThisMachine(InetAddress address) {
+        try {
+            return address != null
+                    && (address.isLoopbackAddress()
+                            || address.isAnyLocalAddress()
+                            || NetworkInterface.getByInetAddress(address) != null);
+        } catch (IOException noInterfaces) {
+            return false;
+        }
     }
 
     private static boolean isStandalone(Member member) {
-        return member.isServing() && member.status().mode().equals("standalone");
+        return member.report().mode() == Mode.STANDALONE;
     }
 }

@@ -2,7 +2,6 @@ package io.paddock.server.command.servers;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.doctor.running.ClientSettings;
 import io.paddock.server.ensemble.Ensemble;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,7 +6,6 @@ import io.paddock.client.ConnectString.Server;
 import io.paddock.common.TextFile;
 import io.paddock.server.command.terminal.Terminal;
 import io.paddock.server.command.terminal.UsageError;
-import io.paddock.server.doctor.running.ClientSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

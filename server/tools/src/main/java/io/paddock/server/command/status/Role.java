@@ -19,16 +19,6 @@ enum Role {
     /** Its client port is unknown. */
     UNKNOWN;
 
-    /** Takes the value of {@code Mode} in {@code srvr}. */
-    static Role ofMode(String mode) {
-        for (Role role : values()) {
-            if (role.text().equals(mode)) {
-                return role;
-            }
-        }
-        return UNREACHABLE;
-    }
-
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', this == READ_ONLY ? '-' : ' ');
     }

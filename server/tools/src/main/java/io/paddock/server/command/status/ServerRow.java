@@ -1,10 +1,7 @@
 package io.paddock.server.command.status;
 
 import io.paddock.common.Zxid;
-import io.paddock.server.admin.PeerFacts;
 import io.paddock.server.command.servers.Member;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One server in the table. A method returns null if the value is unknown.
@@ -15,9 +12,6 @@ import java.util.regex.Pattern;
  * @param progress of a server that is {@linkplain Role#STARTING starting}; otherwise null
  */
 record ServerRow(Member member, Role role, Long lag, boolean isStuck, Usage usage, String progress) {
-
-    private static final Pattern VERSION = Pattern.compile("(?m)^Zookeeper version: (\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})");
-    private static final Pattern CONNECTIONS = Pattern.compile("(?m)^Connections: (\\d{1,9})$");
 
     ServerRow starting(String newProgress) {
         return new ServerRow(member, Role.STARTING, null, false, usage, newProgress);
@@ -41,7 +35,7 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Usage usag
     }
 
     String product() {
-        if (!member.peer().isEmpty() || (member.isServing() && member.status().isPaddock())) {
+        if (member.report().isPaddock()) {
             return "Paddock";
         }
         return member.isServing() ? "ZooKeeper" : null;
@@ -50,30 +44,21 @@ record ServerRow(Member member, Role role, Long lag, boolean isStuck, Usage usag
     /** Earlier releases of Paddock report only the ZooKeeper version that they match. */
     String release() {
         return "ZooKeeper".equals(product())
-                ? find(VERSION)
-                : PeerFacts.parse(member.peer()).release();
+                ? member.report().version()
+                : member.report().facts().release();
     }
 
     String zxid() {
-        return member.isServing() && member.status().zxid() >= 0
-                ? Zxid.toHex(member.status().zxid())
-                : null;
+        return member.report().zxid() >= 0 ? Zxid.toHex(member.report().zxid()) : null;
     }
 
     Long znodes() {
-        return member.isServing() && member.status().nodeCount() >= 0
-                ? member.status().nodeCount()
-                : null;
+        return member.report().nodeCount() >= 0 ? member.report().nodeCount() : null;
     }
 
     /** Leaves out the connection that has asked. */
-    Integer connections() {
-        String count = find(CONNECTIONS);
-        return count == null ? null : Math.max(0, Integer.parseInt(count) - (member.address() == null ? 0 : 1));
-    }
-
-    private String find(Pattern pattern) {
-        Matcher matcher = pattern.matcher(member.isServing() ? member.status().response() : "");
-        return matcher.find() ? matcher.group(1) : null;
+    Long connections() {
+        long count = member.report().connections();
+        return count < 0 ? null : Math.max(0, count - (member.address() == null ? 0 : 1));
     }
 }

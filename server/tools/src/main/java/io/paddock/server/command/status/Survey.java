@@ -1,5 +1,8 @@
 package io.paddock.server.command.status;
 
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.servers.Parallel;
@@ -11,7 +14,9 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -20,8 +25,9 @@ final class Survey {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private record Details(Usage usage, LeaderView view) {
-        static final Details NONE = new Details(Usage.UNKNOWN, LeaderView.NONE);
+    /** @param inSync what a leader knows of the other servers, by ID; it covers servers that are out of reach from here */
+    private record Details(Usage usage, Map<Long, Boolean> inSync) {
+        static final Details NONE = new Details(Usage.UNKNOWN, Map.of());
     }
 
     private final List<Member> members;
@@ -38,9 +44,8 @@ final class Survey {
         List<Details> details = Parallel.map(members, LIMIT, this::details, (member, failure) -> Details.NONE);
         List<Member> leaders = members.stream().filter(Survey::isLeader).toList();
         Member leader = leaders.size() == 1 ? leaders.get(0) : null;
-        LeaderView view = leader == null
-                ? LeaderView.NONE
-                : details.get(members.indexOf(leader)).view();
+        Map<Long, Boolean> view =
+                leader == null ? Map.of() : details.get(members.indexOf(leader)).inSync();
         Lag lag = leader == null || leader.address() == null
                 ? null
                 : Lag.measure(
@@ -74,24 +79,28 @@ final class Survey {
         }
         // ZooKeeper takes an unknown command for a length.
         boolean isPaddock = member.status().isPaddock();
-        String used = isPaddock ? optional(member, "used") : "";
-        String metrics = used.isEmpty() ? optional(member, "mntr") : "";
+        String used = isPaddock ? probe.askIfAllowed(member.address(), "used") : "";
+        String metrics = used.isEmpty() ? probe.askIfAllowed(member.address(), "mntr") : "";
         Usage usage = used.isEmpty() ? Usage.ofMetrics(metrics) : Usage.ofUsed(used);
-        if (!isLeader(member)) {
-            return new Details(usage, LeaderView.NONE);
-        }
+        Map<Long, Boolean> inSync = new HashMap<>();
         // The first response is older than the timeout of a silent server, which the leader may have dropped since.
-        return new Details(
-                usage,
-                isPaddock ? LeaderView.ofPeer(optional(member, "peer")) : LeaderView.ofMetrics(metrics, ensemble));
-    }
-
-    private String optional(Member member, String command) {
-        try {
-            return probe.ask(member.address(), command);
-        } catch (IOException notAllowed) {
-            return "";
+        EnsembleView view = isPaddock && isLeader(member)
+                ? new ServerStatus("", probe.askIfAllowed(member.address(), "peer")).view()
+                : null;
+        if (view != null) {
+            for (EnsembleView.Member learner : view.members()) {
+                boolean serves = learner.progress() == EnsembleView.Progress.SERVES;
+                if (serves || learner.voter()) { // An observer may be connected to an observer master.
+                    inSync.put(learner.sid(), serves);
+                }
+            }
+        } else if (ensemble != null
+                && ServerStatus.metric("synced_followers", metrics) + 1
+                        == ensemble.voters().size()) {
+            // ZooKeeper only counts the followers, which identifies them if none is missing.
+            ensemble.voters().forEach(id -> inSync.put(id, true));
         }
+        return new Details(usage, inSync);
     }
 
     private static Member refreshed(Member member, Lag lag) {
@@ -102,12 +111,12 @@ final class Survey {
                 .orElse(member);
     }
 
-    private Role role(Member member, LeaderView view) {
+    private Role role(Member member, Map<Long, Boolean> view) {
         Status status = member.status();
         if (member.isRunning()) {
-            return member.isServing() ? Role.ofMode(status.mode()) : Role.NOT_SERVING;
+            return Role.valueOf(status.mode().name());
         }
-        Boolean inSync = view.inSync().get(member.id());
+        Boolean inSync = view.get(member.id());
         if (Boolean.TRUE.equals(inSync)) {
             return ensemble == null || ensemble.isVoter(member.id()) ? Role.FOLLOWER : Role.OBSERVER;
         } else if (isFollowed(member)) {
@@ -136,22 +145,22 @@ final class Survey {
     }
 
     private static boolean hasQuorum(Member member) {
-        Role role = member.isServing() ? Role.ofMode(member.status().mode()) : Role.UNKNOWN;
-        return role.isActive() && role != Role.STANDALONE;
+        return member.report().mode().hasQuorum();
     }
 
     private boolean isFollowed(Member member) {
         return members.stream().noneMatch(Survey::isLeader)
                 && members.stream()
-                        .anyMatch(
-                                other -> hasQuorum(other) && other.peer().contains("\nLeader: " + member.id() + "\n"));
+                        .filter(Survey::hasQuorum)
+                        .map(other -> other.report().view())
+                        .anyMatch(view -> view != null && view.leader() == member.id());
     }
 
     private static boolean isRefused(Status status) {
-        return status != null && status.failure() != null && status.failure().getCause() instanceof ConnectException;
+        return status != null && status.failedWith(ConnectException.class);
     }
 
     private static boolean isLeader(Member member) {
-        return member.isServing() && member.status().mode().equals("leader");
+        return member.report().mode() == Mode.LEADER;
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.command.status;
 
+import io.paddock.common.tls.TlsRequired;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Lag;
@@ -171,15 +172,13 @@ record Verdict(Exit exit, Integer tolerated, String summary, List<String> proble
     /** The probe's advice on TLS is for another program's arguments. */
     private static String failure(Member member) {
         String problem = member.status().problem();
-        return problem.contains("this port requires TLS")
+        return member.status().failedWith(TlsRequired.class)
                 ? "The port requires TLS. Pass zookeeper.client.secure=true and the stores with --client-configuration."
                 : problem + (problem.endsWith(".") ? "" : ".");
     }
 
-    /** Paddock explains itself in the lines after the first. */
     private static String reason(Member member) {
-        String reason =
-                member.status().response().lines().skip(1).map(String::strip).collect(Collectors.joining(" "));
+        String reason = member.report().reason();
         return reason.isBlank() ? "It is starting, or has no quorum." : reason + (reason.endsWith(".") ? "" : ".");
     }
 

@@ -2,8 +2,9 @@ package io.paddock.server.doctor.installation;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.common.tls.TlsContext;
+import io.paddock.server.command.servers.Member;
+import io.paddock.server.command.servers.MemberSearch;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.doctor.probe.ClientAddresses;
 import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
@@ -11,13 +12,11 @@ import io.paddock.server.doctor.probe.ZooKeeperVersion;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.ensemble.Peer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
-import java.util.Set;
 
 /** Asks this server and the other members for their release. No file records it. */
 final class PeerVersionCheck {
@@ -30,7 +29,7 @@ final class PeerVersionCheck {
     private PeerVersionCheck() {}
 
     /** Returns what listens on this server's own client port, or null if that port could not be asked. */
-    static OwnPort run(ServerConfig config, Properties properties, Report report) {
+    static OwnPort run(ServerConfig config, Properties properties, Report report) throws InterruptedException {
         boolean tls = config.listen().clientAddress() == null;
         InetSocketAddress own =
                 tls ? config.listen().secureAddress() : config.listen().clientAddress();
@@ -39,31 +38,23 @@ final class PeerVersionCheck {
             report.skip(Check.VERSION, "all servers", "The configuration has no usable client port.", REMEDY);
             return null;
         }
-        Set<Server> servers = new LinkedHashSet<>();
+
         InetAddress host = own.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : own.getAddress();
-        servers.add(new Server(host.getHostAddress(), own.getPort()));
-        if (config.ensemble() != null) {
-            Ensemble ensemble = config.ensemble().ensemble();
-            for (Peer peer : ensemble.peers()) {
-                if (peer.sid() == config.serverId()) {
-                    continue;
-                }
-                Server server = ClientAddresses.of(peer, ensemble, tls, own.getPort());
-                if (server == null) {
-                    report.skip(
-                            Check.VERSION,
-                            "server." + peer.sid(),
-                            "The configuration does not name this server's client port.",
-                            REMEDY);
-                } else {
-                    servers.add(server);
-                }
-            }
-        }
+        Ensemble ensemble = config.ensemble() == null ? null : config.ensemble().ensemble();
         Probe probe = new Probe(context == null ? null : context.sslContext());
-        List<Status> statuses = probe.statusOf(List.copyOf(servers));
-        for (Status status : statuses) {
-            if (status.isServing()) {
+        List<Member> members = MemberSearch.askConfigured(
+                config.serverId(), new Server(host.getHostAddress(), own.getPort()), ensemble, probe);
+        List<Status> statuses =
+                members.stream().map(Member::status).filter(Objects::nonNull).toList();
+        for (Member member : members) {
+            Status status = member.status();
+            if (status == null) {
+                report.skip(
+                        Check.VERSION,
+                        "server." + member.id(),
+                        "The configuration does not name this server's client port.",
+                        REMEDY);
+            } else if (status.isServing()) {
                 status.checkVersion(report);
                 checkCreate2(status, properties, report);
             } else {

@@ -22,7 +22,7 @@ public record Lag(Status leader, List<Status> learners, List<Status> stuck) {
         Status leader = probe.statusOf(leaderAddress);
         long deadline = System.nanoTime() + CATCH_UP.toNanos();
         List<Status> learners = probe.statusOf(servers.stream()
-                .filter(status -> status.server() != null && status.mode().matches("follower|observer"))
+                .filter(status -> status.server() != null && status.mode().isLearner())
                 .map(Status::server)
                 .toList());
         List<Status> behind = behind(leader, learners);

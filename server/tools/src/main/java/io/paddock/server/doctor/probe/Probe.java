@@ -2,6 +2,7 @@ package io.paddock.server.doctor.probe;
 
 import io.paddock.client.ConnectString.Server;
 import io.paddock.client.FourLetterWord;
+import io.paddock.server.admin.ServerStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -42,10 +43,19 @@ public record Probe(SSLContext tls) {
     /** Returns the response. The message of the exception is a sentence for the report. */
     public String ask(Server server, String command) throws IOException {
         String response = FourLetterWord.ask(server.host(), server.port(), command, TIMEOUT, tls);
-        if (response.contains("not in the whitelist")) {
+        if (ServerStatus.isNotAllowed(response)) {
             throw new IOException("The server does not allow the command " + command + ".");
         }
         return response;
+    }
+
+    /** Returns an empty string if the server does not respond, or does not allow the command. */
+    public String askIfAllowed(Server server, String command) {
+        try {
+            return ask(server, command);
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** Returns the certificate chain that the server presents. Only for a probe with TLS. */

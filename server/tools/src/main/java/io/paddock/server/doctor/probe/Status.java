@@ -1,12 +1,12 @@
 package io.paddock.server.doctor.probe;
 
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.admin.Version;
+import io.paddock.common.tls.TlsRequired;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.doctor.report.Report;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A server's response to {@code srvr}, the only command that both products always allow.
@@ -15,57 +15,44 @@ import java.util.regex.Pattern;
  */
 public record Status(Server server, String response, IOException failure) {
 
-    private static final Pattern VERSION =
-            Pattern.compile("(?m)^Zookeeper version: (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
-    private static final Pattern MODE = Pattern.compile("(?m)^Mode: (\\S+)");
-    private static final Pattern ZXID = Pattern.compile("(?m)^Zxid: 0x([0-9a-f]{1,16})");
-    private static final Pattern NODE_COUNT = Pattern.compile("(?m)^Node count: (\\d{1,18})");
+    public ServerStatus report() {
+        return new ServerStatus(response, "");
+    }
 
-    /** Returns {@code leader}, {@code follower}, {@code observer}, {@code standalone} or {@code read-only}; empty if the server is not serving. */
-    public String mode() {
-        Matcher mode = MODE.matcher(response);
-        return mode.find() ? mode.group(1) : "";
+    public Mode mode() {
+        return report().mode();
     }
 
     public boolean isServing() {
-        return !mode().isEmpty();
+        return report().isServing();
     }
 
     public boolean isRunningButNotServing() {
-        return response.contains("not currently serving");
+        return report().isRunning() && !isServing();
     }
 
+    /** Whether the server is serving, and runs Paddock. */
     public boolean isPaddock() {
-        return response.contains(Version.revision());
+        return version().isPresent() && report().isPaddock();
     }
 
-    /** Returns the last applied zxid, or -1 if the server is not serving. */
     public long zxid() {
-        Matcher zxid = ZXID.matcher(response);
-        return zxid.find() ? Long.parseUnsignedLong(zxid.group(1), 16) : -1;
+        return report().zxid();
     }
 
-    /** Returns the number of znodes, or -1 if the server is not serving. */
-    public long nodeCount() {
-        Matcher count = NODE_COUNT.matcher(response);
-        return count.find() ? Long.parseLong(count.group(1)) : -1;
-    }
-
-    /** Paddock reports the release of ZooKeeper that it matches. */
     public Optional<ZooKeeperVersion> version() {
-        return VERSION.matcher(response)
-                .results()
-                .findFirst()
-                .map(found -> new ZooKeeperVersion(
-                        Integer.parseInt(found.group(1)),
-                        Integer.parseInt(found.group(2)),
-                        Integer.parseInt(found.group(3))));
+        return Optional.ofNullable(report().version()).map(ZooKeeperVersion::parse);
+    }
+
+    /** Whether the query has failed with this kind of exception, directly or as the cause. */
+    public boolean failedWith(Class<? extends IOException> kind) {
+        return failure != null && (kind.isInstance(failure) || kind.isInstance(failure.getCause()));
     }
 
     /** Returns a sentence that says why the server is not serving. */
     public String problem() {
         if (failure != null) {
-            return failure.getMessage();
+            return failedWith(TlsRequired.class) ? "The port requires TLS." : failure.getMessage();
         }
         return isRunningButNotServing()
                 ? "The server is running but not serving. It is starting, or has no quorum."

@@ -6,6 +6,7 @@ import io.paddock.server.doctor.report.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A release of ZooKeeper, and the way from it to Paddock. The facts are those of docs/start/migrate.md. */
 public record ZooKeeperVersion(int major, int minor, int patch) {
@@ -15,6 +16,16 @@ public record ZooKeeperVersion(int major, int minor, int patch) {
             .thenComparingInt(ZooKeeperVersion::patch);
 
     private static final String MANUAL = "docs/start/migrate.md";
+
+    static ZooKeeperVersion parse(String text) {
+        int[] parts = Stream.of(text.split("\\.")).mapToInt(Integer::parseInt).toArray();
+        return new ZooKeeperVersion(parts[0], parts[1], parts[2]);
+    }
+
+    /** Whether a server can tell its ensemble's members. */
+    public boolean revealsMembers() {
+        return !isBefore3(5, 0);
+    }
 
     private boolean isBefore3(int otherMinor, int otherPatch) {
         return ORDER.compare(this, new ZooKeeperVersion(3, otherMinor, otherPatch)) < 0;

@@ -34,7 +34,7 @@ record DataComparison(Probe probe, Report report) {
     static void run(List<RunningServer> servers, Probe probe, Report report) throws InterruptedException {
         List<Status> members = servers.stream()
                 .map(RunningServer::status)
-                .filter(status -> status.mode().matches("leader|follower|observer"))
+                .filter(status -> status.mode().hasQuorum())
                 .toList();
         if (members.size() > 1
                 && servers.stream().filter(RunningServer::isLeader).count() <= 1) {
@@ -77,7 +77,8 @@ record DataComparison(Probe probe, Report report) {
     private List<Count> countsAtCommonestZxid(List<Server> servers) {
         return probe.statusOf(servers).stream()
                 .filter(Status::isServing)
-                .map(status -> new Count(status.server(), status.zxid(), status.nodeCount()))
+                .map(status -> new Count(
+                        status.server(), status.zxid(), status.report().nodeCount()))
                 .collect(Collectors.groupingBy(Count::zxid))
                 .values()
                 .stream()

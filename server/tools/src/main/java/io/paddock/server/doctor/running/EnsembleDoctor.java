@@ -1,10 +1,13 @@
 package io.paddock.server.doctor.running;
 
 import io.paddock.client.Client;
-import io.paddock.client.ClientException;
 import io.paddock.client.ConnectString;
 import io.paddock.client.ConnectString.Server;
-import io.paddock.server.doctor.probe.ClientAddresses;
+import io.paddock.common.tls.TlsRequired;
+import io.paddock.server.command.servers.ClientSettings;
+import io.paddock.server.command.servers.Member;
+import io.paddock.server.command.servers.MemberSearch;
+import io.paddock.server.command.servers.Members;
 import io.paddock.server.doctor.probe.Create2Advice;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
@@ -15,15 +18,10 @@ import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.Peer;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -38,9 +36,6 @@ public final class EnsembleDoctor {
     private final Probe probe;
     private final Report report;
     private final List<RunningServer> serving = new ArrayList<>();
-
-    /** The resolved addresses of all servers that were queried, so that two names of one server count once. */
-    private final Set<InetSocketAddress> queried = new HashSet<>();
 
     private EnsembleDoctor(String connectString, ClientSettings settings) throws IOException {
         this.target = ConnectString.parse(connectString);
@@ -58,16 +53,18 @@ public final class EnsembleDoctor {
     }
 
     private void run(boolean scanZnodes) throws IOException, InterruptedException {
-        List<Status> down = query(target.servers());
-        for (Status status : down) {
-            reportDown(status, serving.isEmpty() ? Severity.BLOCKER : Severity.WARNING);
-        }
+        Members found = new MemberSearch(target.servers(), List.of(), null, settings).findAll();
+        Ensemble members = found.ensemble();
+        found.list().stream()
+                .filter(Member::isServing)
+                .forEach(member -> serving.add(RunningServer.query(member, probe, report)));
+        reportMissing(found);
         if (serving.isEmpty()) {
             report.skip(
                     Check.AVAILABILITY,
                     "all servers",
                     "No server is serving, so nothing else was checked.",
-                    down.stream().anyMatch(Status::isRunningButNotServing)
+                    found.list().stream().anyMatch(Member::isRunning)
                             ? "Follow docs/runbooks/no-quorum.md, then run zkDoctor.sh again."
                             : "Check the connect string. For TLS, pass the shell's settings with -client-configuration or CLIENT_JVMFLAGS.");
             return;
@@ -77,49 +74,25 @@ public final class EnsembleDoctor {
         RunningServer scanned = Collections.min(
                 serving,
                 Comparator.comparing(RunningServer::isDrained)
+                        .thenComparing(server -> !target.servers().contains(server.address()))
                         .thenComparing(server -> lagging.contains(server.address()))
                         .thenComparing(RunningServer::isLeader));
         long treeBytes = 0;
-        long scannedId = -1;
-        Ensemble members = serving.stream()
-                .map(RunningServer::members)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
         if (scanned.isDrained()) {
             report.skip(
                     Check.ZNODES,
                     "all znodes",
-                    "Every serving server in the connect string is drained, and refuses sessions.",
-                    "Name a server that is not drained.");
+                    "Every serving server is drained, and refuses sessions.",
+                    "Run paddock undrain --server " + scanned.address() + ".");
+        } else if (scanZnodes) {
+            treeBytes = scan(scanned);
         } else {
-            try (Client client = settings.open(scanned.address(), TreeScan.responseBytesMax(), report)) {
-                members = members == null ? readMembers(client) : members;
-                // The first byte of a session id is the id of the server that created the session.
-                scannedId = client.session().map(session -> session.id() >>> 56).orElse(-1L);
-                if (scanZnodes) {
-                    treeBytes = scan(client, scanned);
-                } else {
-                    report.skip(Check.ZNODES, "all znodes", "--skip-znodes is set.", "Omit --skip-znodes.");
-                }
-            }
-        }
-        int named = serving.size();
-        if (members != null && queried.size() < members.peers().size()) {
-            discover(members, scannedId);
-        }
-        if (serving.size() > named) {
-            LagCheck.run(
-                    serving.stream()
-                            .filter(server -> !lagging.contains(server.address()))
-                            .toList(),
-                    probe,
-                    report);
+            report.skip(Check.ZNODES, "all znodes", "--skip-znodes is set.", "Omit --skip-znodes.");
         }
         report.describe("Serving: "
                 + serving.stream()
                         .map(server -> server.address() + " (" + (server.isPaddock() ? "Paddock " : "ZooKeeper ")
-                                + server.status().mode() + (server.isDrained() ? ", drained)" : ")"))
+                                + server.status().mode().text() + (server.isDrained() ? ", drained)" : ")"))
                         .collect(Collectors.joining(", "))
                 + ".");
         report.figure("servers", serving.size());
@@ -137,20 +110,35 @@ public final class EnsembleDoctor {
         ServerCheck.reportUnobservable(serving, probe, report);
     }
 
-    /** Adds the servers that are serving, and returns the others. */
-    private List<Status> query(List<Server> servers) {
-        List<Server> fresh = servers.stream()
-                .filter(server -> queried.add(new InetSocketAddress(server.host(), server.port())))
-                .toList();
-        List<Status> down = new ArrayList<>();
-        for (Status status : probe.statusOf(fresh)) {
-            if (status.isServing()) {
-                serving.add(RunningServer.query(status, probe, report));
+    private void reportMissing(Members found) {
+        for (Member member : found.list()) {
+            Status status = member.status();
+            if (status == null || status.isServing()) {
+                continue;
+            }
+            if (target.servers().contains(member.address())) {
+                reportDown(status, serving.isEmpty() ? Severity.BLOCKER : Severity.WARNING);
+                continue;
+            }
+            // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
+            Peer peer = found.ensemble().peer(member.id());
+            boolean isConfigured = (probe.tls() != null ? peer.secureClient() : peer.client()) != null;
+            if (member.isRunning() || (isConfigured && status.failedWith(ConnectException.class))) {
+                reportDown(status, Severity.WARNING);
             } else {
-                down.add(status);
+                report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);
             }
         }
-        return down;
+        long asked =
+                found.list().stream().filter(member -> member.status() != null).count();
+        int size = found.ensemble() == null ? 0 : found.ensemble().peers().size();
+        if (asked < size && !serving.isEmpty()) {
+            report.skip(
+                    Check.AVAILABILITY,
+                    "ensemble",
+                    "Only " + asked + " of the " + size + " servers have a known client port.",
+                    NAME_ALL);
+        }
     }
 
     private void reportDown(Status status, Severity severity) {
@@ -163,8 +151,7 @@ public final class EnsembleDoctor {
                     "If the server does not serve soon, follow docs/runbooks/no-quorum.md.");
             return;
         }
-        // The probe's advice on TLS is for another program's arguments.
-        boolean needsTls = probe.tls() == null && status.problem().contains("requires TLS");
+        boolean needsTls = status.failedWith(TlsRequired.class);
         report.add(
                 severity,
                 Check.AVAILABILITY,
@@ -178,67 +165,18 @@ public final class EnsembleDoctor {
                                         : ""));
     }
 
-    private static Ensemble readMembers(Client client) throws InterruptedException {
-        try {
-            return RunningServer.parseMembers(
-                    client.blocking().await(client.getConfig()).text());
-        } catch (ClientException reportedAsUnknownMembers) {
-            return null;
-        }
-    }
-
-    /** Queries the members that the connect string omits. It may name a member by another address, such as localhost. */
-    private void discover(Ensemble members, long scannedId) {
-        boolean tls = probe.tls() != null;
-        Set<Integer> ports = target.servers().stream().map(Server::port).collect(Collectors.toSet());
-        Map<Server, Boolean> isConfigured = new LinkedHashMap<>();
-        for (Peer peer : members.peers()) {
-            Server server = ClientAddresses.of(
-                    peer, members, tls, ports.size() == 1 ? ports.iterator().next() : 0);
-            if (server != null
-                    && peer.sid() != scannedId
-                    && serving.stream()
-                            .noneMatch(known -> String.valueOf(peer.sid())
-                                    .equals(known.conf().get("serverId")))) {
-                isConfigured.put(server, (tls ? peer.secureClient() : peer.client()) != null);
-            }
-        }
-        int named = serving.size();
-        boolean namesLeader = serving.stream().anyMatch(RunningServer::isLeader);
-        for (Status status : query(List.copyOf(isConfigured.keySet()))) {
-            // A guessed port may be wrong, and an address of the ensemble's own network may be out of reach from here.
-            boolean refused = status.failure() != null && status.failure().getCause() instanceof ConnectException;
-            if (status.isRunningButNotServing() || (refused && isConfigured.get(status.server()))) {
-                reportDown(status, Severity.WARNING);
-            } else {
-                report.skip(Check.AVAILABILITY, status.server(), status.problem(), NAME_ALL);
-            }
-        }
-        for (RunningServer found : List.copyOf(serving.subList(named, serving.size()))) {
-            if (namesLeader && found.isLeader()) {
-                serving.remove(found);
-                report.skip(
-                        Check.AVAILABILITY,
-                        found.address(),
-                        "This server leads, and so does a server in the connect string. Behind a load balancer, they may be the same server.",
-                        NAME_ALL);
-            }
-        }
-        if (queried.size() < members.peers().size()) {
-            report.skip(
-                    Check.AVAILABILITY,
-                    "ensemble",
-                    "Only " + queried.size() + " of the " + members.peers().size()
-                            + " servers have a known client port.",
-                    NAME_ALL);
-        }
-    }
-
     /** Returns the heap that the scanned znodes take in Paddock. */
-    private long scan(Client client, RunningServer server) throws IOException, InterruptedException {
+    private long scan(RunningServer server) throws IOException, InterruptedException {
         ZnodeChecks checks = new ZnodeChecks(settings.maxBufferBytes());
-        new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
-                .run(target.chroot().isEmpty() ? "/" : target.chroot(), report);
+        try (Client client = settings.builder(
+                        server.address().toString(),
+                        problem -> report.skip(Check.JAAS, "SASL", problem, "Correct the client's JAAS file."))
+                .replyBytesMax(TreeScan.responseBytesMax())
+                .callbackExecutor(Runnable::run)
+                .open()) {
+            new TreeScan(client, server.reportsSpace(), settings.maxBufferBytes(), checks)
+                    .run(target.chroot().isEmpty() ? "/" : target.chroot(), report);
+        }
         checks.report(report);
         return checks.treeBytes();
     }

@@ -1,5 +1,7 @@
 package io.paddock.server.doctor.running;
 
+import io.paddock.server.admin.EnsembleView;
+import io.paddock.server.admin.Mode;
 import io.paddock.server.doctor.probe.IndispensableVoters;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
@@ -14,8 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Compares the servers with each other and with the member list. */
@@ -23,7 +23,6 @@ final class MembershipCheck {
 
     private static final List<String> SHARED_KEYS =
             List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout", "maxClientCnxns");
-    private static final Pattern IN_SYNC = Pattern.compile("Quorum: (\\d{1,9}) of");
 
     private MembershipCheck() {}
 
@@ -38,7 +37,7 @@ final class MembershipCheck {
                 server -> server.members() == null ? null : comparable(server.members(), servers),
                 report);
         List<RunningServer> leaders = servers.stream()
-                .filter(server -> server.status().mode().matches("leader|standalone"))
+                .filter(server -> server.isLeader() || server.status().mode() == Mode.STANDALONE)
                 .toList();
         if (leaders.size() > 1) {
             report.blocker(
@@ -58,7 +57,7 @@ final class MembershipCheck {
         if (members != null) {
             checkVoters(members, report);
             leaders.forEach(leader -> checkFollowers(leader, members.voters().size(), report));
-        } else if (servers.stream().anyMatch(server -> !server.status().mode().equals("standalone"))) {
+        } else if (servers.stream().anyMatch(server -> server.status().mode() != Mode.STANDALONE)) {
             report.skip(
                     Check.VOTERS,
                     "ensemble",
@@ -136,8 +135,8 @@ final class MembershipCheck {
     }
 
     private static void checkFollowers(RunningServer leader, int voters, Report report) {
-        Matcher quorum = IN_SYNC.matcher(leader.quorum());
-        double inSync = quorum.find() ? Integer.parseInt(quorum.group(1)) : leader.metric("synced_followers") + 1;
+        EnsembleView view = leader.member().report().view();
+        double inSync = view != null ? view.votersInSync() : leader.metric("synced_followers") + 1;
         if (inSync < voters) {
             report.warning(
                     Check.AVAILABILITY,

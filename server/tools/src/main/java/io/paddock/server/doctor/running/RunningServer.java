@@ -1,14 +1,14 @@
 package io.paddock.server.doctor.running;
 
 import io.paddock.client.ConnectString;
-import io.paddock.common.wire.MalformedRecord;
-import io.paddock.server.admin.FourLetterWords;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
+import io.paddock.server.command.servers.Member;
 import io.paddock.server.doctor.probe.Probe;
 import io.paddock.server.doctor.probe.Status;
 import io.paddock.server.doctor.report.Check;
 import io.paddock.server.doctor.report.Report;
 import io.paddock.server.ensemble.Ensemble;
-import io.paddock.server.ensemble.EnsembleText;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,37 +19,27 @@ import java.util.regex.Pattern;
  *
  * @param members null if {@code conf} is not allowed, or the server is standalone
  * @param space the response to Paddock's {@code used}; empty for ZooKeeper
- * @param quorum the response to Paddock's {@code peer}; empty for ZooKeeper
  */
 record RunningServer(
-        Status status,
+        Member member,
         Map<String, String> conf,
         Ensemble members,
         Map<String, String> metrics,
         Map<String, String> environment,
-        String space,
-        String quorum) {
+        String space) {
 
     private static final Pattern PAIR = Pattern.compile("(?m)^([^=\t\n]+)[=\t](.*)$");
 
-    static RunningServer query(Status status, Probe probe, Report report) {
-        String space = "";
-        String quorum = "";
-        // ZooKeeper takes an unknown command for a length. With a large jute.maxbuffer it would allocate about 2 GB.
-        if (status.isPaddock()) {
-            try {
-                quorum = probe.ask(status.server(), "peer");
-                space = probe.ask(status.server(), "used");
-            } catch (IOException e) {
-                // The checks then use mntr and envi.
-            }
-        }
+    static RunningServer query(Member member, Probe probe, Report report) {
+        Status status = member.status();
+        String space = status.isPaddock() ? probe.askIfAllowed(status.server(), "used") : "";
         String conf = ask(probe, status, "conf", Check.CONFIG_MISMATCH, "Its configuration was not compared.", report);
         String metrics =
                 ask(probe, status, "mntr", Check.FSYNC, "Its fsync time and other metrics are unknown.", report);
         String environment =
                 !space.isEmpty() ? "" : ask(probe, status, "envi", Check.HEAP, "Its heap size is unknown.", report);
-        return new RunningServer(status, pairs(conf), members(conf), pairs(metrics), pairs(environment), space, quorum);
+        return new RunningServer(
+                member, pairs(conf), ServerStatus.membership(conf), pairs(metrics), pairs(environment), space);
     }
 
     private static String ask(
@@ -74,35 +64,25 @@ record RunningServer(
         return pairs;
     }
 
-    private static Ensemble members(String conf) {
-        int heading = conf.indexOf("membership: \n");
-        return heading < 0 ? null : parseMembers(conf.substring(conf.indexOf('\n', heading) + 1));
-    }
-
-    /** Returns null if the text lists no members. */
-    static Ensemble parseMembers(String text) {
-        try {
-            return text.contains("server.") ? EnsembleText.read(text) : null;
-        } catch (MalformedRecord | IllegalArgumentException e) {
-            return null;
-        }
+    Status status() {
+        return member.status();
     }
 
     ConnectString.Server address() {
-        return status.server();
+        return status().server();
     }
 
     boolean isLeader() {
-        return status.mode().equals("leader");
+        return status().mode() == Mode.LEADER;
     }
 
     boolean isPaddock() {
-        return status.isPaddock();
+        return status().isPaddock();
     }
 
     /** Earlier Paddock releases show a drain only in {@code mntr}. */
     boolean isDrained() {
-        return quorum.lines().anyMatch(FourLetterWords.DRAINED::equals) || metric("server_drained") == 1;
+        return member.isDrained() || metric("server_drained") == 1;
     }
 
     /** False for ZooKeeper, and for the Paddock releases that have neither space limits nor pages of children. */

@@ -1,5 +1,6 @@
 package io.paddock.server.doctor.running;
 
+import io.paddock.server.admin.Mode;
 import io.paddock.server.admin.SpaceReport;
 import io.paddock.server.doctor.probe.CertificateExpiry;
 import io.paddock.server.doctor.probe.HeapNeed;
@@ -31,7 +32,7 @@ record ServerCheck(RunningServer server, Report report) {
     /** The size of the tree comes from the scan, and is 0 without one. */
     void run(Probe probe, long scannedTreeBytes) {
         server.status().checkVersion(report);
-        if (server.status().mode().equals("read-only")) {
+        if (server.status().mode() == Mode.READ_ONLY) {
             report.blocker(
                     Check.AVAILABILITY,
                     server.address(),

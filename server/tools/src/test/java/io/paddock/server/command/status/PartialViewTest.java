@@ -3,11 +3,11 @@ package io.paddock.server.command.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.client.ConnectString.Server;
+import io.paddock.server.command.servers.ClientSettings;
 import io.paddock.server.command.servers.Member;
 import io.paddock.server.command.servers.Members;
 import io.paddock.server.command.terminal.Exit;
 import io.paddock.server.doctor.probe.Status;
-import io.paddock.server.doctor.running.ClientSettings;
 import io.paddock.server.ensemble.Ensemble;
 import io.paddock.server.ensemble.EnsembleText;
 import java.io.IOException;

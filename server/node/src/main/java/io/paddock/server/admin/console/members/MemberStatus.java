@@ -1,10 +1,8 @@
 package io.paddock.server.admin.console.members;
 
 import io.paddock.server.admin.PeerFacts;
-import io.paddock.server.admin.Version;
+import io.paddock.server.admin.ServerStatus;
 import java.net.InetSocketAddress;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * What another server has answered on its client port.
@@ -19,40 +17,22 @@ import java.util.regex.Pattern;
 public record MemberStatus(
         InetSocketAddress host, String mode, long zxid, long received, String zooKeeper, PeerFacts facts, long atMs) {
 
-    private static final String NOT_SERVING = "not currently serving";
-    private static final Pattern VERSION = Pattern.compile("Zookeeper version: ([0-9.]{1,20})");
-    private static final Pattern RECEIVED = Pattern.compile("(?m)^Received: (\\d{1,18})$");
-    private static final Pattern ZXID = Pattern.compile("(?m)^Zxid: 0x([0-9a-f]{1,16})$");
-    private static final Pattern MODE = Pattern.compile("(?m)^Mode: (\\S+)$");
-
-    /** Without a quorum a server sends no version, but only Paddock adds a line with the reason. */
-    static boolean isFromPaddock(String srvr) {
-        return srvr.contains(Version.revision())
-                || (srvr.contains(NOT_SERVING) && srvr.lines().count() > 1);
-    }
-
     /**
      * Returns null if {@code srvr} is no response to that command.
      *
      * @param peer the response to that command; null if it was not sent
      */
     static MemberStatus of(InetSocketAddress host, String srvr, String peer, long atMs) {
-        PeerFacts facts = peer == null ? null : PeerFacts.parse(peer);
-        Matcher received = RECEIVED.matcher(srvr);
-        Matcher zxid = ZXID.matcher(srvr);
-        Matcher mode = MODE.matcher(srvr);
-        Matcher version = VERSION.matcher(srvr);
-        if (!received.find() || !zxid.find() || !mode.find()) {
-            return srvr.contains(NOT_SERVING) ? new MemberStatus(host, null, 0, 0, null, facts, atMs) : null;
+        ServerStatus status = new ServerStatus(srvr, peer == null ? "" : peer);
+        PeerFacts facts = peer == null ? null : status.facts();
+        if (!status.isServing()) {
+            return status.isRunning() ? new MemberStatus(host, null, 0, 0, null, facts, atMs) : null;
         }
-        return new MemberStatus(
-                host,
-                mode.group(1),
-                Long.parseUnsignedLong(zxid.group(1), 16),
-                Long.parseLong(received.group(1)),
-                facts == null && version.find() ? version.group(1) : null,
-                facts,
-                atMs);
+        long received = status.packetsReceived();
+        String zooKeeper = facts == null ? status.version() : null;
+        return received < 0 || status.zxid() == ServerStatus.UNKNOWN
+                ? null
+                : new MemberStatus(host, status.mode().text(), status.zxid(), received, zooKeeper, facts, atMs);
     }
 
     public boolean serves() {

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.console.members;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.paddock.server.admin.ServerStatus;
 import io.paddock.server.admin.ServerView;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Ensemble;
@@ -132,7 +133,7 @@ public final class OtherMembers {
     /** ZooKeeper logs a warning for each command that it does not know, so only Paddock gets {@code peer}. */
     private MemberStatus statusOf(Peer peer, StatusPorts.Port port, String srvr) throws IOException {
         String facts = null;
-        if (MemberStatus.isFromPaddock(srvr)) {
+        if (new ServerStatus(srvr, "").isPaddock()) {
             try (Socket socket = new Socket()) {
                 socket.connect(port.address(), CONNECT_MS_MAX);
                 facts = send("peer", socket, port);

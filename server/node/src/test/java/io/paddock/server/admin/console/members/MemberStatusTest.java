@@ -3,6 +3,7 @@ package io.paddock.server.admin.console.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.paddock.server.admin.ServerStatus;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class MemberStatusTest {
 
     @Test
     void aServerIsUnderstoodByItsAnswerToSrvr() {
-        assertThat(MemberStatus.isFromPaddock(SRVR)).isFalse();
+        assertThat(new ServerStatus(SRVR, "").isPaddock()).isFalse();
         assertThat(MemberStatus.of(REMOTE, SRVR, null, 7))
                 .isEqualTo(new MemberStatus(REMOTE, "follower", 0x30000002aL, 1203, "3.9.5", null, 7));
         assertThat(MemberStatus.of(REMOTE, SRVR.replace("1203", "9".repeat(30)), null, 7))
@@ -36,8 +37,8 @@ class MemberStatusTest {
 
     @Test
     void aServerWithoutAQuorumCanStillBeAskedForItsJournal() {
-        assertThat(MemberStatus.isFromPaddock(NOT_SERVING)).isFalse();
-        assertThat(MemberStatus.isFromPaddock(NOT_SERVING + "It has no leader\n"))
+        assertThat(new ServerStatus(NOT_SERVING, "").isPaddock()).isFalse();
+        assertThat(new ServerStatus(NOT_SERVING + "It has no leader\n", "").isPaddock())
                 .isTrue();
         MemberStatus status = MemberStatus.of(REMOTE, NOT_SERVING, "Release: 1\nAdminServer: http port 8080\n", 7);
         assertThat(status.serves()).isFalse();

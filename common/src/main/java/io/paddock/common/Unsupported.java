@@ -1,4 +1,4 @@
-package io.paddock.server.storage;
+package io.paddock.common;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,7 @@
-package io.paddock.server.doctor.running;
+package io.paddock.server.command.servers;
 
 import io.paddock.client.Client;
 import io.paddock.client.ClientBuilder;
-import io.paddock.client.ConnectString;
 import io.paddock.client.SaslLogin;
 import io.paddock.client.Tls;
 import io.paddock.common.TextFile;
@@ -11,8 +10,6 @@ import io.paddock.common.tls.TlsProblem;
 import io.paddock.common.tls.TlsSettings;
 import io.paddock.server.config.keys.Keys;
 import io.paddock.server.doctor.probe.Probe;
-import io.paddock.server.doctor.report.Check;
-import io.paddock.server.doctor.report.Report;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -53,22 +50,13 @@ public record ClientSettings(Properties properties, String auth) {
     }
 
     /** No server reveals its {@code jute.maxbuffer}. Clients need the same value, so this is the client's. */
-    int maxBufferBytes() throws IOException {
+    public int maxBufferBytes() throws IOException {
         String text = properties.getProperty(Keys.JUTE_MAXBUFFER.name(), Keys.JUTE_MAXBUFFER.fallback());
         try {
             return Math.max(1, Integer.decode(text.strip()));
         } catch (NumberFormatException e) {
             throw new IOException("jute.maxbuffer is " + text + ", which is not a number of bytes.", e);
         }
-    }
-
-    Client open(ConnectString.Server server, int responseBytesMax, Report report) throws IOException {
-        return builder(
-                        server.toString(),
-                        problem -> report.skip(Check.JAAS, "SASL", problem, "Correct the client's JAAS file."))
-                .replyBytesMax(responseBytesMax)
-                .callbackExecutor(Runnable::run)
-                .open();
     }
 
     /** The consumer gets a sentence if the JAAS file is unusable. */

@@ -1,23 +1,28 @@
-package io.paddock.client.cli;
+package io.paddock.server.command.status;
 
 import io.paddock.client.FourLetterWord;
 import io.paddock.common.ScriptValues;
+import io.paddock.server.admin.Mode;
+import io.paddock.server.admin.ServerStatus;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import javax.net.ssl.SSLException;
 
 /**
- * Queries a server for {@code zkServer.sh status}: {@code ServerStatus host port secure}. Prints these {@link ScriptValues}:
+ * Queries a server for {@code zkServer.sh status}: {@code ScriptStatus host port secure}. Prints these {@link ScriptValues}:
  *
  * <ul>
  *   <li>{@code mode}: the server's {@code Mode} line, if the server is serving
  *   <li>{@code details}: lines for the operator
- *   <li>{@code failure}: {@code tls} or {@code connection}, if no response arrived
+ *   <li>{@code failure}: {@code tls}, {@code broken} or {@code connection}, if no response arrived
  * </ul>
  */
-public final class ServerStatus {
+public final class ScriptStatus {
 
     private static final int PORT_MAX = 65535;
 
-    private ServerStatus() {}
+    private ScriptStatus() {}
 
     public static void main(String[] arguments) {
         String host = arguments[0];
@@ -25,19 +30,22 @@ public final class ServerStatus {
         try {
             int port = port(arguments[1]);
             String response = ask(host, port, "srvr", secure).stripTrailing();
-            String mode = linesMatching(response, "Mode.*");
+            ServerStatus status = new ServerStatus(response, "");
+            String mode = status.isServing() ? "Mode: " + status.mode().text() + "\n" : "";
             ScriptValues.print("mode", mode);
             if (mode.isEmpty()) {
-                printDetails(whyNotServing(response));
-            } else {
-                String ensemble = mode.equals("Mode: standalone\n")
+                printDetails(whyNotServing(status));
+            } else if (status.isPaddock()) {
+                String ensemble = status.mode() == Mode.STANDALONE
                         ? ""
                         : details(host, port, "peer", secure, "(Epoch|Leader|Behind|Quorum|Server [0-9]+):.*");
                 printDetails(ensemble
                         + details(host, port, "used", secure, "(Tree|Watches|Heap|Disk|Out of)[ A-Za-z]*: .*"));
             }
         } catch (IOException e) {
-            ScriptValues.print("failure", e.getMessage().contains("TLS connection to ") ? "tls" : "connection");
+            boolean broke = e.getCause() instanceof SocketException && !(e.getCause() instanceof ConnectException);
+            ScriptValues.print(
+                    "failure", e.getCause() instanceof SSLException ? "tls" : broke ? "broken" : "connection");
             printDetails(e.getMessage() + "\n");
         }
     }
@@ -54,16 +62,16 @@ public final class ServerStatus {
         return secure ? FourLetterWord.askOverTls(host, port, command) : FourLetterWord.ask(host, port, command);
     }
 
-    private static String whyNotServing(String response) {
+    private static String whyNotServing(ServerStatus status) {
+        String response = status.srvr();
         if (response.isEmpty()) {
             return "A process listens on that port but does not answer four-letter words.\n";
         }
-        String hint =
-                response.contains("not currently serving") ? "It is starting or stopping, or has no quorum.\n" : "";
+        String hint = status.isRunning() ? "It is starting or stopping, or has no quorum.\n" : "";
         return "A process listens on that port but does not serve: " + response + "\n" + hint;
     }
 
-    /** ZooKeeper and earlier Paddock releases may not know the command, and then send nothing. */
+    /** Earlier Paddock releases may not know the command, and then send nothing. */
     private static String details(String host, int port, String command, boolean secure, String pattern) {
         try {
             return linesMatching(ask(host, port, command, secure), pattern);

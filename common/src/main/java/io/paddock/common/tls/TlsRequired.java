@@ -1,0 +1,12 @@
+package io.paddock.common.tls;
+
+import javax.net.ssl.SSLException;
+
+/** A port has answered plaintext with a TLS alert. */
+public final class TlsRequired extends SSLException {
+    private static final long serialVersionUID = 1;
+
+    public TlsRequired(String message) {
+        super(message);
+    }
+}
