@@ -1,0 +1,37 @@
+"""Stages incidents for an operator to explain. The client on the host `batch` causes them."""
+
+from production import Ensemble
+from results import wait_until
+
+ORDERS = "/app/orders"
+ORDER_COUNT = 60
+OWNER = r"ephemeralOwner = (0x[0-9a-f]+)"
+
+
+def delete_subtree(ensemble: Ensemble, via: str = "zk3") -> str:
+    """Fills ORDERS and deletes it. Returns the session that deleted it, once routine deletes of locks have followed."""
+    acl = ensemble.acl("/app")
+    orders = [f"""create {ORDERS}/order-{number} '{{"amount":{number}}}' {acl}""" for number in range(ORDER_COUNT)]
+    ensemble.shell(f'create {ORDERS} "" {acl}', *orders, on="app")
+    result = ensemble.shell(f'create -e /app/cleanup "" {acl}', "stat /app/cleanup", f"deleteall {ORDERS}", on="batch", via=via)
+    ensemble.load.await_progress()
+    return result.find(OWNER)
+
+
+def expire_session(ensemble: Ensemble, via: str = "zk3") -> str:
+    """Suspends a client that owns /app/worker, as a long garbage collection would. Returns its session, which has expired."""
+    host = ensemble["batch"]
+    host.run("rm -f /tmp/worker.*; mkfifo /tmp/worker.in")
+    group = host.spawn(f"bin/paddock shell --server {ensemble.address(via)} --timeout 15000 -q <>/tmp/worker.in", "/tmp/worker.log")
+    try:
+        host.write("/tmp/worker.in", f'create -e /app/worker "" {ensemble.acl("/app")}\nstat /app/worker\n')
+        wait_until(lambda: host.succeeds("grep numChildren /tmp/worker.log"), "the worker has created its znode")
+        session = host.run(f"kill -STOP -- -{group}; cat /tmp/worker.log").find(OWNER)
+        search = f"grep 'Expiring session {session}' logs/*.out"
+        wait_until(lambda: any(server.succeeds(search) for server in ensemble.servers), f"session {session} expires")
+    finally:
+        host.run(f"kill -KILL -- -{group}", codes=None)
+    return session
+
+
+BY_NAME = {"delete-subtree": delete_subtree, "expire-session": expire_session}
