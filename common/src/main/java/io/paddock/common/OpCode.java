@@ -42,6 +42,8 @@ public enum OpCode {
     WHO_AM_I(107, Kind.READ, "HOMI"),
     /** Paddock's extension. A client sends it only to a server that has offered it in the handshake. */
     GET_WRITE_RESULT(200, Kind.READ, "GETW"),
+    /** Paddock's extension for restores. The log has it as a multi. */
+    RAISE_VERSIONS(210, Kind.WRITE, "RAIS", Batch.NONE, "raiseVersions"),
     ERROR(-1, Kind.INTERNAL, "NA"),
     /** Made by servers when a session opens: from a client it is refused (defect 5). */
     CREATE_SESSION(-10, Kind.INTERNAL, "SESS"),

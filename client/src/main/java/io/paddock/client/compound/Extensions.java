@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The operations of ClickHouse Keeper that replace many ordinary requests. A client sends them only to a server that announces them. If the server
+ * The operations of Paddock and of ClickHouse Keeper that replace many ordinary requests. A client sends them only to a server that announces them. If the server
  * does not, or refuses the request for any reason, the caller uses ordinary requests. So errors are the same with every server.
  */
 public interface Extensions {
@@ -25,6 +25,11 @@ public interface Extensions {
 
     /** Deletes a subtree atomically. The result is true if the subtree is gone, and false if nothing was changed. */
     default CompletableFuture<Boolean> tryDeleteSubtree(String path, int znodesMax) {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /** Raises a znode's numbers. The result is false if the server or its leader lacks the request. Unlike above, other refusals are failures. */
+    default CompletableFuture<Boolean> tryRaiseVersions(String path, int nextSequence, int dataVersion) {
         return CompletableFuture.completedFuture(false);
     }
 }

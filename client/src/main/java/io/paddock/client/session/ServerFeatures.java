@@ -5,6 +5,7 @@ import io.paddock.common.OpCode;
 import io.paddock.common.Path;
 import io.paddock.common.protocol.GetChildrenPage;
 import io.paddock.common.protocol.KeeperFeature;
+import io.paddock.common.protocol.RaiseVersions;
 
 /**
  * The extensions that the server of one connection offers. A server closes the connection on a request that it does not know, and the servers of an
@@ -17,6 +18,9 @@ final class ServerFeatures {
     /** Null until probed. */
     private Boolean paging;
 
+    /** Null until probed. */
+    private Boolean raising;
+
     /** Null until probed. Written by the I/O thread, read by any. */
     private volatile byte[] keeperFlags;
 
@@ -26,6 +30,8 @@ final class ServerFeatures {
     Path probeFor(OpCode op) {
         if (op == OpCode.GET_CHILDREN_PAGE) {
             return paging == null ? GetChildrenPage.PROBE : null;
+        } else if (op == OpCode.RAISE_VERSIONS) {
+            return raising == null ? RaiseVersions.PROBE : null;
         }
         return op.isKeeperExtension() && keeperFlags == null ? KeeperFeature.FLAGS_PATH : null;
     }
@@ -44,6 +50,8 @@ final class ServerFeatures {
         probing = false;
         if (probe.equals(GetChildrenPage.PROBE)) {
             paging = found != null;
+        } else if (probe.equals(RaiseVersions.PROBE)) {
+            raising = found != null;
         } else {
             // Anybody can store a znode at this path, also on ZooKeeper. Only the server's own flags have no czxid.
             boolean announced = found != null && found.stat().czxid() == 0 && found.data() != null;
@@ -59,6 +67,7 @@ final class ServerFeatures {
     boolean offers(OpCode op) {
         return switch (op) {
             case GET_CHILDREN_PAGE -> Boolean.TRUE.equals(paging);
+            case RAISE_VERSIONS -> Boolean.TRUE.equals(raising);
             case REMOVE_RECURSIVE -> KeeperFeature.REMOVE_RECURSIVE.isIn(keeperFlags);
             case LIST_WITH_DATA -> KeeperFeature.LIST_WITH_DATA.isIn(keeperFlags);
             default -> !op.isKeeperExtension();

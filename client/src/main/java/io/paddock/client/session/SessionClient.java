@@ -61,6 +61,7 @@ import io.paddock.common.protocol.GetAllChildrenNumber;
 import io.paddock.common.protocol.GetChildren2;
 import io.paddock.common.protocol.GetData;
 import io.paddock.common.protocol.GetEphemerals;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.RemoveWatches;
@@ -225,6 +226,15 @@ public final class SessionClient implements Client, Extensions, RecipeSupport {
                 .exceptionallyCompose(failure -> Retry.is(failure, ErrorCode.MARSHALLING_ERROR) // Above replyBytesMax.
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(failure));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> tryRaiseVersions(String path, int nextSequence, int dataVersion) {
+        return submit(
+                OpCode.RAISE_VERSIONS,
+                path,
+                new RaiseVersions(server(path), nextSequence, dataVersion),
+                Replies.RAISED);
     }
 
     @Override

@@ -45,6 +45,7 @@ public sealed interface ClientRequest
                 RemoveRecursive,
                 CheckStat,
                 TryRemove,
+                RaiseVersions,
                 ListRecursive,
                 CloseSession {
 
@@ -107,6 +108,7 @@ public sealed interface ClientRequest
             case CHECK_NOT_EXISTS -> CheckNotExists.read(in);
             case REMOVE_RECURSIVE -> RemoveRecursive.read(in);
             case CHECK_STAT -> CheckStat.read(in);
+            case RAISE_VERSIONS -> RaiseVersions.read(in);
             case TRY_REMOVE -> TryRemove.read(in);
             case LIST_RECURSIVE -> ListRecursive.read(in);
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->

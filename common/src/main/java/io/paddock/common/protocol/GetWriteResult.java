@@ -31,7 +31,10 @@ public record GetWriteResult(int xid, OpCode type, long afterZxid) implements Cl
     }
 
     private static boolean canTrack(OpCode type) {
-        return type.kind() == OpCode.Kind.WRITE && type != OpCode.CLOSE_SESSION && type != OpCode.CREATE_IF_NOT_EXISTS;
+        return type.kind() == OpCode.Kind.WRITE
+                && type != OpCode.CLOSE_SESSION
+                && type != OpCode.CREATE_IF_NOT_EXISTS
+                && type != OpCode.RAISE_VERSIONS;
     }
 
     @Override

@@ -36,7 +36,7 @@ public sealed interface ServerReply {
             case GET_CHILDREN_PAGE -> ChildrenPageReply.read(in);
             case LIST_WITH_DATA -> ChildrenWithDataReply.read(in);
             case LIST_RECURSIVE -> DescendantsReply.read(in);
-            case CHECK_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE -> new EmptyReply();
+            case CHECK_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE, RAISE_VERSIONS -> new EmptyReply();
             case SYNC -> PathReply.read(in);
             case GET_EPHEMERALS -> EphemeralsReply.read(in);
             case GET_ALL_CHILDREN_NUMBER -> CountReply.read(in);

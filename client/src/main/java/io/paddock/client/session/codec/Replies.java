@@ -43,6 +43,8 @@ public final class Replies {
 
     public static final ReplyReader<Boolean> SUBTREE_DELETED = unlessRefused(false, (body, zxid) -> true);
 
+    public static final ReplyReader<Boolean> RAISED = otherwise(ErrorCode.UNIMPLEMENTED, false, (body, zxid) -> true);
+
     private Replies() {}
 
     public static Created created(WireInput body, Chroot chroot) {

@@ -20,6 +20,7 @@ import io.paddock.common.protocol.KeeperFeature;
 import io.paddock.common.protocol.ListRecursive;
 import io.paddock.common.protocol.MultiHeader;
 import io.paddock.common.protocol.MultiRead;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Sync;
 import io.paddock.common.wire.WireOutput;
 import io.paddock.server.tree.AclRules;
@@ -310,7 +311,9 @@ public final class NodeReads {
             }
             tree.writeStat(node, out);
         } else if (node == Tree.NONE) {
-            byte[] data = path.equals(GetChildrenPage.PROBE) ? NO_DATA : keeper.discoveryData(path);
+            byte[] data = path.equals(GetChildrenPage.PROBE) || path.equals(RaiseVersions.PROBE)
+                    ? NO_DATA
+                    : keeper.discoveryData(path);
             if (data != null) {
                 return writeVirtualStat(data, out.buffer(data));
             }

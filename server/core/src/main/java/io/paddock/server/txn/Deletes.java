@@ -4,6 +4,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
@@ -14,13 +15,16 @@ public final class Deletes {
 
     private Deletes() {}
 
-    /** Returns true for a create, setData or setAcl, and for a multi that contains one or deletes nothing. The request may be null. */
+    /** Returns true for a create, setData, setAcl or raiseVersions, and for a multi that contains one or deletes nothing. The request may be null. */
     public static boolean excludes(ClientRequest request) {
         if (request instanceof Multi multi) {
             return multi.ops().stream().anyMatch(Deletes::excludes)
                     || multi.ops().stream().noneMatch(Deletes::isDelete);
         }
-        return request instanceof Create || request instanceof SetData || request instanceof SetAcl;
+        return request instanceof Create
+                || request instanceof SetData
+                || request instanceof SetAcl
+                || request instanceof RaiseVersions;
     }
 
     public static boolean isDelete(ClientRequest op) {

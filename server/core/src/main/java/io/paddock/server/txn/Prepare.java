@@ -12,6 +12,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.SetAcl;
 import io.paddock.common.protocol.SetData;
@@ -58,6 +59,7 @@ public final class Prepare {
     private final SessionEphemerals ephemerals;
     private final SpaceAccount space;
     private final KeeperWrites keeper;
+    private final VersionRaiser raiser;
     private Capacity capacity;
 
     private WriteRequest request;
@@ -82,6 +84,7 @@ public final class Prepare {
         this.ephemerals = new SessionEphemerals(proposed);
         this.space = new SpaceAccount(tree);
         this.keeper = new KeeperWrites(this, proposed);
+        this.raiser = new VersionRaiser(this, proposed);
         this.capacity = new Capacity(options.space().treeBytes(), DiskLevel.NORMAL);
     }
 
@@ -207,6 +210,15 @@ public final class Prepare {
             return setAcl(set);
         } else if (body instanceof CheckVersion check) {
             return check(check);
+        } else if (body instanceof RaiseVersions raise) {
+            Txn.Multi txn = raiser.translate(raise, zxid, timeMs);
+            checkRecord(
+                    txn.type(),
+                    RECORD_OVERHEAD_BYTES
+                            + txn.parts().stream()
+                                    .mapToLong(part -> 8 + bytesOf(part))
+                                    .sum());
+            return txn;
         }
         throw new Refusal(ErrorCode.UNIMPLEMENTED);
     }
@@ -300,7 +312,8 @@ public final class Prepare {
         } else if (ephemeral) {
             countEphemeral(path);
         }
-        return created(create, type, path, parentPath, parent, acl, ephemeral);
+        Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
+        return created(txn, parentPath, parent);
     }
 
     /** Ten characters, a sign of an overflown counter among them, as C's {@code %010d}; each sequential create needs one. */
@@ -310,20 +323,13 @@ public final class Prepare {
         return sign + "0".repeat(Math.max(0, SEQUENCE_CHARACTERS - sign.length() - digits.length())) + digits;
     }
 
-    private Txn created(
-            Create create,
-            OpCode type,
-            Path path,
-            Path parentPath,
-            ProposedZnode parent,
-            List<Acl> acl,
-            boolean ephemeral) {
-        Txn.Create txn = new Txn.Create(type, path, create.data(), acl, ephemeral, parent.cversion + 1, create.ttl());
+    Txn created(Txn.Create txn, Path parentPath, ProposedZnode parent) {
+        Path path = txn.path();
         checkRecord(txn.type(), bytesOf(txn) + RECORD_OVERHEAD_BYTES);
         long owner = Apply.owner(request.sessionId(), txn);
-        ProposedZnode node = ProposedZnode.created(path, create.data(), acl, owner, zxid, timeMs);
+        ProposedZnode node = ProposedZnode.created(path, txn.data(), txn.acl(), owner, zxid, timeMs);
         space.onCreate(path, node, parent, ephemeralsOfOwner(node));
-        proposed.put(parentPath, parent, parent.withChildCreated(zxid), zxid);
+        proposed.put(parentPath, parent, parent.withChildCreated(txn.parentCVersion(), zxid), zxid);
         proposed.put(path, null, node, zxid);
         return txn;
     }
@@ -381,7 +387,7 @@ public final class Prepare {
         return new Txn.Delete(type, path);
     }
 
-    private void remove(Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
+    void remove(Path path, ProposedZnode node, Path parentPath, ProposedZnode parent) {
         space.onDelete(path, node);
         proposed.put(parentPath, parent, parent.withChildDeleted(zxid), zxid);
         proposed.put(path, node, ProposedZnode.deleted(), zxid);

@@ -1,5 +1,6 @@
 package io.paddock.server.txn;
 
+import io.paddock.common.ErrorCode;
 import io.paddock.common.Path;
 import io.paddock.server.tree.EphemeralOwner;
 import io.paddock.server.tree.Tree;
@@ -78,6 +79,14 @@ public final class ProposedTree {
             changes.forEach(change -> indexByParent(change.path));
         }
         byParent.getOrDefault(path, Set.of()).forEach(child -> action.accept(visit(child)));
+    }
+
+    /** Returns the data of an existing znode, unless a change of it is not applied yet. The bytes count as {@link #visits}, because the request is small. */
+    byte[] copyData(Path path, ProposedZnode znode) {
+        int node = tree.find(path);
+        Refusal.require(node != Tree.NONE && tree.mzxid(node) == znode.mzxid, ErrorCode.BAD_VERSION);
+        visits += znode.dataLength / PATH_BYTES_PER_VISIT;
+        return tree.data(node);
     }
 
     private Path visit(Path path) {

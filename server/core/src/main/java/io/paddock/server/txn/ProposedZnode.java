@@ -77,8 +77,12 @@ final class ProposedZnode {
     }
 
     ProposedZnode withData(Path path, byte[] data, long zxid, long timeMs) {
+        return withData(path, data, after(version), zxid, timeMs);
+    }
+
+    ProposedZnode withData(Path path, byte[] data, int newVersion, long zxid, long timeMs) {
         ProposedZnode changed = copy();
-        changed.version = after(version);
+        changed.version = newVersion;
         changed.setData(path, data, zxid, timeMs);
         return changed;
     }
@@ -96,8 +100,8 @@ final class ProposedZnode {
         return version == -2 ? 0 : version + 1;
     }
 
-    ProposedZnode withChildCreated(long zxid) {
-        return withFamily(children + 1, cversion + 1, zxid);
+    ProposedZnode withChildCreated(int newCversion, long zxid) {
+        return withFamily(children + 1, newCversion, zxid);
     }
 
     ProposedZnode withChildDeleted(long zxid) {

@@ -6,6 +6,7 @@ import io.paddock.common.protocol.ClientRequest;
 import io.paddock.common.protocol.Create;
 import io.paddock.common.protocol.Delete;
 import io.paddock.common.protocol.Multi;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.SetAcl;
@@ -30,6 +31,10 @@ public final class TxnShape {
                 || txn instanceof Txn.CloseSession) {
             return true;
         }
+        if (request instanceof RaiseVersions) {
+            return txn instanceof Txn.Multi multi
+                    && multi.parts().stream().allMatch(element -> raises(request.path(), element));
+        }
         if (!(request instanceof Multi) && !(txn instanceof Txn.Multi)) { // Most writes: they need no lists.
             return request.path() != null && fitsElement(request, txn);
         }
@@ -48,6 +53,15 @@ public final class TxnShape {
             }
         }
         return at == elements.size();
+    }
+
+    private static boolean raises(Path path, Txn element) {
+        return (element instanceof Txn.Check check && path.equals(check.path()))
+                || (element instanceof Txn.SetData set && path.equals(set.path()))
+                || (element instanceof Txn.Create create
+                        && path.equals(create.path().parent()))
+                || (element instanceof Txn.Delete delete
+                        && path.equals(delete.path().parent()));
     }
 
     private static boolean deletesDescendant(ClientRequest op, Txn element) {

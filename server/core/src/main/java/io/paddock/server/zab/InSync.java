@@ -54,6 +54,10 @@ public sealed interface InSync extends EnsembleRole permits Following, Observing
         return leader().isOurs();
     }
 
+    default boolean leaderAcceptsRaiseVersions() {
+        return leader().info().raiseVersions();
+    }
+
     default boolean leaderAcceptsKeeperWrites() {
         return leader().info().keeperWrites();
     }

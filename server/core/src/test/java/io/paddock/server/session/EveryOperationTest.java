@@ -37,6 +37,7 @@ import io.paddock.common.protocol.Multi;
 import io.paddock.common.protocol.MultiRead;
 import io.paddock.common.protocol.MultiResult;
 import io.paddock.common.protocol.Ping;
+import io.paddock.common.protocol.RaiseVersions;
 import io.paddock.common.protocol.Reconfig;
 import io.paddock.common.protocol.RemoveRecursive;
 import io.paddock.common.protocol.RemoveWatches;
@@ -107,6 +108,7 @@ class EveryOperationTest {
             case CHECK_NOT_EXISTS -> new CheckNotExists(NEW, -1);
             case REMOVE_RECURSIVE -> new RemoveRecursive(THERE, 10);
             case CHECK_STAT -> new CheckStat(THERE, 0, new Stat(-1, -1, -1, -1, 0, 0, 0, 0, -1, 0, -1));
+            case RAISE_VERSIONS -> new RaiseVersions(THERE, 20, 5);
             case TRY_REMOVE -> new TryRemove(THERE, -1);
             case LIST_RECURSIVE -> new ListRecursive(Path.ROOT, 10);
             case NOTIFICATION, DELETE_CONTAINER, ERROR, CREATE_SESSION ->

@@ -92,7 +92,9 @@ public final class PendingRequest implements WriteRequest.Origin {
         } else {
             long token = attachment != null && serving.usesMarkers() ? attachment.token() : SessionMarker.NO_TOKEN;
             fenced = token != SessionMarker.NO_TOKEN;
-            unsupported = !serving.acceptsKeeperWrites() && request.usesKeeperExtension();
+            unsupported = request.type() == OpCode.RAISE_VERSIONS
+                    ? !serving.acceptsRaiseVersions()
+                    : !serving.acceptsKeeperWrites() && request.usesKeeperExtension();
             serving.write(unsupported ? substitute() : withPlainCreates(), connection, token);
         }
     }
@@ -119,6 +121,10 @@ public final class PendingRequest implements WriteRequest.Origin {
     public Outcome outcome(Txn txn, Outcome applied) {
         if (unsupported && applied.err() == ErrorCode.MARSHALLING_ERROR.code()) {
             return new Outcome(OpCode.ERROR, ErrorCode.UNIMPLEMENTED.code(), null, null, null);
+        } else if (request.type() == OpCode.RAISE_VERSIONS && applied.parts() != null) {
+            // The response has no body. The type tells the audit log whether anything has changed.
+            boolean unchanged = applied.parts().stream().allMatch(part -> part.type() == OpCode.CHECK);
+            return new Outcome(unchanged ? OpCode.CHECK : request.type(), 0, null, null, null);
         }
         return PlainCreates.asRequested(request.body(), KeeperOutcomes.perOperation(request.body(), txn, applied));
     }
@@ -136,6 +142,7 @@ public final class PendingRequest implements WriteRequest.Origin {
         boolean translated = type == OpCode.MULTI || type == OpCode.CREATE || type == OpCode.DELETE;
         return type == request.type()
                 || type == OpCode.ERROR
+                || (type == OpCode.MULTI && request.type() == OpCode.RAISE_VERSIONS)
                 || (translated && request.type().isKeeperExtension());
     }
 }

@@ -39,6 +39,10 @@ public interface Serving extends ClientSide {
         return true;
     }
 
+    default boolean acceptsRaiseVersions() {
+        return true;
+    }
+
     default void write(WriteRequest request, ClientConnection connection, long token) {}
 
     /** Answered when the session may read everything that anybody was told by now. */

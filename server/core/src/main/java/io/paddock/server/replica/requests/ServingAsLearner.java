@@ -34,6 +34,7 @@ public final class ServingAsLearner implements Serving {
     private final RequestForwarder forwarded;
     private final boolean leaderIsOurs;
     private final boolean usesMarkers;
+    private final boolean acceptsRaiseVersions;
     private final boolean acceptsKeeperWrites;
     private final Map<Long, Integer> sessions;
     private final HeardSessions heard;
@@ -60,6 +61,7 @@ public final class ServingAsLearner implements Serving {
         this.forwarded = new RequestForwarder(role.link());
         this.leaderIsOurs = role.leaderIsOurs();
         this.usesMarkers = role.leadership() != null;
+        this.acceptsRaiseVersions = role.leaderAcceptsRaiseVersions();
         this.acceptsKeeperWrites = role.leaderAcceptsKeeperWrites();
         this.sessions = sessions;
         this.heard = role.heard();
@@ -100,6 +102,11 @@ public final class ServingAsLearner implements Serving {
     @Override
     public boolean usesMarkers() {
         return usesMarkers;
+    }
+
+    @Override
+    public boolean acceptsRaiseVersions() {
+        return acceptsRaiseVersions;
     }
 
     @Override

@@ -234,7 +234,7 @@ public final class Learners {
     }
 
     public void ask(Learner learner, long epoch, EnsembleEffects effects) {
-        ask(learner, epoch, new LeaderInfo(true, leadership, true), effects);
+        ask(learner, epoch, new LeaderInfo(true, leadership, true, true), effects);
     }
 
     public void ask(Learner learner, long epoch, LeaderInfo info, EnsembleEffects effects) {

@@ -19,15 +19,17 @@ import io.paddock.common.wire.WireOutput;
  *
  * @param leadership null if the leader writes no session markers
  * @param keeperWrites the flag {@value #KEEPER_WRITES}: the leader understands the writes of ClickHouse Keeper's extensions
+ * @param raiseVersions the flag {@value #RAISE_VERSIONS}: the leader understands that request
  */
-public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites) {
+public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrites, boolean raiseVersions) {
 
     private static final int OURS = 0x5041_4431;
     private static final int KEEPER_WRITES = 1;
+    private static final int RAISE_VERSIONS = 2;
 
     /** A leader that sends no flags. */
     public LeaderInfo(boolean ours, Leadership leadership) {
-        this(ours, leadership, false);
+        this(ours, leadership, false, false);
     }
 
     /** @param data null from leaders that say nothing */
@@ -41,7 +43,7 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrit
         Leadership leadership =
                 ours && in.remaining() >= 2 * Long.BYTES ? new Leadership(in.int64(), in.int64()) : null;
         int flags = ours && in.remaining() >= Integer.BYTES ? in.int32() : 0;
-        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0);
+        return new LeaderInfo(ours, leadership, (flags & KEEPER_WRITES) != 0, (flags & RAISE_VERSIONS) != 0);
     }
 
     public byte[] toBytes() {
@@ -52,8 +54,9 @@ public record LeaderInfo(boolean ours, Leadership leadership, boolean keeperWrit
         if (leadership != null) {
             out.int64(leadership.firstEpoch()).int64(leadership.markersAfterEpoch());
         }
-        if (keeperWrites) {
-            out.int32(KEEPER_WRITES);
+        int flags = (keeperWrites ? KEEPER_WRITES : 0) | (raiseVersions ? RAISE_VERSIONS : 0);
+        if (flags != 0) {
+            out.int32(flags);
         }
         return out.toByteArray();
     }

@@ -1,0 +1,46 @@
+package io.paddock.common.protocol;
+
+import io.paddock.common.OpCode;
+import io.paddock.common.Path;
+import io.paddock.common.Stat;
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+
+/**
+ * Raises the sequence counter and the data version of a restored znode: path string, nextSequence int32, dataVersion int32. A number that is already
+ * as high stays. A request with two zeros needs no znode and no permission, so it shows whether the leader offers the operation.
+ *
+ * @param nextSequence the lowest number that the next sequential child may get
+ */
+public record RaiseVersions(Path path, int nextSequence, int dataVersion) implements ClientRequest {
+
+    /** The highest number to ask for. A single request must not bring a counter to its overflow. */
+    public static final int NUMBER_MAX = 2_000_000_000;
+
+    /** As {@link GetChildrenPage#PROBE}, for this operation. It says nothing about the server's leader. */
+    public static final Path PROBE = Path.of("/zookeeper//raise-versions");
+
+    public static RaiseVersions read(WireInput in) {
+        return new RaiseVersions(Required.path(in), in.int32(), in.int32());
+    }
+
+    /** Returns the low 31 bits of the sequence counter. {@code cversion} counts creations and deletions, and {@code numChildren} is their difference. */
+    public static int nextSequenceOf(Stat stat) {
+        return (stat.cversion() + stat.numChildren()) >>> 1;
+    }
+
+    /** A negative number has overflowed, so it is above all positive numbers. */
+    public static boolean isAbove(int number, int other) {
+        return Integer.compareUnsigned(number, other) > 0;
+    }
+
+    @Override
+    public OpCode op() {
+        return OpCode.RAISE_VERSIONS;
+    }
+
+    @Override
+    public void write(WireOutput out) {
+        out.path(path).int32(nextSequence).int32(dataVersion);
+    }
+}
