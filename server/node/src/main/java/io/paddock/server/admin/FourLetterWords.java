@@ -5,12 +5,15 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Metric;
 import io.paddock.server.metrics.Metrics;
 import io.paddock.server.replica.DigestHistory;
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Answers four-letter words (operations, section 9). Scripts and monitoring systems parse the answers: each text here is
@@ -36,6 +39,9 @@ public final class FourLetterWords {
 
     /** Written by the AdminServer's thread once it listens. */
     private volatile PeerFacts.Admin admin;
+
+    private final String instance = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    private volatile Supplier<PeerFacts.AdminRequests> adminRequests = () -> null;
 
     public FourLetterWords(ServerConfig config, Metrics metrics, ServerView server) {
         this.config = config;
@@ -161,6 +167,18 @@ public final class FourLetterWords {
         admin = listening;
     }
 
+    /** Adds the admin requests to the response of {@code peer}. The supplier returns null while no client port accepts TLS. */
+    public void announceAdminRequests(Supplier<InetSocketAddress> tlsAddress) {
+        adminRequests = () -> {
+            InetSocketAddress tls = tlsAddress.get();
+            return new PeerFacts.AdminRequests(instance, tls == null ? 0 : tls.getPort());
+        };
+    }
+
+    public String instance() {
+        return instance;
+    }
+
     private String peer(Mode mode) {
         if (mode == Mode.STANDALONE) {
             return "No ensemble: this server stands alone.\n" + facts(totals());
@@ -184,6 +202,7 @@ public final class FourLetterWords {
                 + new PeerFacts(
                                 release,
                                 admin,
+                                adminRequests.get(),
                                 totals == null ? -1 : totals.requests(),
                                 totals == null ? 0 : totals.nanos() / 1_000,
                                 drained != null && drained.longValue() == 1)

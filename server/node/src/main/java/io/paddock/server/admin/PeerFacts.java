@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
  *
  * @param release see {@link Version#paddock}; null for a release that does not report it
  * @param admin null if the server has no AdminServer, or does not report it
+ * @param adminRequests null if the client port does not take them
  * @param requests the number of answered requests since the start; -1 if it is not reported
  * @param micros the sum of their latencies
  */
-public record PeerFacts(String release, Admin admin, long requests, long micros, boolean drained) {
+public record PeerFacts(
+        String release, Admin admin, AdminRequests adminRequests, long requests, long micros, boolean drained) {
 
     /**
      * Where an AdminServer listens.
@@ -22,6 +24,16 @@ public record PeerFacts(String release, Admin admin, long requests, long micros,
      */
     public record Admin(boolean https, int port, boolean loopbackOnly) {}
 
+    /**
+     * How to send admin requests to the client port.
+     *
+     * @param instance a random name of this server until its next start
+     * @param tlsPort the client port that accepts TLS, or 0
+     */
+    public record AdminRequests(String instance, int tlsPort) {}
+
+    private static final Pattern ADMIN_REQUESTS =
+            Pattern.compile("(?m)^Admin requests: instance (\\w{1,32}), TLS port (\\d{1,5})$");
     private static final Pattern RELEASE = Pattern.compile("(?m)^Release: ([\\w.+-]{1,64})$");
     private static final Pattern ADMIN =
             Pattern.compile("(?m)^AdminServer: (https?) port (\\d{1,5})(, loopback only)?$");
@@ -33,6 +45,7 @@ public record PeerFacts(String release, Admin admin, long requests, long micros,
         Matcher release = RELEASE.matcher(response);
         Matcher admin = ADMIN.matcher(response);
         Matcher requests = REQUESTS.matcher(response);
+        Matcher offer = ADMIN_REQUESTS.matcher(response);
         boolean counted = requests.find();
         return new PeerFacts(
                 release.find() ? release.group(1) : null,
@@ -41,6 +54,9 @@ public record PeerFacts(String release, Admin admin, long requests, long micros,
                                 admin.group(1).equals("https"),
                                 Integer.parseInt(admin.group(2)),
                                 admin.group(3) != null)
+                        : null,
+                offer.find() && Integer.parseInt(offer.group(2)) <= PORT_MAX
+                        ? new AdminRequests(offer.group(1), Integer.parseInt(offer.group(2)))
                         : null,
                 counted ? Long.parseLong(requests.group(1)) : -1,
                 counted ? Long.parseLong(requests.group(2)) : 0,
@@ -53,6 +69,10 @@ public record PeerFacts(String release, Admin admin, long requests, long micros,
         if (admin != null) {
             text.append("AdminServer: " + (admin.https ? "https" : "http") + " port " + admin.port)
                     .append(admin.loopbackOnly ? ", loopback only\n" : "\n");
+        }
+        if (adminRequests != null) {
+            text.append("Admin requests: instance " + adminRequests.instance + ", TLS port " + adminRequests.tlsPort
+                    + "\n");
         }
         if (requests >= 0) {
             text.append("Requests: " + requests + " in " + micros + " us\n");

@@ -102,7 +102,10 @@ final class AdmissionHandler extends ChannelInboundHandlerAdapter {
     private void install(ChannelHandlerContext context, InetSocketAddress remote) {
         link = new SocketLink(loop, context, remote, limits, desk, tls);
         ChannelPipeline pipeline = context.pipeline();
-        pipeline.addBefore(context.name(), null, new FourLetterHandler(loop, link));
+        pipeline.addBefore(
+                context.name(),
+                null,
+                new FourLetterHandler(loop, link, () -> new AdminRequestHandler(link, desk, options.sessionlessMs())));
         pipeline.addBefore(context.name(), null, new FrameHandler(loop, link, options, tls == null));
         if (tls == null) {
             link.tryJoinShard(); // With TLS this waits for the first frame, because the handshake may add an identity.

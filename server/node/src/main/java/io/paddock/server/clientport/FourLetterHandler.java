@@ -2,14 +2,17 @@ package io.paddock.server.clientport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.ReferenceCountUtil;
+import io.paddock.common.protocol.AdminRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,10 +27,12 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
 
     private final LoopServices loop;
     private final SocketLink link;
+    private final Supplier<ChannelHandler> adminRequests;
     private ByteBuf firstBytes = Unpooled.EMPTY_BUFFER;
     private boolean answering;
 
-    FourLetterHandler(LoopServices loop, SocketLink link) {
+    FourLetterHandler(LoopServices loop, SocketLink link, Supplier<ChannelHandler> adminRequests) {
+        this.adminRequests = adminRequests;
         this.loop = loop;
         this.link = link;
     }
@@ -52,6 +57,10 @@ final class FourLetterHandler extends ChannelInboundHandlerAdapter {
         ByteBuf bytes = firstBytes;
         firstBytes = Unpooled.EMPTY_BUFFER;
         if (response == null) {
+            if (command == AdminRequest.PREFIX && loop.words().adminService() != null) {
+                context.pipeline().addAfter(context.name(), null, adminRequests.get());
+                bytes.skipBytes(Integer.BYTES);
+            }
             context.pipeline().remove(this);
             context.fireChannelRead(bytes);
             return;

@@ -12,8 +12,10 @@ import io.paddock.server.session.pipeline.Authenticator;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,6 +32,9 @@ final class LoginDesk {
     private static final Logger LOG = LoggerFactory.getLogger(LoginDesk.class);
     private static final int THREADS = 4;
     private static final int IDLE_S = 10;
+
+    /** Limits the tokens that wait for a thread, because they outlive their connections. */
+    private final Semaphore sessionlessSteps = new Semaphore(64);
 
     private final ClientLogins logins;
     private final CustomProviders providers;
@@ -76,6 +81,20 @@ final class LoginDesk {
             LOG.debug("The login of {} ends with this server", client);
         }
         return null;
+    }
+
+    /** Takes a step for an admin request. The result fails if too many such steps are waiting. */
+    CompletableFuture<LoginStep> sessionlessStep(ClientLogin login, byte[] token, List<AuthId> who, String client) {
+        if (!sessionlessSteps.tryAcquire()) {
+            return CompletableFuture.failedFuture(new RejectedExecutionException());
+        }
+        return CompletableFuture.completedFuture(token)
+                .thenApplyAsync(next -> step(login, next, who, client), threads == null ? Runnable::run : threads)
+                .whenComplete((step, failure) -> sessionlessSteps.release());
+    }
+
+    CustomProviders providers() {
+        return providers;
     }
 
     private LoginStep step(ClientLogin login, byte[] token, List<AuthId> who, String client) {

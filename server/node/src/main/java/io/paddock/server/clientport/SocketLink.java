@@ -103,10 +103,15 @@ final class SocketLink implements Located {
     boolean tryJoinShard() {
         if (connection == null && loop.shard() != null) {
             shard = loop.shard();
-            List<AuthId> identities = List.of(new AuthId("ip", Located.ipOf(peer)));
-            connection = shard.accept(this, tls == null ? identities : tls.identities(context, identities));
+            connection = shard.accept(this, initialIdentities());
         }
         return connection != null;
+    }
+
+    /** The client's address and certificate. */
+    List<AuthId> initialIdentities() {
+        List<AuthId> identities = List.of(new AuthId("ip", Located.ipOf(peer)));
+        return tls == null ? identities : tls.identities(context, identities);
     }
 
     /** Returns null until the connection has joined a shard. */
@@ -237,7 +242,7 @@ final class SocketLink implements Located {
         timer = context.executor().schedule(action, ms, TimeUnit.MILLISECONDS);
     }
 
-    private void cancelTimer() {
+    void cancelTimer() {
         if (timer != null) {
             timer.cancel(false);
             timer = null;

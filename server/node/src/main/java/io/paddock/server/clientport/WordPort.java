@@ -1,7 +1,11 @@
 package io.paddock.server.clientport;
 
+import io.netty.channel.Channel;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.server.session.pipeline.Authenticator;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 /** Answers four-letter words. Any thread may ask; the answer may come from another one. */
 public interface WordPort {
@@ -11,4 +15,12 @@ public interface WordPort {
 
     /** Bytes that the word wants to see behind it; 0 for most. */
     int argumentBytes(int word);
+
+    /** {@code commands} takes a super user's request without blocking; it writes the response and closes the channel */
+    record AdminService(Authenticator authenticator, BiConsumer<AdminRequest, Channel> commands) {}
+
+    /** Returns null if the port takes no admin requests. */
+    default AdminService adminService() {
+        return null;
+    }
 }

@@ -3,7 +3,7 @@
  *
  * <ol>
  *   <li>{@link ClientTls} installs the handlers that decrypt, if the port has TLS.
- *   <li>{@link FourLetterHandler} answers a four-letter command, or removes itself.
+ *   <li>{@link FourLetterHandler} answers a four-letter command, or removes itself. For an admin request, it first adds {@link AdminRequestHandler}.
  *   <li>{@link FrameHandler} cuts the stream into frames for the loop's {@code SessionShard}.
  *   <li>{@link AdmissionHandler} enforces the connection limits, and installs the others.
  * </ol>

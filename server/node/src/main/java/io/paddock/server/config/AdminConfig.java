@@ -19,6 +19,7 @@ import java.util.List;
  * @param httpIdleMs how long a connection may take for a request, or to take its answer
  * @param commandUrl path under which its commands are; begins with a slash and ends with none
  * @param maintenanceAllowed the commands that transfer leadership, drain and shed are enabled
+ * @param clientPortDataAllowed the history and session commands are enabled on the client port
  * @param rateLimitMs least time between two snapshots or two restores by HTTP
  * @param tls how HTTPS is spoken; null for HTTP alone
  * @param plainToo HTTP is spoken, too
@@ -37,6 +38,8 @@ public record AdminConfig(
         boolean snapshotAllowed,
         boolean restoreAllowed,
         boolean maintenanceAllowed,
+        boolean clientPortDataAllowed,
+        boolean clientPortMaintenanceAllowed,
         long rateLimitMs,
         TlsSettings tls,
         boolean plainToo,
@@ -58,6 +61,8 @@ public record AdminConfig(
                     "The AdminServer still accepts plain HTTP requests, which need no certificate",
                     "admin.forceHttps=true as well");
         }
+        boolean hasSuperUserKey = settings.isSet(Keys.ADMIN_SUPER_USER);
+        boolean onClientPort = settings.flag(hasSuperUserKey ? Keys.ADMIN_SUPER_USER : Keys.ADMIN_SNAPSHOT);
         return new AdminConfig(
                 AccessConfig.commaList(settings.text(Keys.WORDS_WHITELIST)),
                 enabled && canListen(settings) && (tls != null || !forced),
@@ -69,6 +74,10 @@ public record AdminConfig(
                 settings.flag(Keys.ADMIN_SNAPSHOT),
                 settings.flag(Keys.ADMIN_RESTORE),
                 settings.flag(settings.isSet(Keys.ADMIN_MAINTENANCE) ? Keys.ADMIN_MAINTENANCE : Keys.ADMIN_SNAPSHOT),
+                onClientPort,
+                settings.isSet(Keys.ADMIN_MAINTENANCE)
+                        ? settings.flag(Keys.ADMIN_MAINTENANCE) && (onClientPort || !hasSuperUserKey)
+                        : onClientPort,
                 settings.int64(Keys.ADMIN_RATE),
                 tls,
                 !forced,

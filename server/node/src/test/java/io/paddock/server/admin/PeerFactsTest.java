@@ -17,7 +17,7 @@ class PeerFactsTest {
 
     @Test
     void theLinesAreWrittenAndRead() {
-        PeerFacts facts = new PeerFacts("1.0.0+0badcafe", new PeerFacts.Admin(true, 8443, true), 12, 3400, true);
+        PeerFacts facts = new PeerFacts("1.0.0+0badcafe", new PeerFacts.Admin(true, 8443, true), null, 12, 3400, true);
         assertThat(facts.text()).isEqualTo(TEXT);
         assertThat(PeerFacts.parse("Epoch: 7\nLeader: 2\n" + TEXT)).isEqualTo(facts);
     }
@@ -25,7 +25,7 @@ class PeerFactsTest {
     @Test
     void anEarlierReleaseReportsNone() {
         assertThat(PeerFacts.parse("Epoch: 7\nLeader: 2\nBehind: 0 transactions\n"))
-                .isEqualTo(new PeerFacts(null, null, -1, 0, false));
+                .isEqualTo(new PeerFacts(null, null, null, -1, 0, false));
     }
 
     @Test

@@ -15,7 +15,7 @@ class VersionTest {
     })
     void theReleaseNamesTheCommitIfItIsKnownAndOtherServersCanReadIt(String commit, String release) {
         assertThat(Version.withCommit("1.2.3", commit)).isEqualTo(release);
-        assertThat(PeerFacts.parse(new PeerFacts(release, null, -1, 0, false).text())
+        assertThat(PeerFacts.parse(new PeerFacts(release, null, null, -1, 0, false).text())
                         .release())
                 .isEqualTo(release);
     }

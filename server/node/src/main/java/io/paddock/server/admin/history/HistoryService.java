@@ -71,7 +71,6 @@ public final class HistoryService {
     private static final int WAITING_MAX = 4;
     private static final int IDLE_SECONDS = 10;
 
-    private final boolean enabled;
     private final ServerView server;
     private final Disk disk;
     private final DataDirs directories;
@@ -82,7 +81,6 @@ public final class HistoryService {
     private final Semaphore exports = new Semaphore(1);
 
     public HistoryService(ServerConfig config, ServerView server, Disk disk, long memoryBytes) {
-        this.enabled = config.admin().snapshotAllowed();
         this.server = server;
         this.disk = disk;
         this.directories =
@@ -138,12 +136,6 @@ public final class HistoryService {
     }
 
     private <T> CompletableFuture<T> submit(Work<T> work) {
-        if (!enabled) {
-            return CompletableFuture.failedFuture(new Refused(
-                    Refused.UNAVAILABLE,
-                    "History is disabled together with the snapshot command (admin.snapshot.enabled=false)."
-                            + " paddock history --dir reads the server's files directly."));
-        }
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
             thread.execute(() -> run(work, result));

@@ -51,7 +51,7 @@ public final class AdminPort {
     private static final int REPORTS_MAX = OpenConnections.MAX / 2;
 
     /** Maintenance commands that may wait for an earlier one; beyond, the server says that it is too busy. */
-    private static final int MAINTENANCE_COMMANDS_MAX = 4;
+    static final int MAINTENANCE_COMMANDS_MAX = 4;
 
     private final AdminConfig config;
     private final Https https;
@@ -82,7 +82,7 @@ public final class AdminPort {
         this.https = https;
         config = server.admin();
         dataBytesMax = server.limits().recordBytesMax();
-        Authorization authorization = new Authorization(server, data);
+        Authorization authorization = new Authorization(server, data, false);
         counters = metrics.newCounters();
         routes = new Routes(
                 config.commandUrl(),
@@ -94,7 +94,7 @@ public final class AdminPort {
                 pages,
                 https == null ? null : () -> counters.increment(Metric.INSECURE_ADMIN_COUNT),
                 reports,
-                config.maintenanceAllowed() ? maintenance : null,
+                maintenance,
                 maintenanceThread);
         restore = new RestoreCommand(server, authorization, data, counters);
         boolean epoll = Epoll.isAvailable();
@@ -103,7 +103,7 @@ public final class AdminPort {
         group = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("paddock-admin-http", true), io);
     }
 
-    private static ExecutorService oneThread(String name, int waitingMax) {
+    static ExecutorService oneThread(String name, int waitingMax) {
         return new ThreadPoolExecutor(
                 1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waitingMax), new DefaultThreadFactory(name, true));
     }

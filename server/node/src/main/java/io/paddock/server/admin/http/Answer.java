@@ -2,6 +2,7 @@ package io.paddock.server.admin.http;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Iterator;
 
 /** What goes back for one request. */
 public interface Answer {
@@ -13,4 +14,12 @@ public interface Answer {
      * @param bodiless the request was a HEAD: the length is told, the body stays here
      */
     ChannelFuture send(ChannelHandlerContext context, boolean keepAlive, boolean bodiless);
+
+    /** The status and at least one piece of text. {@code onEnd} must run once, when the text is sent or dropped. */
+    record Text(int status, String first, Iterator<String> rest, Runnable onEnd) {}
+
+    /** Returns the response of a command for the client port, instead of {@link #send}. */
+    default Text text() {
+        throw new UnsupportedOperationException("only HTTP can send this response");
+    }
 }

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.server.admin.http.DataAccess.Judgement;
+import io.paddock.server.config.AdminConfig;
 import io.paddock.server.config.ServerConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +29,11 @@ public final class Authorization {
     private final ServerConfig config;
     private final DataAccess data;
 
-    Authorization(ServerConfig config, DataAccess data) {
+    /** The client port has already verified that each sender is a super user. */
+    private final boolean onClientPort;
+
+    Authorization(ServerConfig config, DataAccess data, boolean onClientPort) {
+        this.onClientPort = onClientPort;
         this.config = config;
         this.data = data;
     }
@@ -57,16 +62,45 @@ public final class Authorization {
      * @param name of the command, as the request spelled it
      */
     TextAnswer refusal(String name, HttpHeaders headers, Sender sender) {
-        if (!headers.contains(HttpHeaderNames.AUTHORIZATION)) {
+        if (onClientPort) {
+            return null;
+        } else if (!headers.contains(HttpHeaderNames.AUTHORIZATION)) {
             return TextAnswer.failure(HttpResponseStatus.UNAUTHORIZED, name, "Auth info is missing for the command");
         }
         return refusal(name, withCredentials(data::judge, headers, sender.behindProxy(headers, config.access())));
     }
 
+    /**
+     * Like {@link #refusal}, for the history, session and maintenance commands. While the root has its default ACL, anyone is authorized. Operators then
+     * protect an open port by disabling these commands.
+     */
+    TextAnswer refusalOrDisabled(Command command, String name, HttpHeaders headers, Sender sender) {
+        AdminConfig admin = config.admin();
+        boolean enabled = command.isMaintenance()
+                ? (onClientPort ? admin.clientPortMaintenanceAllowed() : admin.maintenanceAllowed())
+                : (onClientPort ? admin.clientPortDataAllowed() : admin.snapshotAllowed());
+        TextAnswer denied = refusal(name, headers, sender);
+        if (denied != null || enabled) {
+            return denied;
+        }
+        String reason = command.isMaintenance()
+                ? "; set admin.maintenance.enabled=true"
+                : " together with the snapshot command (admin.snapshot.enabled=false)";
+        if (onClientPort && !admin.clientPortDataAllowed()) {
+            reason = " on the client port" + (admin.snapshotAllowed() ? "" : " (admin.snapshot.enabled=false)")
+                    + "; set admin.superUserCommands.enabled=true";
+        }
+        String hint = command.readsHistory() ? ". paddock history --dir reads the server's files directly." : "";
+        return TextAnswer.failure(
+                HttpResponseStatus.SERVICE_UNAVAILABLE,
+                name,
+                "The " + command.text() + " command is disabled" + reason + hint);
+    }
+
     /** Returns null if the sender may run a command that lists the paths of znodes. */
     TextAnswer listingRefusal(Command command, String name, HttpHeaders headers, Sender sender) {
         Sender client = sender.behindProxy(headers, config.access());
-        Judgement judgement = data.admit(null, null, client);
+        Judgement judgement = onClientPort ? Judgement.ALLOWED : data.admit(null, null, client);
         if (judgement == Judgement.SCHEME_REQUIRED && isWhitelisted(command)) {
             return null;
         } else if (judgement == Judgement.SCHEME_REQUIRED && headers.contains(HttpHeaderNames.AUTHORIZATION)) {

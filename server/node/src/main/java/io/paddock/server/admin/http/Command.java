@@ -128,8 +128,14 @@ enum Command {
     /** True if only a server that serves its clients has an answer. */
     boolean needsServing() {
         return switch (this) {
-            case ENVIRONMENT, GET_TRACE_MASK, SESSION_JOURNAL, SESSIONS, SET_TRACE_MASK, SYSTEM_PROPERTIES, ZABSTATE ->
-                false;
+            case ENVIRONMENT,
+                    GET_TRACE_MASK,
+                    SESSION_JOURNAL,
+                    SESSIONS,
+                    SET_TRACE_MASK,
+                    SYSTEM_PROPERTIES,
+                    UNDRAIN,
+                    ZABSTATE -> false;
             default -> true;
         };
     }

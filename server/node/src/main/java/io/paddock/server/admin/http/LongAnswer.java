@@ -103,4 +103,9 @@ final class LongAnswer implements Answer {
                     }
                 });
     }
+
+    @Override
+    public Text text() {
+        return new Text(HttpResponseStatus.OK.code(), first, rest, onEnd);
+    }
 }

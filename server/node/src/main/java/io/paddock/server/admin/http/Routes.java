@@ -17,6 +17,7 @@ import io.paddock.server.admin.MaintenanceCommands;
 import io.paddock.server.admin.MaintenanceFailure;
 import io.paddock.server.admin.ReportTooLong;
 import io.paddock.server.admin.history.HistoryService;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * @param pages what browsers are shown
  * @param plainRequests told of each one that came without TLS; null if all do
  * @param reports makes them, so that a health check does not wait for the list of all watches
- * @param maintenance null if those commands are disabled
- * @param maintenanceThread runs them one at a time
+ * @param snapshots null on the client port, which transfers no files
+ * @param maintenanceThread runs the maintenance commands
  */
 record Routes(
         String commandUrl,
@@ -66,7 +67,7 @@ record Routes(
         try {
             QueryStringDecoder uri = new QueryStringDecoder(request.uri());
             path = uri.path();
-            parameters = uri.parameters();
+            parameters = new LinkedHashMap<>(uri.parameters());
         } catch (IllegalArgumentException broken) {
             return now(TextAnswer.sentence(
                     HttpResponseStatus.BAD_REQUEST, "The URL contains an invalid percent-encoding."));
@@ -86,6 +87,14 @@ record Routes(
             return now(elsewhere);
         }
         String name = path.substring(commandUrl.length() + 1);
+        List<String> instance = parameters.remove("instance");
+        if (instance != null && !instance.equals(List.of(commands.words().instance()))) {
+            return now(
+                    TextAnswer.failure(
+                            HttpResponseStatus.MISDIRECTED_REQUEST,
+                            name,
+                            "The command reached another server, or the server has restarted. Nothing was changed. Use an address that leads to only one server"));
+        }
         TextAnswer refusal = refusal(name, request.method());
         if (refusal != null) {
             return now(refusal);
@@ -157,27 +166,19 @@ record Routes(
                         .whenCompleteAsync((answer, failure) -> {}, port);
     }
 
-    /** While the root has its default ACL, anyone is authorized. Operators then protect an open port by disabling the snapshot command. */
     private CompletableFuture<Answer> readSessions(
             Command command, HttpRequest request, Map<String, List<String>> query, Sender sender) {
-        TextAnswer denied = authorization.refusal(command.text(), request.headers(), sender);
+        TextAnswer denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
             return now(denied);
-        } else if (!commands.config().admin().snapshotAllowed()) {
-            return now(
-                    TextAnswer.failure(
-                            HttpResponseStatus.SERVICE_UNAVAILABLE,
-                            command.text(),
-                            "The " + command.text()
-                                    + " command is disabled together with the snapshot command (admin.snapshot.enabled=false)"));
         }
         return CompletableFuture.supplyAsync(() -> sessionReport(command, query, version), reports);
     }
 
     private CompletableFuture<Answer> readHistory(
             Command command, HttpRequest request, Map<String, List<String>> query, Sender sender, Channel channel) {
-        TextAnswer denied = authorization.refusal(command.text(), request.headers(), sender);
+        TextAnswer denied = authorization.refusalOrDisabled(command, command.text(), request.headers(), sender);
         HttpVersion version = request.protocolVersion();
         if (denied != null) {
             return now(denied);
@@ -216,14 +217,9 @@ record Routes(
 
     private CompletableFuture<Answer> maintain(
             Command command, String name, FullHttpRequest request, Map<String, List<String>> query, Sender sender) {
-        TextAnswer denied = authorization.refusal(name, request.headers(), sender);
+        TextAnswer denied = authorization.refusalOrDisabled(command, name, request.headers(), sender);
         if (denied != null) {
             return now(denied);
-        } else if (maintenance == null) {
-            return now(TextAnswer.failure(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE,
-                    name,
-                    "The " + command.text() + " command is disabled; set admin.maintenance.enabled=true"));
         }
         MaintenanceCommands.Call call;
         try {
@@ -236,7 +232,9 @@ record Routes(
 
     private Answer run(MaintenanceCommands.Call call, Command command, String name) {
         try {
-            return TextAnswer.success(command, call.run(maintenance));
+            synchronized (maintenance) { // The AdminServer and the client port each have a thread.
+                return TextAnswer.success(command, call.run(maintenance));
+            }
         } catch (MaintenanceFailure failure) {
             return TextAnswer.failure(HttpResponseStatus.CONFLICT, name, failure.getMessage());
         } catch (InterruptedException stopping) {
@@ -366,6 +364,8 @@ record Routes(
         Command command = Command.named(name);
         if (command == null) {
             return TextAnswer.failure(HttpResponseStatus.OK, name, "Unknown command: " + name);
+        } else if (snapshots == null && (command == Command.SNAPSHOT || command == Command.RESTORE)) {
+            return TextAnswer.failure(HttpResponseStatus.BAD_REQUEST, name, "Only the AdminServer has this command");
         } else if (command == Command.RESTORE) {
             return TextAnswer.failure(
                     HttpResponseStatus.METHOD_NOT_ALLOWED,

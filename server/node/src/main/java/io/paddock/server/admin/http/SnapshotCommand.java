@@ -3,6 +3,7 @@ package io.paddock.server.admin.http;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.paddock.common.Zxid;
+import io.paddock.server.admin.RateLimit;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.Counters;
 import io.paddock.server.metrics.Metric;

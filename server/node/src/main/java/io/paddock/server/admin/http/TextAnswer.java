@@ -4,6 +4,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -75,5 +76,10 @@ record TextAnswer(HttpResponseStatus status, String contentType, String body, Ma
     @SuppressWarnings("FutureReturnValueIgnored") // The connection ends, whatever becomes of the answer.
     void sendLast(ChannelHandlerContext context) {
         send(context, false, false);
+    }
+
+    @Override
+    public Text text() {
+        return new Text(status.code(), body, Collections.emptyIterator(), () -> {});
     }
 }

@@ -377,6 +377,11 @@ public final class Keys {
     // Follows admin.snapshot.enabled, because operators disable that command on a port that strangers can reach.
     /** Enables the <a href="docs/operations/maintenance.md">maintenance commands</a>. Unset: the value of {@code admin.snapshot.enabled}. */
     public static final Key ADMIN_MAINTENANCE = property(Form.FLAG, "admin.maintenance.enabled", null);
+    /**
+     * Enables a super user's history, session and maintenance commands <a href="docs/operations/paddock.md#run-commands-from-another-host">on the client
+     * port</a>. Unset: as on the AdminServer. {@code admin.maintenance.enabled=false} applies in any case.
+     */
+    public static final Key ADMIN_SUPER_USER = property(Form.FLAG, "admin.superUserCommands.enabled", null);
     /** Shortest time between two restores, in ms. For snapshots the value counts as microseconds, as in ZooKeeper. */
     public static final Key ADMIN_RATE = property(Form.LONG, "admin.rateLimiterIntervalInMS", "300000");
     /** Enables the <a href="docs/operations/console.md">console</a>. Unset: enabled only while {@code admin.serverAddress} is a loopback address. */

@@ -12,6 +12,7 @@ import io.paddock.server.admin.console.Console;
 import io.paddock.server.admin.console.Permissions;
 import io.paddock.server.admin.history.HistoryService;
 import io.paddock.server.admin.http.AdminPort;
+import io.paddock.server.admin.http.ClientPortCommands;
 import io.paddock.server.admin.http.Commands;
 import io.paddock.server.admin.http.Https;
 import io.paddock.server.admin.http.WebPages;
@@ -44,6 +45,7 @@ public final class Monitoring {
     private final WordThread words;
     private final BackupGauges backups;
     private final HistoryService history;
+    private final ClientPortCommands clientPortCommands;
     /** Null if it is not configured; so are the others. */
     private final AdminPort adminPort;
 
@@ -62,7 +64,6 @@ public final class Monitoring {
         this.clients = server.clients();
         this.state = new ServerState(server, runMode, subtrees);
         this.answers = new FourLetterWords(config, metrics, state);
-        this.words = new WordThread(answers);
         this.management = new ManagedServer(config, metrics, answers, state);
         runMode.onRoleChanged(management::onRoleChanged);
         health.followMembers(runMode.member()::members);
@@ -70,6 +71,14 @@ public final class Monitoring {
         WholeData data = new WholeData(server, access, state, runMode.restoration());
         this.history = new HistoryService(
                 config, state, server.machine().disk(), server.memory().historyBytes());
+        Commands commands = new Commands(config, metrics, answers, state);
+        this.clientPortCommands = new ClientPortCommands(commands, data, history, maintenance, browsers);
+        this.words =
+                new WordThread(answers, new WordPort.AdminService(access.authenticator(), clientPortCommands::run));
+        answers.announceAdminRequests(
+                () -> clients.secureAddress() == null && config.tls().clientUnification()
+                        ? clients.address()
+                        : clients.secureAddress());
         ClientTls clientTls = server.tls().secureClientPort();
         List<WebPages> pages = new ArrayList<>(List.of(health.endpoints()));
         if (config.admin().httpEnabled() && config.admin().consoleEnabled()) {
@@ -83,7 +92,7 @@ public final class Monitoring {
         this.adminPort = config.admin().httpEnabled()
                 ? new AdminPort(
                         config,
-                        new Commands(config, metrics, answers, state),
+                        commands,
                         data,
                         history,
                         maintenance,
@@ -155,6 +164,7 @@ public final class Monitoring {
         if (adminPort != null) {
             adminPort.close();
         }
+        clientPortCommands.close();
         history.close();
         management.close();
     }

@@ -29,12 +29,19 @@ final class WordThread implements WordPort {
     private static final int QUESTIONS_MAX = 1_000;
 
     private final FourLetterWords words;
+    private final AdminService adminService;
     private final ExecutorService questions = thread("paddock-admin");
     private final ExecutorService connections = thread("paddock-admin-connections");
     private final ExecutorService reports = thread("paddock-admin-reports");
 
-    WordThread(FourLetterWords words) {
+    WordThread(FourLetterWords words, AdminService adminService) {
         this.words = words;
+        this.adminService = adminService;
+    }
+
+    @Override
+    public AdminService adminService() {
+        return adminService;
     }
 
     /** It begins with its first task. */

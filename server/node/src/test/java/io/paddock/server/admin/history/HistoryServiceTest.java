@@ -39,7 +39,7 @@ class HistoryServiceTest {
 
     @Test
     void oneSearchRunsAndFourWait() throws IOException {
-        open(true);
+        open();
         List<CompletableFuture<?>> searches = new ArrayList<>(List.of(history.search(ROOT)));
         asked.join();
         for (int i = 0; i < 5; i++) {
@@ -53,7 +53,7 @@ class HistoryServiceTest {
 
     @Test
     void thereIsOneExportAtATimeUntilItIsCancelled() throws IOException {
-        open(true);
+        open();
         CompletableFuture<?> first = history.export(EXPORT);
         assertThat(status(history.export(EXPORT))).isEqualTo(429);
 
@@ -65,25 +65,15 @@ class HistoryServiceTest {
 
     @Test
     void aServerInReadOnlyModeDoesNotKnowWhatIsCommitted() throws IOException {
-        open(true);
+        open();
         mode.complete(Mode.READ_ONLY);
 
         assertThat(status(history.search(ROOT))).isEqualTo(503);
     }
 
-    @Test
-    void disablingTheSnapshotCommandDisablesTheHistory() throws IOException {
-        open(false);
-        mode.complete(Mode.LEADER);
-
-        assertThat(status(history.search(ROOT))).isEqualTo(503);
-        assertThat(status(history.export(EXPORT))).isEqualTo(503);
-    }
-
-    private void open(boolean snapshotEnabled) throws IOException {
+    private void open() throws IOException {
         Files.createDirectory(directory.resolve("version-2"));
         Properties properties = new Properties();
-        properties.setProperty("zookeeper.admin.snapshot.enabled", Boolean.toString(snapshotEnabled));
         ConfigResult.Accepted accepted = (ConfigResult.Accepted) ServerConfigReader.embedded(directory, properties);
         EmptyServerView server = new EmptyServerView() {
             @Override

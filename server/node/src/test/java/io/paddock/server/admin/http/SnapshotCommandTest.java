@@ -120,7 +120,7 @@ class SnapshotCommandTest {
         }
         ConfigResult read = ServerConfigReader.embedded(directory, properties);
         ServerConfig config = ((ConfigResult.Accepted) read).config();
-        return new SnapshotCommand(config, new Authorization(config, server), server, metrics.newCounters());
+        return new SnapshotCommand(config, new Authorization(config, server, false), server, metrics.newCounters());
     }
 
     private static CompletableFuture<Answer> run(SnapshotCommand command, String authorization) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class WordThreadTest {
 
     private final CompletableFuture<Map<Long, List<String>>> late = new CompletableFuture<>();
-    private final WordThread words = new WordThread(new FourLetterWords(config(), new Metrics(), new Slow()));
+    private final WordThread words = new WordThread(new FourLetterWords(config(), new Metrics(), new Slow()), null);
 
     @AfterEach
     void stop() {

@@ -1,25 +1,25 @@
-package io.paddock.server.admin.http;
+package io.paddock.server.admin;
 
 import java.util.concurrent.TimeUnit;
 
 /** Lets one through per interval. Owned by the thread of the port. */
-final class RateLimit {
+public final class RateLimit {
 
     private final long intervalNanos;
     private boolean any;
     private long lastNanos;
 
-    RateLimit(long interval, TimeUnit unit) {
+    public RateLimit(long interval, TimeUnit unit) {
         this.intervalNanos = unit.toNanos(interval);
     }
 
     /** What was let through last came to nothing. */
-    void forget() {
+    public void forget() {
         any = false;
     }
 
-    /** @param nowNanos of the monotonic clock */
-    boolean allows(long nowNanos) {
+    /** Takes the time of the monotonic clock. */
+    public boolean allows(long nowNanos) {
         if (any && nowNanos - lastNanos < intervalNanos) {
             return false;
         }

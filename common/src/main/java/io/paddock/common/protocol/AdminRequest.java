@@ -1,0 +1,44 @@
+package io.paddock.common.protocol;
+
+import io.paddock.common.wire.WireInput;
+import io.paddock.common.wire.WireOutput;
+import java.util.Objects;
+
+/**
+ * An operator's command on the client port: post boolean, target string. Its connection has no session (client protocol, "Admin requests").
+ *
+ * @param target the AdminServer command and its URL-encoded parameters, such as {@code sessions?limit=5}
+ */
+public record AdminRequest(boolean post, String target) {
+
+    /** The first bytes of the connection, {@code admn}. Other servers take them for an invalid length. */
+    public static final int PREFIX = 0x61646d6e;
+
+    public static final int OPCODE = 220;
+
+    /** The longest frame in either direction. A Kerberos ticket from Active Directory can have 64 KB. */
+    public static final int FRAME_BYTES_MAX = 96 << 10;
+
+    /** One frame from the server: HTTP status int32, more boolean, bytes buffer (null only as a SASL token). */
+    @SuppressWarnings("ArrayRecordComponent") // Pages are never compared.
+    public record Page(int status, boolean more, byte[] bytes) {
+
+        public static Page read(WireInput in) {
+            return new Page(in.int32(), in.bool(), in.buffer());
+        }
+
+        public byte[] toFrame() {
+            WireOutput out = new WireOutput().int32(0).int32(status).bool(more).buffer(bytes);
+            out.setInt32(0, out.size() - Integer.BYTES);
+            return out.toByteArray();
+        }
+    }
+
+    public static AdminRequest read(WireInput in) {
+        return new AdminRequest(in.bool(), Objects.requireNonNullElse(in.string(), ""));
+    }
+
+    public void write(WireOutput out) {
+        out.bool(post).string(target);
+    }
+}

@@ -1,0 +1,190 @@
+package io.paddock.server.clientport;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.ReferenceCountUtil;
+import io.paddock.common.AuthId;
+import io.paddock.common.ErrorCode;
+import io.paddock.common.OpCode;
+import io.paddock.common.protocol.AdminRequest;
+import io.paddock.common.protocol.Auth;
+import io.paddock.common.protocol.Sasl;
+import io.paddock.common.wire.MalformedRecord;
+import io.paddock.common.wire.WireInput;
+import io.paddock.server.access.Decision;
+import io.paddock.server.access.Identities;
+import io.paddock.server.auth.ClientLogin;
+import io.paddock.server.metrics.LogLimiter;
+import io.paddock.server.session.connection.LoginStep;
+import io.paddock.server.session.pipeline.Authenticator;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Authenticates a connection that began with {@link AdminRequest#PREFIX}, and passes on its one command if the client is a super user. It uses neither a
+ * session nor the tree, so it also works on a server that is drained or has no quorum. Owned by the event loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Errors reach the pipeline, and nothing waits for a write or a close.
+final class AdminRequestHandler extends ChannelInboundHandlerAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AdminRequestHandler.class);
+    private static final LogLimiter REFUSALS = new LogLimiter();
+
+    /** Kerberos takes three frames, other credentials one, and the command one. */
+    private static final int FRAMES_MAX = 8;
+
+    private final SocketLink link;
+    private final LoopServices loop;
+    private final LoginDesk desk;
+    private final WordPort.AdminService service;
+    private final int loginMsMax;
+
+    private ChannelHandlerContext context;
+    private ClientLogin login;
+    private List<AuthId> identities;
+    private ByteBuf buffered = Unpooled.EMPTY_BUFFER;
+    private int frames;
+    private boolean responding;
+
+    AdminRequestHandler(SocketLink link, LoginDesk desk, int loginMsMax) {
+        this.link = link;
+        this.loop = link.loop();
+        this.desk = desk;
+        this.service = loop.words().adminService();
+        this.loginMsMax = loginMsMax;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+        context = added;
+        login = desk.begin();
+        identities = link.initialIdentities();
+        link.onCommand();
+        link.leaveClosingToCommand();
+        link.setTimer(loginMsMax, () -> context.close());
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext unused, Object message) {
+        if (link.ignoresInput()) {
+            ReferenceCountUtil.release(message);
+            return;
+        }
+        buffered = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(context.alloc(), buffered, (ByteBuf) message);
+        int received = buffered.readableBytes() - Integer.BYTES;
+        int length = received < 0 ? 0 : buffered.getInt(buffered.readerIndex());
+        if (length < 0 || length > AdminRequest.FRAME_BYTES_MAX) {
+            throw new MalformedRecord(
+                    "a frame has " + length + " bytes; expected 0 to " + AdminRequest.FRAME_BYTES_MAX);
+        } else if (responding || received > length || frames == FRAMES_MAX) {
+            throw new MalformedRecord("the client sent too many frames, or did not wait for a response");
+        } else if (received < length) {
+            loop.sockets().keepInput(link, buffered.capacity());
+            return;
+        }
+        WireInput frame = new WireInput(ByteBufUtil.getBytes(buffered.skipBytes(Integer.BYTES)));
+        releaseBuffer();
+        frames++;
+        responding = true;
+        int type = frame.int32();
+        if (type == AdminRequest.OPCODE) {
+            onCommand(AdminRequest.read(frame));
+        } else if (type == OpCode.SASL.code()) {
+            respond(desk.sessionlessStep(login, Sasl.read(frame).token(), identities, link.toString()));
+        } else if (type == OpCode.AUTH.code()) {
+            frames = Math.max(frames, FRAMES_MAX - 1); // Only the command may follow.
+            respond(authenticate(Auth.read(frame)));
+        } else {
+            throw new MalformedRecord("unknown frame type " + type);
+        }
+    }
+
+    private CompletableFuture<LoginStep> authenticate(Auth auth) {
+        if (desk.providers().has(auth.scheme())) {
+            return desk.providers()
+                    .authenticate(
+                            auth.scheme(),
+                            auth.auth(),
+                            link.peer().getAddress(),
+                            ClientTls.certificates(context),
+                            identities)
+                    .thenApply(
+                            decision -> step(decision.outcome() == Decision.Outcome.ACCEPTED, decision.identities()));
+        }
+        Authenticator.Verdict verdict = service.authenticator().authenticate(auth.scheme(), auth.auth(), identities);
+        return CompletableFuture.completedFuture(step(verdict.accepted(), verdict.identities()));
+    }
+
+    private static LoginStep step(boolean accepted, List<AuthId> identities) {
+        return new LoginStep(accepted ? ErrorCode.OK : ErrorCode.AUTH_FAILED, null, identities);
+    }
+
+    private void respond(CompletableFuture<LoginStep> result) {
+        result.whenComplete((step, failure) -> loop.execute(() -> {
+            if (failure != null) {
+                refuse(503, "The server cannot check credentials now; try again later");
+            } else if (step.err() != ErrorCode.OK) {
+                refuse(401, "Not authenticated: the server rejected the credentials, and has logged why");
+            } else {
+                identities = step.identities();
+                responding = false;
+                send(200, step.token());
+            }
+        }));
+    }
+
+    private void onCommand(AdminRequest request) {
+        if (!identities.contains(Identities.SUPER)) {
+            refuse(403, "Not authorized: the client port accepts this command only from a super user");
+        } else if (!service.authenticator().maySendRequests(identities)) {
+            refuse(
+                    403,
+                    "Not authorized: a super user must also authenticate as enforce.auth.schemes or sessionRequireClientSASLAuth requires");
+        } else {
+            link.cancelTimer();
+            loop.sockets().removeSessionless(link);
+            service.commands().accept(request, context.channel());
+        }
+    }
+
+    /** The reason must need no escapes in JSON. */
+    private void refuse(int status, String reason) {
+        REFUSALS.warn(LOG, "Refused an admin request from " + link + ". " + reason);
+        send(status, ("{\"error\":\"" + reason + "\"}").getBytes(StandardCharsets.UTF_8))
+                .addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private ChannelFuture send(int status, byte[] bytes) {
+        return context.writeAndFlush(Unpooled.wrappedBuffer(new AdminRequest.Page(status, false, bytes).toFrame()));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
+        if (cause instanceof MalformedRecord) {
+            releaseBuffer();
+            link.reject("invalid admin request: " + cause.getMessage());
+        } else {
+            context.fireExceptionCaught(cause);
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext unused) {
+        releaseBuffer();
+    }
+
+    private void releaseBuffer() {
+        loop.sockets().releaseInput(link);
+        buffered.release();
+        buffered = Unpooled.EMPTY_BUFFER;
+    }
+}
